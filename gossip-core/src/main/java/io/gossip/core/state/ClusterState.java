@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterState {
     private static final int DEFAULT_PLACES = 512;
 
-    private final Surroundings surroundings;
+    private final SharedTables tables;
     private final List<NodeState> sorted = new ArrayList<>();
     private final BitSet slots = new BitSet();
     private final ExpiryQueue ownHeldBack = new ExpiryQueue();
@@ -37,7 +37,7 @@ public final class ClusterState {
      * @param shared where to look for instances that others keep already
      */
     public ClusterState(SharedInstances shared) {
-        this.surroundings = Surroundings.with(shared);
+        this.tables = SharedTables.with(shared);
     }
 
     /**
@@ -93,8 +93,8 @@ public final class ClusterState {
         if (isAt(at, identity)) {
             throw new IllegalStateException("there is a node state of " + identity + " already");
         }
-        NodeIdentity shared = surroundings.instances().identity(identity);
-        NodeState node = new NodeState(shared, slots.nextClearBit(0), surroundings);
+        NodeIdentity shared = tables.instances().identity(identity);
+        NodeState node = new NodeState(shared, slots.nextClearBit(0), tables);
         slots.set(node.slot());
         sorted.add(at, node);
         membershipChanged();
@@ -107,7 +107,7 @@ public final class ClusterState {
         if (isAt(at, identity)) {
             NodeState gone = sorted.remove(at);
             slots.clear(gone.slot());
-            gone.leave(surroundings);
+            gone.leave(tables);
             membershipChanged();
         }
     }
@@ -144,7 +144,7 @@ public final class ClusterState {
      */
     public void heartbeat(int slot, long value) {
         assert slots.get(slot) : "nobody has slot " + slot;
-        surroundings.numbers().heartbeat(slot, value);
+        tables.numbers().heartbeat(slot, value);
     }
 
     /** {@return all node states in identity order; the same unmodifiable list until one is created or removed} */
@@ -157,12 +157,12 @@ public final class ClusterState {
 
     /** {@return the number of entries of all node states, tombstones included} */
     public long entryCount() {
-        return surroundings.size().entries();
+        return tables.size().entries();
     }
 
     /** {@return UTF-8 bytes of all keys and values that the node states hold, tombstones included} */
     public long stateBytes() {
-        return surroundings.size().bytes();
+        return tables.size().bytes();
     }
 
     /** {@return a number that grows whenever a node state is created or removed} */
@@ -186,7 +186,7 @@ public final class ClusterState {
         if (ownsTurn) {
             drain(ownHeldBack, graceNanos, nowNanos, dropped, null);
         }
-        drain(surroundings.expiry(), graceNanos, nowNanos, dropped, ownsTurn ? null : own);
+        drain(tables.expiry(), graceNanos, nowNanos, dropped, ownsTurn ? null : own);
         if (dropped.containsKey(own)) {
             ownCollected = true;
             ownCollectedAtNanos = nowNanos;

@@ -14,14 +14,14 @@ final class Entries {
     private final NodeState owner;
     private final KeyIndex byKey = new KeyIndex();
     private final VersionOrder byVersion = new VersionOrder();
-    private Surroundings surroundings;
+    private SharedTables tables;
     private int visible;
     private long bytes;
     private @Nullable List<KeyMutation> image;
 
-    Entries(NodeState owner, Surroundings surroundings) {
+    Entries(NodeState owner, SharedTables tables) {
         this.owner = owner;
-        this.surroundings = surroundings;
+        this.tables = tables;
     }
 
     @Nullable
@@ -31,13 +31,13 @@ final class Entries {
 
     /** Stores a mutation in place of {@code found}, the present entry of its key; returns the instance that is kept. */
     KeyMutation put(@Nullable Entry found, KeyMutation mutation, long nowNanos) {
-        Entry entry = found == null ? added(surroundings.instances().mutation(mutation)) : replaced(found, mutation);
+        Entry entry = found == null ? added(tables.instances().mutation(mutation)) : replaced(found, mutation);
         byVersion.insert(entry);
         count(0, entry.valueBytes);
         visible += entry.isVisible() ? 1 : 0;
         if (mutation.status() != EntryStatus.SET) {
             entry.ticket = new ExpiryQueue.Ticket(owner, entry, nowNanos);
-            surroundings.expiry().add(entry.ticket);
+            tables.expiry().add(entry.ticket);
         }
         image = null;
         return entry.mutation;
@@ -55,7 +55,7 @@ final class Entries {
         // The key that the index holds already: otherwise each overwritten key would be kept twice.
         entry.mutation = byKey.holdsKeys()
                 ? new KeyMutation(entry.mutation.key(), mutation.value(), mutation.version(), mutation.status())
-                : surroundings.instances().mutation(mutation);
+                : tables.instances().mutation(mutation);
         entry.valueBytes = Utf8.length(mutation.value());
         return entry;
     }
@@ -88,15 +88,15 @@ final class Entries {
 
     private void count(int moreEntries, long moreBytes) {
         bytes += moreBytes;
-        surroundings.size().add(moreEntries, moreBytes);
+        tables.size().add(moreEntries, moreBytes);
     }
 
     /** Nothing of this state waits any more; what is stored later waits in {@code others}, and all is counted there. */
-    void moveTo(Surroundings others) {
+    void moveTo(SharedTables others) {
         stopWaiting();
-        surroundings.size().add(-size(), -bytes);
+        tables.size().add(-size(), -bytes);
         others.size().add(size(), bytes);
-        surroundings = others;
+        tables = others;
     }
 
     private void stopWaiting() {
@@ -135,7 +135,7 @@ final class Entries {
     }
 
     ExpiryQueue expiry() {
-        return surroundings.expiry();
+        return tables.expiry();
     }
 
     int visible() {

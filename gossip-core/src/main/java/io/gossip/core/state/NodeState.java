@@ -28,14 +28,14 @@ public final class NodeState {
 
     /** An empty state that belongs to no cluster state. */
     public NodeState(NodeIdentity identity) {
-        this(identity, 0, Surroundings.ofOne());
+        this(identity, 0, SharedTables.ofOne());
     }
 
-    NodeState(NodeIdentity identity, int slot, Surroundings surroundings) {
+    NodeState(NodeIdentity identity, int slot, SharedTables tables) {
         this.identity = identity;
         this.slot = slot;
-        this.entries = new Entries(this, surroundings);
-        this.numbers = surroundings.numbers();
+        this.entries = new Entries(this, tables);
+        this.numbers = tables.numbers();
         this.row = slot;
         numbers.begin(row);
     }
@@ -294,8 +294,8 @@ public final class NodeState {
     }
 
     /** Nothing of it is shared with its cluster state any more: someone else may have its slot from now on. */
-    void leave(Surroundings surroundings) {
-        Surroundings own = surroundings.left(slot);
+    void leave(SharedTables tables) {
+        SharedTables own = tables.left(slot);
         entries.moveTo(own);
         numbers = own.numbers();
         row = 0;

@@ -126,9 +126,9 @@ class CollectionTest {
 
     @Test
     void aKeyThatIsToggledForEverWaitsOnlyOnce() {
-        Surroundings surroundings = Surroundings.ofOne();
-        ExpiryQueue queue = surroundings.expiry();
-        NodeState node = new NodeState(identity("node"), 0, surroundings);
+        SharedTables tables = SharedTables.ofOne();
+        ExpiryQueue queue = tables.expiry();
+        NodeState node = new NodeState(identity("node"), 0, tables);
         for (int i = 0; i < 1_000; i++) {
             node.set("k", "on", i);
             node.delete("k", i);

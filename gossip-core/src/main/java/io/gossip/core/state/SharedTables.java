@@ -9,19 +9,19 @@ package io.gossip.core.state;
  * @param expiry where their tombstones wait to be collected
  * @param instances where to look for instances that others keep already
  */
-record Surroundings(NodeNumbers numbers, StateSize size, ExpiryQueue expiry, SharedInstances instances) {
+record SharedTables(NodeNumbers numbers, StateSize size, ExpiryQueue expiry, SharedInstances instances) {
     private static final int OWN_PLACES = 2;
 
-    static Surroundings with(SharedInstances instances) {
-        return new Surroundings(new NodeNumbers(), new StateSize(), new ExpiryQueue(), instances);
+    static SharedTables with(SharedInstances instances) {
+        return new SharedTables(new NodeNumbers(), new StateSize(), new ExpiryQueue(), instances);
     }
 
-    static Surroundings ofOne() {
+    static SharedTables ofOne() {
         return with(new SharedInstances(OWN_PLACES));
     }
 
     /** What a node state takes along that goes: its numbers, at row 0, and nothing that it shares with those who stay. */
-    Surroundings left(int row) {
-        return new Surroundings(numbers.only(row), new StateSize(), new ExpiryQueue(), instances);
+    SharedTables left(int row) {
+        return new SharedTables(numbers.only(row), new StateSize(), new ExpiryQueue(), instances);
     }
 }
