@@ -62,7 +62,8 @@ public record BusPicture(
         consumers = Collections.unmodifiableSortedMap(new TreeMap<>(consumers));
     }
 
-    static BusPicture of(ClusterSnapshot snapshot) {
+    /** {@return the bus as a snapshot of a node has it; looks at all keys of all live members} */
+    public static BusPicture of(ClusterSnapshot snapshot) {
         List<Member> members = new ArrayList<>();
         SortedMap<String, Map<NodeIdentity, Integer>> consumers = new TreeMap<>(Utf8::compare);
         List<Voter> voters = new ArrayList<>();

@@ -5,6 +5,9 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.json.PictureJson;
+import io.gossip.eventbus.table.MemberTable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -92,8 +95,12 @@ public final class ClusterPicture {
                 requiredKeys);
     }
 
-    /** The same with the heartbeats and seed nodes that its node has by now. */
-    ClusterPicture refreshed(ClusterSnapshot snapshot) {
+    /**
+     * The same picture with fresh heartbeats and seed nodes, which publications do not carry.
+     *
+     * @param snapshot what its node sees, taken before the next publication
+     */
+    public ClusterPicture refreshed(ClusterSnapshot snapshot) {
         return of(
                 sequence,
                 snapshot,
@@ -249,7 +256,15 @@ public final class ClusterPicture {
      * @throws IllegalArgumentException if a field is missing or malformed
      */
     public static ClusterPicture fromJson(JsonObject json) {
-        return PictureJson.read(json);
+        return new ClusterPicture(
+                JsonParts.unsigned(json, "sequence"),
+                JsonParts.text(json, "cluster_id"),
+                JsonParts.identity(JsonParts.object(json, "self")),
+                MemberTable.of(JsonParts.array(json, "members", MemberPicture::fromJson)),
+                JsonParts.texts(json, "seed_addrs").stream()
+                        .map(GossipAddress::parse)
+                        .toList(),
+                JsonParts.texts(json, "required_keys"));
     }
 
     @Override

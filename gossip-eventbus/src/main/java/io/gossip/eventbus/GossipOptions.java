@@ -55,7 +55,7 @@ public class GossipOptions {
             Form.texts((name, key) -> OptionException.unless(!key.isEmpty(), name, "must not contain an empty key")),
             List.of(),
             "keys that a live member must show to be ready");
-    static final Option<ServiceOffer> SERVICE = OPTIONS.live(
+    private static final Option<ServiceOffer> SERVICE = OPTIONS.live(
             "service", Form.object(ServiceOffer::fromJson, ServiceOffer::toJson), null, "the service offered");
     private static final Option<Map<String, Boolean>> SERVICE_TYPES = OPTIONS.fixed(
             "serviceTypes",

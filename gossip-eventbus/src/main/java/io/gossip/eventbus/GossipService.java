@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.eventbus.service.CallingService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;

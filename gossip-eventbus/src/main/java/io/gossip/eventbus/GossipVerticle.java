@@ -8,9 +8,13 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.eventbus.local.LocalDelivery;
 import io.gossip.eventbus.local.LocalMember;
+import io.gossip.eventbus.member.JsonPublications;
 import io.gossip.eventbus.member.NodeMeters;
 import io.gossip.eventbus.member.Publisher;
+import io.gossip.eventbus.member.RunningOptions;
 import io.gossip.eventbus.member.ServiceHost;
+import io.gossip.eventbus.service.JsonRequests;
+import io.gossip.eventbus.service.NodeService;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.Transport;
@@ -252,8 +256,8 @@ public class GossipVerticle extends VerticleBase {
     private Future<?> serve(
             GossipNode node, LocalMember member, GossipAddresses addresses, GossipOptions options, ServiceTypes types) {
         ServiceHost host = new ServiceHost(node.self().gossipAddress(), node.formerConfiguration());
-        RunningOptions serving =
-                new RunningOptions(node, givenNode == null, types, host, System.nanoTime(), new GossipOptions(options));
+        RunningOptions serving = new RunningOptions(
+                node, givenNode == null, types, host, new GossipOptions(options), GossipOptions::differences);
         NodeService service = new NodeService(vertx, serving, member);
         JsonRequests requests = new JsonRequests(vertx, service);
         MessageConsumer<Object> consumer = vertx.eventBus().localConsumer(addresses.service(), requests::handle);
@@ -326,21 +330,15 @@ public class GossipVerticle extends VerticleBase {
             keys.remove(ServiceInfo.KEY); // the service comes last
             keys.put(
                     ServiceInfo.KEY,
-                    service(offer, self.gossipAddress().toString(), types)
-                            .toJson()
-                            .encode());
+                    RunningOptions.serviceKey(offer, self.gossipAddress().toString(), types));
         }
         return keys;
     }
 
     private static void check(@Nullable ServiceOffer offer, ServiceTypes types) {
         if (offer != null) {
-            service(offer, "127.0.0.1:0", types);
+            RunningOptions.serviceKey(offer, "127.0.0.1:0", types);
         }
-    }
-
-    static ServiceInfo service(ServiceOffer offer, String defaultHost, ServiceTypes types) {
-        return types.service(offer.type(), offer.shard(), offer.host() == null ? defaultHost : offer.host());
     }
 
     private static String address(GossipAddresses addresses, ClusterPublication publication) {

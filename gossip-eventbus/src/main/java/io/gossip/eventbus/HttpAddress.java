@@ -29,13 +29,6 @@ public record HttpAddress(HostPort address, boolean secure) {
         }
     }
 
-    /** Reads what somebody asks us to tell the others; refuses what is none that can be connected to. */
-    static HttpAddress required(String text) {
-        return parse(text)
-                .orElseThrow(() -> Refusal.badRequest(
-                        "\"address\" must be HOST:PORT or https://HOST:PORT to connect to, was '" + text + "'"));
-    }
-
     /** {@return the value of the key} */
     @Override
     public String toString() {

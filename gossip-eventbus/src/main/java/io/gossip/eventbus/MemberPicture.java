@@ -8,8 +8,12 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
+import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.table.KeyTable;
+import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -186,5 +190,16 @@ public final class MemberPicture {
     @Override
     public String toString() {
         return identity + " " + state + " keys=" + keyCount() + " maxVersion=" + Long.toUnsignedString(maxVersion);
+    }
+
+    static MemberPicture fromJson(JsonObject json) {
+        return new MemberPicture(
+                JsonParts.identity(JsonParts.object(json, "id")),
+                MemberState.valueOf(JsonParts.text(json, "state").toUpperCase(Locale.ROOT)),
+                json.getValue("since_ms") instanceof Number millis ? Instant.ofEpochMilli(millis.longValue()) : null,
+                JsonParts.unsigned(json, "heartbeat"),
+                JsonParts.unsigned(json, "max_version"),
+                JsonParts.unsigned(json, "last_gc_version"),
+                KeyTable.of(List.copyOf(JsonParts.array(json, "entries", JsonParts::entry))));
     }
 }

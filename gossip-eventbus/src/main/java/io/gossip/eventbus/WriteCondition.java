@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.json.JsonParts;
-import io.vertx.core.json.JsonObject;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record WriteCondition(
         @Nullable Long generation, @Nullable Set<Long> versions, Set<Long> otherVersions) {
-    private static final String GENERATION = "if_generation";
-    private static final String VERSIONS = "if_version_in";
-    private static final String OTHER_VERSIONS = "if_version_not_in";
 
     /** Always holds. */
-    static final WriteCondition NONE = new WriteCondition(null, null, Set.of());
+    public static final WriteCondition NONE = new WriteCondition(null, null, Set.of());
 
     public WriteCondition {
         versions = versions == null ? null : Set.copyOf(versions);
@@ -55,17 +50,10 @@ public record WriteCondition(
         return new WriteCondition(null, null, Set.of(0L));
     }
 
-    boolean holds(long presentGeneration, long presentVersion) {
+    /** {@return whether a key of this version may be written by a member of this generation, both unsigned} */
+    public boolean holds(long presentGeneration, long presentVersion) {
         boolean comparable = generation == null || generation == presentGeneration || presentVersion == 0;
         return (versions == null || (comparable && versions.contains(presentVersion)))
                 && !(comparable && otherVersions.contains(presentVersion));
-    }
-
-    /** That of a request; one that always holds if it names none. */
-    static WriteCondition of(JsonObject request) {
-        return new WriteCondition(
-                request.getValue(GENERATION) == null ? null : JsonParts.unsigned(request, GENERATION),
-                request.getValue(VERSIONS) == null ? null : JsonParts.unsignedSet(request, VERSIONS),
-                request.getValue(OTHER_VERSIONS) == null ? Set.of() : JsonParts.unsignedSet(request, OTHER_VERSIONS));
     }
 }

@@ -4,6 +4,8 @@ package io.gossip.eventbus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.eventbus.resolver.GossipAddressResolver;
+import io.gossip.eventbus.resolver.ServiceAddress;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;

@@ -4,6 +4,7 @@ package io.gossip.eventbus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.service.HeldPictures;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -16,15 +16,12 @@ import io.gossip.transport.context.NodeContext;
 import io.gossip.transport.lifeline.LifePort;
 import io.gossip.transport.lifeline.Mail;
 import io.gossip.transport.memory.NodeMemory;
-import io.gossip.transport.memory.StoreWriter;
-import io.gossip.transport.name.HostResolver;
 import io.gossip.transport.store.MemberStore;
 import io.gossip.transport.store.StoreHealth;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,17 +102,7 @@ public final class GossipNode {
             Function<NodeIdentity, Map<String, String>> initialKeyValues,
             Transport transport,
             @Nullable MemberStore store) {
-        NodeContext context = NodeContext.create(vertx);
-        NodeStart start = new NodeStart(
-                context,
-                new GossipNodeOptions(options),
-                initialKeyValues,
-                transport,
-                store,
-                InstantSource.system(),
-                HostResolver.ofTheSystem(context),
-                StoreWriter.Patience.usual(Runtime.getRuntime().maxMemory()));
-        return context.call(start::run);
+        return NodeStart.on(vertx, new GossipNodeOptions(options), initialKeyValues, transport, store);
     }
 
     /** Starts a member over UDP without keys; else as {@link #start(Vertx, GossipNodeOptions, Map, Transport)}. */
@@ -178,9 +165,7 @@ public final class GossipNode {
      * @throws io.gossip.core.engine.RefusedWriteException if one of the keys could not be set then
      */
     public Reconfiguration preview(GossipNodeOptions wanted, Map<String, String> keyValues) {
-        OptionChange change = OptionChange.of(loop.options(), wanted, self, socket.transport());
-        keyValues.forEach(change.config()::requireWritable);
-        return change.outcome();
+        return OptionChange.of(loop.options(), wanted, self, socket.transport()).outcomeWith(keyValues);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.gossip.core.engine.Profile;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.transport.file.ProcessSettings;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonObject;
@@ -57,7 +58,8 @@ public class GossipNodeOptions extends NodeSettings {
      * @throws IllegalArgumentException naming property, variable or line whose value no node can have
      */
     public static GossipNodeOptions ofProcess() {
-        return ProcessSettings.read(System.getProperties(), System.getenv());
+        return new GossipNodeOptions(
+                new ProcessSettings(NodeOptionTable.OPTIONS).read(System.getProperties(), System.getenv()));
     }
 
     /** {@return the names that JSON may use, in the order of the documentation} */

@@ -2,7 +2,9 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.name.HostName;
 import io.gossip.transport.option.OptionException;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -42,6 +44,25 @@ public record HostPort(String host, int port) {
             return new HostPort(name, port);
         }
         throw complaint(what, reason(stripped), text);
+    }
+
+    /**
+     * Gives a host the one spelling in which two can be compared.
+     *
+     * @param host a name or an IP address, an IPv6 one with or without brackets
+     * @return a name as the DNS has it, in lower case and without a dot at the end; an IPv6 address without brackets, as
+     *     RFC 5952 has it; empty if it is no host
+     */
+    public static Optional<String> canonicalHost(String host) {
+        boolean bareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
+        try {
+            String known = parse("host", (bareIpv6 ? "[" + host + "]" : host) + ":0")
+                    .host()
+                    .toLowerCase(Locale.ROOT);
+            return Optional.of(known.endsWith(".") ? known.substring(0, known.length() - 1) : known);
+        } catch (IllegalArgumentException noHost) {
+            return Optional.empty();
+        }
     }
 
     /** {@return the address if the host is given by address, else empty} */

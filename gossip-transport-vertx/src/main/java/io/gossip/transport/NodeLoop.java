@@ -10,10 +10,11 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.wire.MessageType;
 import io.gossip.transport.context.NodeContext;
+import io.gossip.transport.context.PendingTimers;
 import io.gossip.transport.context.RoundClock;
 import io.gossip.transport.event.ClusterLog;
+import io.gossip.transport.event.Goodbye;
 import io.gossip.transport.event.Listeners;
 import io.gossip.transport.event.OtherMembers;
 import io.gossip.transport.lifeline.LifeLine;
@@ -27,7 +28,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,10 +72,9 @@ final class NodeLoop {
     private final Promise<Void> ended = Promise.promise();
     private volatile GossipNodeOptions options; // never changed once it is here
     private Phase phase = Phase.RUNNING;
-    private final Set<GossipAddress> unansweredGoodbyes = new HashSet<>();
+    private final Goodbye goodbye;
     private Future<Void> lastSent = DONE;
-    private long goodbyeTimer;
-    private final Set<Long> timers = new HashSet<>();
+    private final PendingTimers timers;
     private final Map<Long, Promise<Set<NodeIdentity>>> awaited = new HashMap<>();
     private long nextId;
 
@@ -97,6 +96,8 @@ final class NodeLoop {
         this.seeds = seeds;
         this.rounds = new RoundClock(context, jitter, this::round, options.getGossipIntervalMillis());
         this.others = new OtherMembers(engine.config().self());
+        this.goodbye = new Goodbye(others);
+        this.timers = new PendingTimers(context);
         this.memory = memory;
         this.lifeLine = lifePort == null
                 ? null
@@ -116,7 +117,7 @@ final class NodeLoop {
         }
         socket.begin(this::received, this::tell);
         rounds.beginWithin(FIRST_LOOKUP_MILLIS);
-        timers.add(context.setTimer(LONELY_MILLIS, this::tellIfAlone));
+        timers.set(LONELY_MILLIS, this::tellIfAlone);
         seeds.start(addresses -> handle(new Input.SeedNodesResolved(addresses))).onComplete(lookedUp -> rounds.begin());
     }
 
@@ -134,18 +135,13 @@ final class NodeLoop {
     // ---- in
 
     private void received(Datagram datagram) {
-        if (phase == Phase.LEAVING && isSynAck(datagram.bytes())) {
-            // This answers our goodbye. If its sender does not know yet that we leave, the answer to it says so.
-            unansweredGoodbyes.remove(datagram.source());
+        if (phase == Phase.LEAVING) {
+            goodbye.received(datagram.bytes(), datagram.source());
         }
         handle(new Input.Received(datagram.bytes(), datagram.source()));
         if (lifeLine != null) {
             lifeLine.heard(datagram.source());
         }
-    }
-
-    private static boolean isSynAck(byte[] datagram) {
-        return datagram.length > 3 && datagram[3] == MessageType.SYN_ACK.code();
     }
 
     /** {@return the members that did not confirm in time} */
@@ -231,7 +227,10 @@ final class NodeLoop {
         List<ClusterEvent> changes = new ArrayList<>();
         for (Effect effect : effects) {
             if (effect instanceof Effect.Send send) {
-                sent = both(sent, send(send));
+                if (phase == Phase.LEAVING) {
+                    goodbye.sent(send);
+                }
+                sent = both(sent, socket.send(send.datagram(), send.target(), send.purpose()));
             } else if (effect instanceof Effect.Changed changed) {
                 changes.add(changed.event());
             }
@@ -243,16 +242,11 @@ final class NodeLoop {
         effects.forEach(this::tell);
         if (phase == Phase.LEAVING) {
             lastSent = both(lastSent, sent);
-            stopWhenAllKnow();
+            if (goodbye.isAnswered()) {
+                lastSent.onComplete(ignored -> stop());
+            }
         }
         return sent;
-    }
-
-    private Future<Void> send(Effect.Send send) {
-        if (phase == Phase.LEAVING && send.purpose() == Effect.Purpose.FAREWELL) {
-            unansweredGoodbyes.add(send.target());
-        }
-        return socket.send(send.datagram(), send.target(), send.purpose());
     }
 
     private void changed(List<ClusterEvent> changes) {
@@ -274,7 +268,7 @@ final class NodeLoop {
         if (effect instanceof Effect.LiveNodesChanged changed) {
             listeners.liveNodesChanged(changed.liveNodes());
         } else if (effect instanceof Effect.WakeLater later) {
-            wakeLater(1 + TimeUnit.NANOSECONDS.toMillis(later.delayNanos()));
+            timers.set(1 + TimeUnit.NANOSECONDS.toMillis(later.delayNanos()), () -> handle(new Input.Woken()));
         } else if (effect instanceof Effect.KnowledgeSettled settled) {
             Promise<Set<NodeIdentity>> waiting = awaited.remove(settled.id());
             if (waiting != null) {
@@ -283,22 +277,13 @@ final class NodeLoop {
         } else if (effect instanceof Effect.CatchUpSuggested) {
             listeners.catchUpSuggested();
         } else if (effect instanceof Effect.Refused refused) {
-            limited.log(Level.WARNING, refused.malformed().error(), () -> text(refused));
+            limited.log(Level.WARNING, refused.malformed().error(), () -> ClusterLog.text(refused));
         } else if (effect instanceof Effect.Notice notice) {
             logger.log(Level.WARNING, Failures.oneLine(notice.text()));
             listeners.noticed(notice);
         } else {
             throw new AssertionError("unhandled effect: " + effect);
         }
-    }
-
-    private void wakeLater(long delayMillis) {
-        long[] timer = new long[1];
-        timer[0] = context.setTimer(delayMillis, () -> {
-            timers.remove(timer[0]);
-            handle(new Input.Woken());
-        });
-        timers.add(timer[0]);
     }
 
     // ---- the end
@@ -313,18 +298,10 @@ final class NodeLoop {
             phase = Phase.LEAVING;
             rounds.stop();
             seeds.stop();
-            goodbyeTimer = context.setTimer(GOODBYE_MILLIS, this::stop);
+            timers.set(GOODBYE_MILLIS, this::stop);
             handle(new Input.LeaveRequested());
         }
         return ended();
-    }
-
-    // Who has left in the meantime, or has fallen silent before, is not worth waiting for.
-    private void stopWhenAllKnow() {
-        unansweredGoodbyes.retainAll(others.addresses());
-        if (unansweredGoodbyes.isEmpty()) {
-            lastSent.onComplete(ignored -> stop());
-        }
     }
 
     /** Stops without a goodbye. */
@@ -339,8 +316,7 @@ final class NodeLoop {
                 lifeLine.stop(phase == Phase.LEAVING);
             }
             phase = Phase.STOPPED;
-            context.cancelTimer(goodbyeTimer);
-            timers.forEach(context::cancelTimer);
+            timers.cancelAll();
             awaited.values().forEach(waiting -> waiting.fail(new IllegalStateException("the node is closed")));
             awaited.clear();
             rounds.stop();
@@ -400,11 +376,5 @@ final class NodeLoop {
             return other;
         }
         return other.succeeded() ? one : Future.join(one, other).mapEmpty();
-    }
-
-    private static String text(Effect.Refused refused) {
-        return "refused a datagram of " + refused.bytes() + " bytes from " + refused.source() + ": "
-                + refused.malformed().reason() + " (" + refused.malformed().error() + " at byte "
-                + refused.malformed().offset() + ")";
     }
 }

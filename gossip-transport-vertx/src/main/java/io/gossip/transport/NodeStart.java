@@ -20,6 +20,7 @@ import io.gossip.transport.option.OptionException;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberStore;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
@@ -65,6 +66,26 @@ final class NodeStart {
         this.writer = store == null ? null : new StoreWriter(context, store, logger, patience);
         this.clock = clock;
         this.resolver = resolver;
+    }
+
+    /** Starts a node with the clock and the name resolver of the system. */
+    static Future<GossipNode> on(
+            Vertx vertx,
+            GossipNodeOptions options,
+            Function<NodeIdentity, Map<String, String>> initialKeyValues,
+            Transport transport,
+            @Nullable MemberStore store) {
+        NodeContext context = NodeContext.create(vertx);
+        NodeStart start = new NodeStart(
+                context,
+                options,
+                initialKeyValues,
+                transport,
+                store,
+                InstantSource.system(),
+                HostResolver.ofTheSystem(context),
+                StoreWriter.Patience.usual(Runtime.getRuntime().maxMemory()));
+        return context.call(start::run);
     }
 
     Future<GossipNode> run() {

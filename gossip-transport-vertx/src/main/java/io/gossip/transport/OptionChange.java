@@ -6,6 +6,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.option.Option;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -39,5 +40,11 @@ record OptionChange(GossipNodeOptions options, GossipConfig config, Reconfigurat
         }
         return new OptionChange(
                 options, EngineConfig.of(options, self, transport), new Reconfiguration(applied, needRestart));
+    }
+
+    /** The outcome; throws if one of these keys could not be set after the change. */
+    Reconfiguration outcomeWith(Map<String, String> keyValues) {
+        keyValues.forEach(config::requireWritable);
+        return outcome;
     }
 }

@@ -39,13 +39,13 @@ class HostPortTest {
         "127.0.0.1, 127.0.0.1"
     })
     void givesHostsOneSpelling(String host, String canonical) {
-        assertThat(HostName.canonical(host)).hasValue(canonical);
+        assertThat(HostPort.canonicalHost(host)).hasValue(canonical);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "a..b", "a b", "a:80", "[::1]:80", "127.1", "2130706433", "a/b", "*", "-a"})
     void takesNothingElseForAHost(String host) {
-        assertThat(HostName.canonical(host)).isEmpty();
+        assertThat(HostPort.canonicalHost(host)).isEmpty();
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.transport.file.ProcessSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ProcessSettingsTest {
+    private static final ProcessSettings SETTINGS = new ProcessSettings(NodeOptionTable.OPTIONS);
+
     private final Properties properties = new Properties();
 
     @TempDir
@@ -26,7 +29,7 @@ class ProcessSettingsTest {
         properties.setProperty("gossip.seed", "10.0.0.1:1, seed.example:2");
         properties.setProperty("gossip.gossip-interval", "200ms");
 
-        GossipNodeOptions options = ProcessSettings.read(
+        GossipNodeOptions options = optionsOf(
                 properties, Map.of("GOSSIP_GOSSIP_INTERVAL", "1s", "GOSSIP_FANOUT", "4", "GOSSIP_NODE_ID", ""));
 
         assertThat(options)
@@ -41,16 +44,16 @@ class ProcessSettingsTest {
         Map<String, String> variables =
                 Map.of("GOSSIP_CLUSTER_ID", "\"shop\"", "GOSSIP_SEED", "'a:1 b:2,'", "GOSSIP_FANOUT", " ");
 
-        assertThat(ProcessSettings.read(properties, variables))
+        assertThat(optionsOf(properties, variables))
                 .isEqualTo(new GossipNodeOptions().setClusterId("shop").setSeedNodes(List.of("a:1", "b:2")));
     }
 
     @Test
     void namesWhereAWrongValueStands() {
-        assertThatThrownBy(() -> ProcessSettings.read(properties, Map.of("GOSSIP_FANOUT", "many")))
+        assertThatThrownBy(() -> optionsOf(properties, Map.of("GOSSIP_FANOUT", "many")))
                 .hasMessage("GOSSIP_FANOUT in the environment: expected a whole number, got 'many'");
         properties.setProperty("gossip.fanout", "65");
-        assertThatThrownBy(() -> ProcessSettings.read(properties, Map.of()))
+        assertThatThrownBy(() -> optionsOf(properties, Map.of()))
                 .hasMessage("gossip.fanout: must be between 1 and 64, was 65");
     }
 
@@ -61,7 +64,7 @@ class ProcessSettingsTest {
         Map<String, String> variables = Map.of(
                 "GOSSIP_CLUSTERID", "a", "GOSSIP_PORT", "tcp://10.0.0.1:80", "GOSSIP_CONFIG", "", "GOSSIP_SEED", "");
 
-        assertThat(ProcessSettings.misspelt(properties, variables))
+        assertThat(SETTINGS.misspelt(properties, variables))
                 .containsExactly(
                         "system property gossip.seeed is no setting, did you mean gossip.seed?",
                         "environment variable GOSSIP_CLUSTERID is no setting, did you mean GOSSIP_CLUSTER_ID?");
@@ -71,8 +74,7 @@ class ProcessSettingsTest {
     void namesAllThatIsWrong() {
         properties.setProperty("gossip.seed", "a,b:1,c");
 
-        assertThatThrownBy(() -> ProcessSettings.read(
-                        properties, Map.of("GOSSIP_NODE_ID", "\"a", "GOSSIP_GOSSIP_INTERVAL", "0s")))
+        assertThatThrownBy(() -> optionsOf(properties, Map.of("GOSSIP_NODE_ID", "\"a", "GOSSIP_GOSSIP_INTERVAL", "0s")))
                 .hasMessageContainingAll(
                         "gossip.seed: must be HOST:PORT with a port behind the host, like name:7280, was 'a'",
                         "was 'c'",
@@ -92,7 +94,7 @@ class ProcessSettingsTest {
         Path file = Files.writeString(directory.resolve(name), text.replace("\\n", "\n"));
         properties.setProperty("gossip.config", file.toString());
 
-        GossipNodeOptions options = ProcessSettings.read(properties, Map.of("GOSSIP_FANOUT", "5"));
+        GossipNodeOptions options = optionsOf(properties, Map.of("GOSSIP_FANOUT", "5"));
 
         assertThat(options)
                 .isEqualTo(new GossipNodeOptions()
@@ -105,16 +107,20 @@ class ProcessSettingsTest {
     void namesTheLineOfTheFileThatIsWrong() throws IOException {
         Path file = directory.resolve("a.yaml");
         Map<String, String> environment = Map.of("GOSSIP_CONFIG", file.toString());
-        assertThatThrownBy(() -> ProcessSettings.read(properties, environment))
+        assertThatThrownBy(() -> optionsOf(properties, environment))
                 .hasMessage("cannot read " + file + ": no such file");
         Files.writeString(file, "fanout: 65");
-        assertThatThrownBy(() -> ProcessSettings.read(properties, environment))
+        assertThatThrownBy(() -> optionsOf(properties, environment))
                 .hasMessage(file + ":1: fanout: must be between 1 and 64, was 65");
         Files.writeString(file, "fanout: 3\nsede: [a:1]");
-        assertThatThrownBy(() -> ProcessSettings.read(properties, environment))
+        assertThatThrownBy(() -> optionsOf(properties, environment))
                 .hasMessage(file + ":2: unknown key 'sede', did you mean 'seed'?");
         Files.writeString(file, "node-id: ${NAME}");
-        assertThatThrownBy(() -> ProcessSettings.read(properties, environment))
+        assertThatThrownBy(() -> optionsOf(properties, environment))
                 .hasMessage(file + ":1: node-id: nothing replaces ${NAME} here, write what it stands for");
+    }
+
+    private static GossipNodeOptions optionsOf(Properties properties, Map<String, String> environment) {
+        return new GossipNodeOptions(SETTINGS.read(properties, environment));
     }
 }

@@ -5,7 +5,6 @@ import static io.gossip.web.GossipWebOptions.*;
 import static io.gossip.web.WebSecurityOptions.DEFAULT_MAX_CONNECTIONS;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.HostName;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
@@ -137,7 +136,7 @@ public final class WebOptionTable {
 
     private static void checkHost(String name, String host) {
         OptionException.unless(
-                HostName.canonical(host).isPresent(),
+                HostPort.canonicalHost(host).isPresent(),
                 name,
                 "must be names without port, of letters, digits, '.', '-' and '_' (one option for each name), was '"
                         + host + "'");

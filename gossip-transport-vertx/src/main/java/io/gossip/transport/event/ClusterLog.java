@@ -150,4 +150,11 @@ public final class ClusterLog {
             logger.log(level, Failures.oneLine(self.nodeId() + ": " + text));
         }
     }
+
+    /** Why a datagram was not read, in one line. */
+    public static String text(Effect.Refused refused) {
+        return "refused a datagram of " + refused.bytes() + " bytes from " + refused.source() + ": "
+                + refused.malformed().reason() + " (" + refused.malformed().error() + " at byte "
+                + refused.malformed().offset() + ")";
+    }
 }

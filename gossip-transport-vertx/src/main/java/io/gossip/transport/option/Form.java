@@ -27,6 +27,11 @@ public interface Form<T> {
      */
     T read(String name, Object json);
 
+    /** Whether a value has several parts, which people give one by one. */
+    default boolean isList() {
+        return false;
+    }
+
     /**
      * Reads what people type; not yet checked for bounds, so that all that is wrong can be told at once.
      *
@@ -115,6 +120,11 @@ public interface Form<T> {
     /** {@return values of a form, in their order} */
     static <E> Form<List<E>> list(Form<E> element, String elements) {
         return new Form<>() {
+            @Override
+            public boolean isList() {
+                return true;
+            }
+
             @Override
             public List<E> read(String name, Object json) {
                 OptionException.unless(json instanceof JsonArray, name, "must be an array of " + elements);

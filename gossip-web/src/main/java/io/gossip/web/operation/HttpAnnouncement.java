@@ -5,7 +5,6 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.HttpAddress;
-import io.gossip.transport.HostName;
 import io.gossip.transport.HostPort;
 import io.netty.util.NetUtil;
 import io.vertx.core.Future;
@@ -80,7 +79,7 @@ public final class HttpAnnouncement {
 
     /** Whether only programs of this machine reach a host; names are not looked up. */
     public static boolean isLoopback(String host) {
-        String known = HostName.canonical(host).orElse("");
+        String known = HostPort.canonicalHost(host).orElse("");
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(known);
         return literal == null
                 ? known.equals("localhost") || known.endsWith(".localhost")

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.security;
 
-import io.gossip.transport.HostName;
+import io.gossip.transport.HostPort;
+import io.gossip.transport.name.HostName;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -32,7 +33,7 @@ public record Origin(String scheme, String host, int port) {
         int number = port == null || port.isEmpty() ? (scheme.equals("https") ? 443 : 80) : Integer.parseInt(port);
         return number > 0xffff
                 ? Optional.empty()
-                : HostName.canonical(parts.group(2)).map(host -> new Origin(scheme, host, number));
+                : HostPort.canonicalHost(parts.group(2)).map(host -> new Origin(scheme, host, number));
     }
 
     /** Whether {@code HOST} or {@code HOST:PORT} names the host of this page, whatever the port. */

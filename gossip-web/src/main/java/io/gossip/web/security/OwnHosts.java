@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.security;
 
-import io.gossip.transport.HostName;
+import io.gossip.transport.HostPort;
 import io.gossip.web.operation.HttpAnnouncement;
 import io.gossip.web.request.Access;
 import io.gossip.web.request.ProblemException;
@@ -31,7 +31,7 @@ public final class OwnHosts {
 
     public OwnHosts(String boundHost, Set<String> allowed) {
         names = Stream.concat(allowed.stream(), Stream.of(boundHost, "localhost"))
-                .map(HostName::canonical)
+                .map(HostPort::canonicalHost)
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
         strict = HttpAnnouncement.isLoopback(boundHost) || !allowed.isEmpty();
@@ -63,7 +63,7 @@ public final class OwnHosts {
 
     /** Whether a host is one that a foreign page cannot be of. */
     public boolean contains(String host) {
-        return HostName.canonical(host)
+        return HostPort.canonicalHost(host)
                 .filter(name -> names.contains(name)
                         || NetUtil.isValidIpV4Address(name)
                         || NetUtil.isValidIpV6Address(name)

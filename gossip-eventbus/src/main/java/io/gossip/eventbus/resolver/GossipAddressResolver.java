@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.resolver;
 
+import io.gossip.eventbus.HttpAddress;
+import io.gossip.eventbus.ServiceProvider;
+import io.gossip.eventbus.ServiceRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.Address;

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport;
+package io.gossip.transport.name;
 
 import java.net.IDN;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Names of hosts. People write them in their own script, the DNS and browsers have them in ASCII (RFC 5891). */
@@ -12,25 +10,6 @@ public final class HostName {
     private static final Pattern TWO_MEANINGS = Pattern.compile("[\u00df\u1e9e\u03c2\u200c\u200d]");
 
     private HostName() {}
-
-    /**
-     * Gives a host the one spelling in which two can be compared.
-     *
-     * @param host a name or an IP address, an IPv6 one with or without brackets
-     * @return a name as the DNS has it, in lower case and without a dot at the end; an IPv6 address without brackets, as
-     *     RFC 5952 has it; empty if it is no host
-     */
-    public static Optional<String> canonical(String host) {
-        boolean bareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
-        try {
-            String known = HostPort.parse("host", (bareIpv6 ? "[" + host + "]" : host) + ":0")
-                    .host()
-                    .toLowerCase(Locale.ROOT);
-            return Optional.of(known.endsWith(".") ? known.substring(0, known.length() - 1) : known);
-        } catch (IllegalArgumentException noHost) {
-            return Optional.empty();
-        }
-    }
 
     /**
      * Writes a name as the DNS has it.

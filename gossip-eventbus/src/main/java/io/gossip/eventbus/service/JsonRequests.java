@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.service;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.HttpAddress;
+import io.gossip.eventbus.KeyList;
+import io.gossip.eventbus.NodeStatus;
+import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.json.JsonParts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -17,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The requests to {@code gossip.service}: makes calls of a member out of JSON objects, for bridges and other languages. Confined
  * to the verticle's context.
  */
-final class JsonRequests {
+public final class JsonRequests {
     /** The members that did not confirm in time. */
     static final String UNCONFIRMED = "unconfirmed";
 
@@ -46,13 +51,13 @@ final class JsonRequests {
     private final NodeService member;
     private final JsonPages pages;
 
-    JsonRequests(Vertx vertx, NodeService member) {
+    public JsonRequests(Vertx vertx, NodeService member) {
         this.member = member;
         pages = new JsonPages(vertx, member::snapshot);
     }
 
     /** Answers in JSON, or with a record, by reference, if the header {@code reply} asks for that. */
-    void handle(Message<Object> message) {
+    public void handle(Message<Object> message) {
         boolean asRecord = "record".equals(message.headers().get("reply"));
         Future.succeededFuture(message.body())
                 .compose(body -> answer(new Request(body), asRecord))
@@ -63,7 +68,7 @@ final class JsonRequests {
     }
 
     /** Holds no pages any longer. */
-    void close() {
+    public void close() {
         pages.close();
     }
 
@@ -143,7 +148,7 @@ final class JsonRequests {
     }
 
     private static @Nullable HttpAddress httpAddress(@Nullable String text) {
-        return text == null ? null : HttpAddress.required(text);
+        return text == null ? null : Arguments.httpAddress(text);
     }
 
     private static Future<JsonObject> done(Future<Void> work) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.service;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.member;
 
+import io.gossip.eventbus.ClusterPublication;
+import io.gossip.eventbus.GossipAddresses;
+import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.local.LocalDelivery;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -10,7 +13,7 @@ import java.util.function.Consumer;
  * Publishes the same as JSON. Publications may be large, and the node must not wait for their JSON: a worker makes it, one
  * after another.
  */
-final class JsonPublications implements Consumer<ClusterPublication> {
+public final class JsonPublications implements Consumer<ClusterPublication> {
     private static final System.Logger LOGGER = System.getLogger(JsonPublications.class.getName());
 
     private final Vertx vertx;
@@ -18,7 +21,7 @@ final class JsonPublications implements Consumer<ClusterPublication> {
     private final GossipAddresses addresses;
 
     /** To be made on the verticle's context. */
-    JsonPublications(Vertx vertx, GossipAddresses addresses) {
+    public JsonPublications(Vertx vertx, GossipAddresses addresses) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         this.addresses = addresses;

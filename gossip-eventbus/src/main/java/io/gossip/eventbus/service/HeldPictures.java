@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.service;
 
+import io.gossip.eventbus.ClusterPicture;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
@@ -14,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * and each is let go when all its readers have come to the end or asked for nothing for a while. Confined to the
  * verticle's context.
  */
-final class HeldPictures {
+public final class HeldPictures {
     /** Different pictures. */
-    static final int MAX_HELD = 16;
+    public static final int MAX_HELD = 16;
 
     /** Readings under way. */
-    static final int MAX_READERS = 1_024;
+    public static final int MAX_READERS = 1_024;
 
     static final long IDLE_MILLIS = 10_000;
 

@@ -1,9 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.service;
 
 import static java.util.Map.entry;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.GossipAddresses;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.HttpAddress;
+import io.gossip.eventbus.KeyList;
+import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.json.JsonParts;
 import io.gossip.eventbus.local.LocalDelivery;
 import io.gossip.eventbus.local.LocalMember;
@@ -33,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Where no member of this Vert.x has the prefix, a program may answer at its address by itself: there, calls become the
  * requests in JSON that a member takes, and replies come as records.
  */
-final class CallingService implements InvocationHandler {
+public final class CallingService implements InvocationHandler {
     /** As long as the event bus waits for a reply. */
     private static final long PATIENCE_SECONDS = 30;
 
@@ -63,7 +69,7 @@ final class CallingService implements InvocationHandler {
         this.condition = condition;
     }
 
-    static GossipService create(Vertx vertx, GossipAddresses addresses, WriteCondition condition) {
+    public static GossipService create(Vertx vertx, GossipAddresses addresses, WriteCondition condition) {
         return (GossipService) Proxy.newProxyInstance(
                 GossipService.class.getClassLoader(),
                 new Class<?>[] {GossipService.class},

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.resolver;
 
+import io.gossip.eventbus.ServiceRegistry;
 import io.vertx.core.net.Address;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,17 +1,34 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.service;
+
+import static io.gossip.eventbus.service.Arguments.requireKey;
+import static io.gossip.eventbus.service.Arguments.target;
+import static io.gossip.eventbus.service.Arguments.text;
 
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.WriteResult;
-import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.VersionedValue;
+import io.gossip.eventbus.BusPicture;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.HttpAddress;
+import io.gossip.eventbus.KeyList;
+import io.gossip.eventbus.MemberList;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.MemberSummary;
+import io.gossip.eventbus.NodeStatus;
+import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.WriteCondition;
+import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.local.LocalMember;
 import io.gossip.eventbus.local.Shown;
 import io.gossip.eventbus.member.NodeMeters;
+import io.gossip.eventbus.member.RunningOptions;
+import io.gossip.eventbus.table.KeyTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
 import io.vertx.core.Future;
@@ -30,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> thread-safe.
  */
-final class NodeService implements GossipService {
+public final class NodeService implements GossipService {
     private static final Duration LEAST_PATIENCE = Duration.ofMillis(1);
 
     private final Vertx vertx;
@@ -39,7 +56,7 @@ final class NodeService implements GossipService {
     private final LocalMember local;
     private final WriteCondition condition;
 
-    NodeService(Vertx vertx, RunningOptions running, LocalMember local) {
+    public NodeService(Vertx vertx, RunningOptions running, LocalMember local) {
         this(vertx, running, local, WriteCondition.NONE);
     }
 
@@ -96,7 +113,7 @@ final class NodeService implements GossipService {
     }
 
     /** What the meters show, at this moment; also of a node that has left. */
-    NodeMeters.Sample sample(ClusterAccess access) {
+    public NodeMeters.Sample sample(ClusterAccess access) {
         boolean ready = running.readiness(access.stats()).ready() && !local.hasLeft();
         return NodeMeters.Sample.of(access, latest().sequence(), ready);
     }
@@ -229,7 +246,7 @@ final class NodeService implements GossipService {
     public Future<Void> serveHttp(@Nullable HttpAddress address) {
         Optional<HttpAddress> told = Optional.ofNullable(address);
         return call(running.host().noted(told), access -> {
-            told.ifPresent(http -> HttpAddress.required(http.toString()));
+            told.ifPresent(http -> Arguments.httpAddress(http.toString()));
             access.setReserved(ReservedKeys.HTTP, told.map(HttpAddress::toString));
             running.host().servesHttp(access, told);
             return null;
@@ -322,21 +339,6 @@ final class NodeService implements GossipService {
         return new WriteReply(result.version(), result.outcome());
     }
 
-    /** The protocol allows an empty key, but no one who asks for it means it. */
-    private static void requireKey(String key) {
-        if (text("key", key).isEmpty()) {
-            throw Refusal.badRequest("\"key\" must not be empty");
-        }
-    }
-
-    /** Programs may pass null all the same. */
-    private static String text(String name, @Nullable String value) {
-        if (value == null) {
-            throw Refusal.badRequest("\"" + name + "\" must be a string, was null");
-        }
-        return value;
-    }
-
     private void require(ClusterAccess access, String key) {
         long generation = access.self().generation();
         long version = version(access, key);
@@ -371,19 +373,6 @@ final class NodeService implements GossipService {
                 .flatMap(ServiceInfo::parse)
                 .map(ServiceInfo::host)
                 .orElseGet(running.host()::usual);
-    }
-
-    private static GossipAddress target(String text) {
-        GossipAddress address;
-        try {
-            address = GossipAddress.parse(text);
-        } catch (IllegalArgumentException malformed) {
-            throw Refusal.badRequest(Refusal.messageOf(malformed));
-        }
-        if (address.isWildcard() || address.port() == 0) {
-            throw Refusal.badRequest("\"address\" must be one to send to, was " + address);
-        }
-        return address;
     }
 
     private static @Nullable Void remove(ClusterAccess access, NodeIdentity member) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport;
+package io.gossip.transport.file;
 
 import io.gossip.transport.log.Failures;
 import io.vertx.core.Vertx;

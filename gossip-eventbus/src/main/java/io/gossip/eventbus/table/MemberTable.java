@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.table;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
+import io.gossip.eventbus.MemberPicture;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -18,8 +19,8 @@ import java.util.function.Predicate;
  *
  * <p><b>Threads:</b> immutable.
  */
-final class MemberTable extends AbstractList<MemberPicture> implements RandomAccess {
-    static final int CHUNK = 64;
+public final class MemberTable extends AbstractList<MemberPicture> implements RandomAccess {
+    public static final int CHUNK = 64;
 
     private final MemberPicture[][] chunks; // all but the last are full
     private final int size;
@@ -30,7 +31,7 @@ final class MemberTable extends AbstractList<MemberPicture> implements RandomAcc
     }
 
     /** Copies the members, each identity once, in any order. */
-    static MemberTable of(List<MemberPicture> members) {
+    public static MemberTable of(List<MemberPicture> members) {
         MemberPicture[] sorted = members.toArray(new MemberPicture[0]);
         Arrays.sort(sorted, Comparator.comparing(MemberPicture::identity));
         MemberPicture[][] chunks = new MemberPicture[(sorted.length + CHUNK - 1) / CHUNK][];
@@ -41,7 +42,7 @@ final class MemberTable extends AbstractList<MemberPicture> implements RandomAcc
     }
 
     /** The table with another picture of a member that it has. */
-    MemberTable with(int index, MemberPicture member) {
+    public MemberTable with(int index, MemberPicture member) {
         if (get(index) == member) {
             return this;
         }
@@ -64,7 +65,7 @@ final class MemberTable extends AbstractList<MemberPicture> implements RandomAcc
     }
 
     /** Where a member stands; negative if it is not there. */
-    int indexOf(NodeIdentity identity) {
+    public int indexOf(NodeIdentity identity) {
         int at = firstIndex(member -> member.identity().compareTo(identity) >= 0);
         return at < size && get(at).identity().equals(identity) ? at : -1;
     }
@@ -73,7 +74,7 @@ final class MemberTable extends AbstractList<MemberPicture> implements RandomAcc
      * The member that a name means: of several generations the live one, or else the highest. The highest alone would do if
      * clocks were never set back.
      */
-    Optional<MemberPicture> named(String nodeId) {
+    public Optional<MemberPicture> named(String nodeId) {
         int from = firstIndex(member -> Utf8.compare(member.identity().nodeId(), nodeId) >= 0);
         int to = firstIndex(member -> Utf8.compare(member.identity().nodeId(), nodeId) > 0);
         return subList(from, to).stream().reduce((low, high) -> low.isLive() && !high.isLive() ? low : high);

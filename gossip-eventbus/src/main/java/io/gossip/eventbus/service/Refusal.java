@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.service;
 
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.store.NotStoredException;

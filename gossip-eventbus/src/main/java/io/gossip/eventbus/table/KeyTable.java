@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.table;
 
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.Utf8;
@@ -24,9 +24,9 @@ import java.util.function.IntPredicate;
  *
  * <p><b>Threads:</b> immutable.
  */
-final class KeyTable {
-    static final int MAX_CHUNK = 512;
-    static final KeyTable EMPTY = new KeyTable(List.of(), 0);
+public final class KeyTable {
+    public static final int MAX_CHUNK = 512;
+    public static final KeyTable EMPTY = new KeyTable(List.of(), 0);
     private static final int UNKNOWN = -1;
     private static final int NEW_CHUNK = MAX_CHUNK / 2;
 
@@ -47,7 +47,7 @@ final class KeyTable {
      * A table of entries that stand in UTF-8 order of their keys, each key once; {@linkplain ReservedKeys#isSecret secrets}
      * are left out. The list must not change.
      */
-    static KeyTable of(List<KeyMutation> entries) {
+    public static KeyTable of(List<KeyMutation> entries) {
         int from = firstNotBelow(entries, 0, ReservedKeys.PREFIX);
         int to = firstIndex(
                 from,
@@ -69,7 +69,7 @@ final class KeyTable {
     }
 
     /** The table after these changes, given in version order: the last change of a key counts. */
-    KeyTable with(List<KeyChange> changes) {
+    public KeyTable with(List<KeyChange> changes) {
         if (changes.isEmpty()) {
             return this;
         }
@@ -111,17 +111,17 @@ final class KeyTable {
         return Math.max(0, behind - 1);
     }
 
-    Optional<KeyMutation> find(String key) {
+    public Optional<KeyMutation> find(String key) {
         int at = firstIndex(0, size(), index -> Utf8.compare(entry(index).key(), key) >= 0);
         return at < size() && entry(at).key().equals(key) ? Optional.of(entry(at)) : Optional.empty();
     }
 
-    int size() {
+    public int size() {
         return starts[chunks.size()];
     }
 
     /** Visible keys, reserved ones not counted. The first call on a table made from a list looks at every entry. */
-    int shown() {
+    public int shown() {
         int known = shown;
         if (known == UNKNOWN) {
             known = 0;
@@ -134,7 +134,7 @@ final class KeyTable {
     }
 
     /** All entries as an unmodifiable view. */
-    List<KeyMutation> entries() {
+    public List<KeyMutation> entries() {
         return new AbstractList<>() {
             @Override
             public KeyMutation get(int index) {
@@ -149,7 +149,7 @@ final class KeyTable {
     }
 
     /** The entries whose keys begin with a prefix, which stand side by side in UTF-8 order. */
-    List<KeyMutation> entries(String prefix) {
+    public List<KeyMutation> entries(String prefix) {
         int from = firstIndex(0, size(), at -> Utf8.compare(entry(at).key(), prefix) >= 0);
         int to = firstIndex(from, size(), at -> !entry(at).key().startsWith(prefix));
         return entries().subList(from, to);
@@ -229,7 +229,7 @@ final class KeyTable {
     }
 
     /** Whether a reader is shown an entry: a tombstone never, a reserved key only who asks for them. */
-    static boolean isVisible(KeyMutation entry, boolean reserved) {
+    public static boolean isVisible(KeyMutation entry, boolean reserved) {
         return entry.status() != EntryStatus.TOMBSTONE && (reserved || !ReservedKeys.isReserved(entry.key()));
     }
 

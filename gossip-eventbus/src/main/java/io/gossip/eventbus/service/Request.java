@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.service;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.json.JsonParts;
 import io.vertx.core.json.JsonObject;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +54,10 @@ final class Request {
 
     /** What must be so for a write to happen. */
     WriteCondition condition() {
-        return checked(() -> WriteCondition.of(body));
+        return checked(() -> new WriteCondition(
+                has("if_generation") ? JsonParts.unsigned(body, "if_generation") : null,
+                has("if_version_in") ? JsonParts.unsignedSet(body, "if_version_in") : null,
+                has("if_version_not_in") ? JsonParts.unsignedSet(body, "if_version_not_in") : Set.of()));
     }
 
     NodeIdentity identity(String field) {

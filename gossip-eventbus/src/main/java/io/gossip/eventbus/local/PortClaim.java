@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.local;
 
 import io.gossip.transport.HostPort;
 import io.vertx.core.Vertx;

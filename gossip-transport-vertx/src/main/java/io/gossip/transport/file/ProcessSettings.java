@@ -1,20 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport;
+package io.gossip.transport.file;
 
-import io.gossip.transport.file.ConfigFile;
-import io.gossip.transport.file.ConfigKey;
-import io.gossip.transport.file.ConfigKeys;
-import io.gossip.transport.file.FileContent;
-import io.gossip.transport.file.Origin;
-import io.gossip.transport.file.Setting;
-import io.gossip.transport.file.TypedText;
-import io.gossip.transport.file.ValueForm;
 import io.gossip.transport.log.Failures;
 import io.gossip.transport.option.DurationText;
 import io.gossip.transport.option.EnvironmentText;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
+import io.gossip.transport.option.OptionTable;
 import io.gossip.transport.option.Word;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -35,31 +28,35 @@ import java.util.TreeSet;
  * else the environment variable {@code GOSSIP_SEED}, else the key {@code seed} of the file that {@code gossip.config} or {@code
  * GOSSIP_CONFIG} names, and so on, by the names and with the forms that the command line has.
  */
-final class ProcessSettings {
+public final class ProcessSettings {
     private static final String PROPERTY = "gossip.";
     private static final String FILE = "config";
-    private static final ConfigKeys KEYS = new ConfigKeys(
-            NodeOptionTable.OPTIONS.options().stream().map(ProcessSettings::key).toList(), Map.of());
 
     private static final System.Logger LOG = System.getLogger(ProcessSettings.class.getName());
 
-    private ProcessSettings() {}
+    private final OptionTable table;
+    private final ConfigKeys keys;
+
+    public ProcessSettings(OptionTable table) {
+        this.table = table;
+        keys = new ConfigKeys(table.options().stream().map(this::key).toList(), Map.of());
+    }
 
     /**
      * Reads the options.
      *
      * @param properties as of the system
      * @param environment as of the system; what is empty there is not set
-     * @return what is set, the rest by default
+     * @return what is set, by the names of the options
      * @throws IllegalArgumentException naming all that is wrong, by property, variable or line of the file
      */
-    static GossipNodeOptions read(Properties properties, Map<String, String> environment) {
+    public JsonObject read(Properties properties, Map<String, String> environment) {
         String fileOfEnvironment = EnvironmentText.unquoted(environment.getOrDefault(ConfigKeys.variable(FILE), ""));
         FileContent file = file(properties.getProperty(PROPERTY + FILE, fileOfEnvironment));
         List<String> problems = new ArrayList<>(file.problems());
         JsonObject json = new JsonObject();
-        for (Option<?> option : NodeOptionTable.OPTIONS.options()) {
-            ConfigKey key = KEYS.find(NodeOptionTable.OPTIONS.setting(option)).orElseThrow();
+        for (Option<?> option : table.options()) {
+            ConfigKey key = keys.find(table.setting(option)).orElseThrow();
             setting(key, properties, environment, file).ifPresent(setting -> {
                 List<String> mistakes = setting.mistakes(text -> refusal(option.form(), text));
                 mistakes.forEach(why -> problems.addAll(setting.refused(why).problems()));
@@ -72,11 +69,11 @@ final class ProcessSettings {
             throw new IllegalArgumentException(String.join("; ", problems));
         }
         misspelt(properties, environment).forEach(told -> LOG.log(System.Logger.Level.WARNING, told));
-        return new GossipNodeOptions(json);
+        return json;
     }
 
     /** What looks much like a setting and is none; other things may have names of their own that begin as ours do. */
-    static List<String> misspelt(Properties properties, Map<String, String> environment) {
+    public List<String> misspelt(Properties properties, Map<String, String> environment) {
         List<String> told = new ArrayList<>();
         for (String name : new TreeSet<>(properties.stringPropertyNames())) {
             if (name.startsWith(PROPERTY)) {
@@ -96,8 +93,8 @@ final class ProcessSettings {
         return told;
     }
 
-    private static Optional<ConfigKey> meant(String name) {
-        return name.equals(FILE) || KEYS.find(name).isPresent() ? Optional.empty() : KEYS.nearest(name);
+    private Optional<ConfigKey> meant(String name) {
+        return name.equals(FILE) || keys.find(name).isPresent() ? Optional.empty() : keys.nearest(name);
     }
 
     /** What the strongest source says. */
@@ -118,13 +115,13 @@ final class ProcessSettings {
                         key, TypedText.values(key, variable), new Origin(Origin.Kind.ENVIRONMENT, key.variable())));
     }
 
-    private static ConfigKey key(Option<?> option) {
-        String setting = NodeOptionTable.OPTIONS.setting(option);
+    private ConfigKey key(Option<?> option) {
+        String setting = table.setting(option);
         return new ConfigKey(
                 setting,
                 "--" + setting,
                 ConfigKeys.variable(setting),
-                option.equals(NodeOptionTable.SEED_NODES) ? ConfigKey.Shape.LIST : ConfigKey.Shape.ONE,
+                option.form().isList() ? ConfigKey.Shape.LIST : ConfigKey.Shape.ONE,
                 ValueForm.of(option.form()),
                 option.form() instanceof Word<?> word
                         ? List.copyOf(word.constants().keySet())
@@ -134,9 +131,9 @@ final class ProcessSettings {
                 false);
     }
 
-    private static FileContent file(String name) {
+    private FileContent file(String name) {
         try {
-            return name.isBlank() ? FileContent.empty() : ConfigFile.read(Path.of(name), KEYS);
+            return name.isBlank() ? FileContent.empty() : ConfigFile.read(Path.of(name), keys);
         } catch (IOException | InvalidPathException unreadable) {
             throw new IllegalArgumentException("cannot read " + name + ": " + reason(unreadable), unreadable);
         }

@@ -1,8 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.service;
 
 import io.gossip.core.state.KeyMutation;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.KeyList;
+import io.gossip.eventbus.MemberList;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.MemberSummary;
 import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.json.PictureJson;
+import io.gossip.eventbus.table.KeyTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus;
+package io.gossip.eventbus.member;
 
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.Readiness;
+import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.ServiceOffer;
+import io.gossip.eventbus.ServiceTypes;
 import io.gossip.eventbus.local.Undo;
-import io.gossip.eventbus.member.ReadinessRule;
-import io.gossip.eventbus.member.ServiceHost;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
@@ -20,59 +23,61 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The options in force of a member that runs, and how they give way to others. Confined, except {@link #inForce}. */
-final class RunningOptions {
+public final class RunningOptions {
     private static final System.Logger LOGGER = System.getLogger(RunningOptions.class.getName());
 
     private final GossipNode node;
     private final boolean ownsNode;
     private final ServiceTypes types;
     private final ServiceHost host;
-    private final long startNanos;
+    private final BiFunction<GossipOptions, GossipOptions, List<Option<?>>> differences;
+    private final long startNanos = System.nanoTime();
     private volatile GossipOptions inForce; // never changed once it is here
     private Future<?> pending = Future.succeededFuture();
 
     /** {@code ownsNode} is false if somebody else has started the node. */
-    RunningOptions(
+    public RunningOptions(
             GossipNode node,
             boolean ownsNode,
             ServiceTypes types,
             ServiceHost host,
-            long startNanos,
-            GossipOptions options) {
+            GossipOptions options,
+            BiFunction<GossipOptions, GossipOptions, List<Option<?>>> differences) {
         this.node = node;
         this.ownsNode = ownsNode;
         this.types = types;
         this.host = host;
-        this.startNanos = startNanos;
+        this.differences = differences;
         this.inForce = options;
     }
 
-    GossipNode node() {
+    public GossipNode node() {
         return node;
     }
 
-    boolean ownsNode() {
+    public boolean ownsNode() {
         return ownsNode;
     }
 
-    ServiceTypes types() {
+    public ServiceTypes types() {
         return types;
     }
 
-    ServiceHost host() {
+    public ServiceHost host() {
         return host;
     }
 
     /** Whether the node may be relied on now. */
-    Readiness readiness(EngineStats stats) {
+    public Readiness readiness(EngineStats stats) {
         return ReadinessRule.of(node, inForce.getReadyTimeoutMillis(), startNanos)
                 .judge(stats, node.health(), System.nanoTime());
     }
 
-    GossipOptions inForce() {
+    public GossipOptions inForce() {
         return new GossipOptions(inForce).setNode(node.options());
     }
 
@@ -84,7 +89,7 @@ final class RunningOptions {
     }
 
     /** What a change would do; throws what would make it fail. From any thread. */
-    Reconfiguration preview(GossipOptions wanted) {
+    public Reconfiguration preview(GossipOptions wanted) {
         return plan(ours(wanted)).outcome();
     }
 
@@ -107,7 +112,7 @@ final class RunningOptions {
      * One change after another: each starts from what the one before it left. Should the node not get back what it had when
      * the keys cannot be written, the log has that as an error and the failure has why among what it suppressed.
      */
-    Future<Reconfiguration> change(GossipOptions wanted) {
+    public Future<Reconfiguration> change(GossipOptions wanted) {
         Future<Reconfiguration> changed = pending.transform(before -> changeNow(ours(wanted)));
         pending = changed;
         return changed;
@@ -135,7 +140,7 @@ final class RunningOptions {
     }
 
     /** Has a node that goes on no longer say what it says because of us. */
-    Future<Void> withdraw() {
+    public Future<Void> withdraw() {
         Set<String> keys = new LinkedHashSet<>(inForce.getInitialKeyValues().keySet());
         keys.add(ServiceInfo.KEY);
         return node.withState(access -> {
@@ -183,8 +188,8 @@ final class RunningOptions {
     private Reconfiguration outcome(GossipOptions wanted) {
         List<String> applied = new ArrayList<>();
         List<String> needRestart = new ArrayList<>();
-        for (Option<?> option : inForce.differences(wanted)) {
-            boolean live = option.isLive() && (!option.equals(GossipOptions.SERVICE) || isKnown(wanted.getService()));
+        for (Option<?> option : differences.apply(inForce, wanted)) {
+            boolean live = option.isLive() && (!option.name().equals("service") || isKnown(wanted.getService()));
             (live ? applied : needRestart).add(option.name());
         }
         return new Reconfiguration(applied, needRestart);
@@ -219,7 +224,12 @@ final class RunningOptions {
     }
 
     private String serviceKey(ServiceOffer offer, ServiceTypes known) {
-        return GossipVerticle.service(offer, node.self().gossipAddress().toString(), known)
+        return serviceKey(offer, node.self().gossipAddress().toString(), known);
+    }
+
+    /** The value of the key by which a service is offered; throws if there can be no such service. */
+    public static String serviceKey(ServiceOffer offer, String defaultHost, ServiceTypes known) {
+        return known.service(offer.type(), offer.shard(), offer.host() == null ? defaultHost : offer.host())
                 .toJson()
                 .encode();
     }
