@@ -76,6 +76,7 @@
               <exclude>io.gossip.core.member</exclude>
               <exclude>io.gossip.core.outgoing</exclude>
               <exclude>io.gossip.core.report</exclude>
+              <exclude>io.gossip.core.signed</exclude>
               <exclude>io.gossip.core.trust</exclude>
             </excludes>
           </parameter>

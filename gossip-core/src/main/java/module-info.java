@@ -13,5 +13,6 @@ module io.gossip.core {
     exports io.gossip.core.admission;
     exports io.gossip.core.message;
     exports io.gossip.core.wire;
+    exports io.gossip.core.signature;
     exports io.gossip.core.engine;
 }

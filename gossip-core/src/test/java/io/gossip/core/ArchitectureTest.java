@@ -30,16 +30,19 @@ class ArchitectureTest {
             "message",
             "bytes",
             "wire",
+            "signature",
             "report",
             "member",
             "trust",
             "detection",
             "life",
             "outgoing",
+            "signed",
             "engine");
 
     /** They speak in the engine's settings, effects and totals, which stand beside the engine for those who embed it. */
-    private static final Set<String> ROOMS_OF_THE_ENGINE = Set.of("report", "member", "trust", "life", "outgoing");
+    private static final Set<String> ROOMS_OF_THE_ENGINE =
+            Set.of("report", "member", "trust", "life", "outgoing", "signed");
 
     /** Addresses are values; everything else in java.net opens something. */
     private static final Set<String> NETWORK_VALUES = Set.of(

@@ -59,7 +59,8 @@ public sealed interface Effect {
 
     /**
      * Something is to be done later: hand in {@link Input.Woken} after a time. Only produced when {@link
-     * GossipConfig#pushPause} is above 0, for a {@link GossipConfig#quickStart}, or for an {@link Input.KnowledgeAwaited}.
+     * GossipConfig#pushPause} is above 0, for a {@link GossipConfig#quickStart}, where signatures are required, or for an
+     * {@link Input.KnowledgeAwaited}.
      *
      * @param delayNanos the time, ns, above 0
      */
@@ -117,7 +118,9 @@ public sealed interface Effect {
             /** A member claimed something that cannot be believed (heartbeat or version jump). */
             IMPLAUSIBLE_CLAIM,
             /** The user's extra liveness predicate threw; the node counts as not passing. */
-            PREDICATE_FAILED
+            PREDICATE_FAILED,
+            /** The state of a live member lacks the fitting signature of a trusted signer. */
+            NOT_BELIEVED
         }
     }
 }

@@ -147,7 +147,7 @@ final class EngineAccess implements ClusterAccess {
             if (member == null) {
                 listed.add(new MemberSnapshot(node.snapshot(), MemberState.LIVE));
             } else if (!member.unlisted) {
-                listed.add(new MemberSnapshot(node.snapshot(), member.state));
+                listed.add(new MemberSnapshot(member.shown().snapshot(), member.state));
             }
         }
         return new ClusterSnapshot(members.config().clusterId(), members.self.identity(), listed, rounds.seedNodes());
@@ -214,7 +214,8 @@ final class EngineAccess implements ClusterAccess {
                 silence < 0 ? OptionalLong.empty() : OptionalLong.of(silence),
                 Double.isNaN(timeout) ? OptionalLong.empty() : OptionalLong.of((long) timeout),
                 member.isLive() ? OptionalLong.empty() : OptionalLong.of(Math.max(0, removedIn)),
-                members.heartbeats.believed(slot));
+                members.heartbeats.believed(slot),
+                Optional.ofNullable(member.notBelieved));
     }
 
     @Override
@@ -267,7 +268,7 @@ final class EngineAccess implements ClusterAccess {
     private @Nullable NodeState listed(NodeIdentity identity) {
         Member member = members.find(identity);
         if (member != null) {
-            return member.unlisted ? null : member.node;
+            return member.unlisted ? null : member.shown();
         }
         return identity.equals(members.self.identity()) ? members.self : null;
     }

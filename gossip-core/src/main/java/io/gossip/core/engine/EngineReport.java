@@ -30,7 +30,7 @@ final class EngineReport {
             if (member.unlisted) {
                 continue;
             }
-            keys += member.node.visibleKeys();
+            keys += member.shown().visibleKeys();
             switch (member.state) {
                 case LIVE -> live++;
                 case DEAD -> dead++;

@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
+import static io.gossip.core.engine.Bounds.between;
+import static io.gossip.core.engine.Bounds.require;
+
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.member.Abilities;
+import io.gossip.core.signature.SignatureRules;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.state.SharedInstances;
 import io.gossip.core.wire.ProtocolVersion;
@@ -43,7 +47,8 @@ public final class GossipConfig {
 
     /**
      * Checks that a running engine can go over to another configuration: identity, cluster id, profile, max datagram
-     * bytes, solicited answers only, liveness predicate and shared instances are for life.
+     * bytes, solicited answers only, liveness predicate, shared instances, the form of signatures and whether they are
+     * required are for life.
      *
      * @throws IllegalArgumentException naming the first setting that differs
      */
@@ -55,6 +60,11 @@ public final class GossipConfig {
         requireSame("solicited answers only", solicitedAnswersOnly(), wanted.solicitedAnswersOnly());
         requireSame("liveness predicate", livenessPredicate(), wanted.livenessPredicate());
         requireSame("shared instances", sharedInstances(), wanted.sharedInstances());
+        requireSame("signature form", signatures().form(), wanted.signatures().form());
+        requireSame(
+                "signatures required",
+                signatures().areRequired(),
+                wanted.signatures().areRequired());
     }
 
     /**
@@ -63,7 +73,7 @@ public final class GossipConfig {
      * @throws RefusedWriteException if it must not
      */
     public void requireWritable(String key, String value) {
-        WriteRules.checkUserKey(key);
+        WriteRules.checkUserKey(key, this);
         new WriteRules(this).checkEntry(key, value);
     }
 
@@ -192,6 +202,11 @@ public final class GossipConfig {
         return settings.sharedInstances;
     }
 
+    /** {@return how state is signed, and whose is believed} */
+    public SignatureRules signatures() {
+        return settings.signatures;
+    }
+
     /** Collects settings. <b>Threads:</b> confined. */
     public static final class Builder implements Cloneable {
         private final NodeIdentity self;
@@ -215,6 +230,7 @@ public final class GossipConfig {
         private boolean solicitedAnswersOnly;
         private @Nullable Predicate<NodeSnapshot> livenessPredicate;
         private @Nullable SharedInstances sharedInstances;
+        private SignatureRules signatures = SignatureRules.DEFAULT;
 
         private Builder(NodeIdentity self, String clusterId) {
             this.self = self;
@@ -362,6 +378,12 @@ public final class GossipConfig {
             return this;
         }
 
+        /** How state is signed, and whose is believed; default: everybody's. */
+        public Builder signatures(SignatureRules value) {
+            signatures = value;
+            return this;
+        }
+
         /** {@return the configuration} */
         public GossipConfig build() {
             int needed = 2 * self.wireLength() + Utf8.length(clusterId) + 128;
@@ -370,26 +392,6 @@ public final class GossipConfig {
                     "max datagram bytes must be at least " + needed + " with this node id and cluster id, was "
                             + maxDatagramBytes);
             return new GossipConfig(copy());
-        }
-
-        private static Duration between(String name, Duration value, Duration least, Duration most) {
-            require(
-                    value.compareTo(least) >= 0 && value.compareTo(most) <= 0,
-                    name + " must be between " + least + " and " + most + ", was " + value);
-            return value;
-        }
-
-        private static long between(String name, long value, long least, long most) {
-            require(
-                    value >= least && value <= most,
-                    name + " must be between " + least + " and " + most + ", was " + value);
-            return value;
-        }
-
-        private static void require(boolean holds, String message) {
-            if (!holds) {
-                throw new IllegalArgumentException(message);
-            }
         }
     }
 }

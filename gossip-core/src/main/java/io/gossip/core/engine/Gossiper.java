@@ -8,6 +8,8 @@ import io.gossip.core.message.Message;
 import io.gossip.core.outgoing.Outgoing;
 import io.gossip.core.report.Counters;
 import io.gossip.core.report.Effects;
+import io.gossip.core.signed.Beliefs;
+import io.gossip.core.signed.OwnSignature;
 import io.gossip.core.trust.Admission;
 import io.gossip.core.trust.Solicited;
 import io.gossip.core.trust.StateBounds;
@@ -16,6 +18,7 @@ import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.Malformed;
 import io.gossip.core.wire.MessageCodec;
+import java.security.KeyPair;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +50,8 @@ public final class Gossiper {
     private MessageCodec codec;
     private final Members members;
     private final OwnState ownState;
+    private final OwnSignature signature;
+    private final Beliefs beliefs;
     private final Initiation initiation;
     private final Push push;
     private final Receipts receipts;
@@ -66,6 +71,21 @@ public final class Gossiper {
      * @throws RefusedWriteException if an initial key must not be accepted
      */
     public Gossiper(GossipConfig config, Map<String, String> initialKeyValues, RandomGenerator random, long nowNanos) {
+        this(config, null, initialKeyValues, random, nowNanos);
+    }
+
+    /**
+     * A node that signs its state; else as {@link #Gossiper(GossipConfig, Map, RandomGenerator, long)}.
+     *
+     * @param identityKey a pair of Ed25519; null to sign nothing
+     * @throws IllegalArgumentException if it is of another kind
+     */
+    public Gossiper(
+            GossipConfig config,
+            @Nullable KeyPair identityKey,
+            Map<String, String> initialKeyValues,
+            RandomGenerator random,
+            long nowNanos) {
         this.codec = new MessageCodec(config.maxStreamBytes(), identities);
         this.members = new Members(config, effects);
         Solicited solicited = new Solicited(members::config);
@@ -103,7 +123,10 @@ public final class Gossiper {
                 catchUp,
                 random);
         this.report = new EngineReport(members, admission, liveness, counters);
+        this.signature = new OwnSignature(members, effects, identityKey, ownState::written);
+        this.beliefs = new Beliefs(members, effects);
         initialKeyValues.forEach((key, value) -> ownState.set(key, value, nowNanos));
+        signature.renew(nowNanos);
         ownState.beat();
         effects.drain(); // nobody could have read what these changes replace
     }
@@ -130,17 +153,19 @@ public final class Gossiper {
      */
     public List<Effect> handle(Input input, long nowNanos) {
         effects.begin(nowNanos);
+        signature.renew(nowNanos);
         if (input instanceof Input.Received received) {
             receive(received.datagram(), received.source(), nowNanos);
         } else if (input instanceof Input.RoundDue) {
             push.roundBegins();
             exchange.roundBegins();
+            beliefs.roundBegins(nowNanos);
             rounds.run(nowNanos);
         } else if (input instanceof Input.Woken) {
             effects.woken();
             rounds.due(nowNanos);
         } else if (input instanceof Input.KnowledgeAwaited awaited) {
-            receipts.await(awaited, nowNanos);
+            receipts.await(signature.including(awaited), nowNanos);
         } else if (input instanceof Input.GossipRequested requested) {
             rounds.request(requested.target(), nowNanos);
         } else if (input instanceof Input.ProcessGone gone) {
@@ -153,6 +178,7 @@ public final class Gossiper {
             reconfigure(changed.config(), nowNanos);
         } else if (input instanceof Input.LeaveRequested) {
             ownState.setReserved(ReservedKeys.STATE, Optional.of(ReservedKeys.LEAVING), nowNanos);
+            signature.renew(nowNanos);
             rounds.farewell(nowNanos);
         } else {
             throw new AssertionError("unhandled input: " + input);
@@ -180,6 +206,11 @@ public final class Gossiper {
     }
 
     private List<Effect> stepEnds(long nowNanos) {
+        beliefs.stepEnds(nowNanos);
+        if (signature.putOff(nowNanos)) {
+            return effects.drain();
+        }
+        signature.renew(nowNanos);
         push.stepEnds(nowNanos);
         receipts.stepEnds(nowNanos);
         return effects.drain();
@@ -208,6 +239,7 @@ public final class Gossiper {
             codec = new MessageCodec(wanted.maxStreamBytes(), identities);
         }
         members.reconfigure(wanted, nowNanos);
+        beliefs.reconfigured(nowNanos);
         if (members.self.get(ReservedKeys.CAN) != null) {
             ownState.setReserved(ReservedKeys.CAN, Optional.of(wanted.abilities()), nowNanos);
         }

@@ -51,12 +51,12 @@ final class OwnState {
     }
 
     WriteResult set(String key, String value, long nowNanos) {
-        WriteRules.checkUserKey(key);
+        WriteRules.checkUserKey(key, config.get());
         return write(key, value, () -> node.set(key, value, nowNanos));
     }
 
     WriteResult setWithTtl(String key, String value, long nowNanos) {
-        WriteRules.checkUserKey(key);
+        WriteRules.checkUserKey(key, config.get());
         return write(key, value, () -> node.setWithTtl(key, value, nowNanos));
     }
 
@@ -70,17 +70,17 @@ final class OwnState {
     }
 
     WriteResult delete(String key, long nowNanos) {
-        WriteRules.checkUserKey(key);
+        WriteRules.checkUserKey(key, config.get());
         return change(key, node.delete(key, nowNanos));
     }
 
     WriteResult deleteAfterTtl(String key, long nowNanos) {
-        WriteRules.checkUserKey(key);
+        WriteRules.checkUserKey(key, config.get());
         return change(key, node.deleteAfterTtl(key, nowNanos));
     }
 
     WriteResult touch(String key, long nowNanos) {
-        WriteRules.checkUserKey(key);
+        WriteRules.checkUserKey(key, config.get());
         return change(key, node.touch(key, nowNanos));
     }
 
@@ -99,14 +99,18 @@ final class OwnState {
 
     private WriteResult change(String key, Optional<KeyChange> change) {
         if (change.isPresent()) {
-            report(false, List.of(change.get()));
-            push.grew(node, change.get().version() - 1, null);
+            written(change.get());
             return new WriteResult(Outcome.UPDATED, change.get().version());
         }
         VersionedValue present = node.get(key);
         return present != null && isVisible(present)
                 ? new WriteResult(Outcome.UNCHANGED, present.version())
                 : new WriteResult(Outcome.ABSENT, 0);
+    }
+
+    void written(KeyChange change) {
+        report(false, List.of(change));
+        push.grew(node, change.version() - 1, null);
     }
 
     private static boolean isVisible(@Nullable VersionedValue value) {

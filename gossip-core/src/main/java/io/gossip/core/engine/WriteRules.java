@@ -21,11 +21,14 @@ final class WriteRules {
         this.sparesRustPeers = config.profile() == Profile.INTEROP;
     }
 
-    static void checkUserKey(String key) {
+    static void checkUserKey(String key, GossipConfig config) {
         if (ReservedKeys.isReserved(key)) {
             throw new RefusedWriteException(
                     Reason.RESERVED,
                     "key '" + shown(key) + "' starts with '" + ReservedKeys.PREFIX + "', which is reserved");
+        }
+        if (key.equals(config.signatures().form().key())) {
+            throw new RefusedWriteException(Reason.RESERVED, "key '" + key + "' is reserved for the node's signature");
         }
     }
 

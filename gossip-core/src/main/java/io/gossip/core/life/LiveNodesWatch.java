@@ -41,7 +41,8 @@ public final class LiveNodesWatch {
         for (NodeState node : members.cluster.inOrder()) {
             Member member = members.find(node.identity());
             if (member == null || member.isLive()) {
-                maxVersions.put(node, node.maxVersion());
+                NodeState shown = member == null ? node : member.shown();
+                maxVersions.put(shown, shown.maxVersion());
             }
         }
         if (!maxVersions.equals(published)) {

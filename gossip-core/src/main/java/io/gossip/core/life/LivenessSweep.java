@@ -54,7 +54,7 @@ public final class LivenessSweep {
             boolean mayBeOld = member.sharesNodeId;
             member.retired = mayBeOld && (isOlderThan(identity, successor) || isOlderThan(identity, self));
             judge(member, phi, phi <= phiThreshold, nowNanos);
-            if (mayBeOld && member.isLive()) {
+            if (mayBeOld && member.isLive() && member.maySucceed()) {
                 successor = identity;
                 successorOfSelf |= isOlderThan(self, identity);
             }

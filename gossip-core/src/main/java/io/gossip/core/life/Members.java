@@ -17,7 +17,6 @@ import io.gossip.core.member.MemberIndex;
 import io.gossip.core.report.Effects;
 import io.gossip.core.state.ClusterState;
 import io.gossip.core.state.KeyChange;
-import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.state.VersionedValue;
@@ -26,7 +25,6 @@ import io.gossip.core.trust.BelievedHeartbeats;
 import io.gossip.core.trust.SourceTrust;
 import io.gossip.core.trust.Strangers;
 import io.gossip.core.trust.ToldHeartbeats;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
@@ -144,6 +142,7 @@ public final class Members implements Admission.Roster {
     public Member admit(NodeIdentity identity, Member.Origin origin, long heartbeat, long nowNanos) {
         deadNodes.forget(identity);
         Member member = new Member(cluster.create(identity), origin, nowNanos);
+        member.believed = config.signatures().areRequired() ? new NodeState(identity) : null;
         index.add(member);
         detector.begin(member.slot());
         heartbeats.start(member.slot(), heartbeat);
@@ -214,12 +213,14 @@ public final class Members implements Admission.Roster {
         List<Member> others = namesakes.of(member);
         boolean isReplaced = Namesakes.isOlder(member.identity(), self.identity())
                 || others.stream()
-                        .anyMatch(other -> other.isLive() && Namesakes.isOlder(member.identity(), other.identity()));
+                        .anyMatch(other -> other.isLive()
+                                && other.maySucceed()
+                                && Namesakes.isOlder(member.identity(), other.identity()));
         if (isReplaced) {
             return;
         }
         for (Member other : others) {
-            if (other.isLive() && Namesakes.isOlder(other.identity(), member.identity())) {
+            if (other.isLive() && member.maySucceed() && Namesakes.isOlder(other.identity(), member.identity())) {
                 other.retired = true;
                 becomeDead(other, nowNanos);
             }
@@ -292,7 +293,7 @@ public final class Members implements Admission.Roster {
     }
 
     private void noticeGoodbye(Member member, long nowNanos) {
-        VersionedValue state = member.node.get(ReservedKeys.STATE);
+        VersionedValue state = member.shown().get(ReservedKeys.STATE);
         if (state == null || state.isDeleted() || !state.value().equals(ReservedKeys.LEAVING)) {
             if (member.leaving) {
                 lapseGoodbye(member);
@@ -346,13 +347,9 @@ public final class Members implements Admission.Roster {
         member.unlisted = false;
         listingVersion++;
         effects.changed(new ClusterEvent.MemberJoined(member.identity()));
-        NodeSnapshot now = member.node.snapshot();
-        List<KeyChange> all = new ArrayList<>();
-        for (KeyMutation entry : now.entries()) {
-            all.add(KeyChange.of(entry));
-        }
-        effects.changed(
-                new ClusterEvent.KeysChanged(member.identity(), true, now.maxVersion(), now.lastGcVersion(), all));
+        NodeSnapshot now = member.shown().snapshot();
+        List<KeyChange> all = now.entries().stream().map(KeyChange::of).toList();
+        effects.show(new ClusterEvent.KeysChanged(member.identity(), true, now.maxVersion(), now.lastGcVersion(), all));
     }
 
     /** Forgets a member for good, but for its last heartbeat. */

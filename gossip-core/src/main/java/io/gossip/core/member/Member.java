@@ -23,6 +23,12 @@ public final class Member {
     public record Goodbye(long version, long learntNanos) {}
 
     public final NodeState node;
+    /** Its state as a trusted signer signed it last; null where no signatures are required. */
+    public @Nullable NodeState believed;
+    /** The public key of that signer; null while nothing of it is believed. */
+    public @Nullable String signer;
+    /** What operators are told of a lasting doubt about its state. */
+    public @Nullable String notBelieved;
 
     public Origin origin;
     public MemberState state = MemberState.DEAD;
@@ -91,6 +97,20 @@ public final class Member {
             abilities = Abilities.of(said);
         }
         return abilities;
+    }
+
+    /** Its state as readers may see it. */
+    public NodeState shown() {
+        if (believed == null) {
+            return node;
+        }
+        believed.heartbeat(node.heartbeat());
+        return believed;
+    }
+
+    /** Whether it may retire earlier generations of its node id: anybody can claim a greater one. */
+    public boolean maySucceed() {
+        return believed == null || signer != null;
     }
 
     /** Where the tables that are kept of all members have its row. */

@@ -6,6 +6,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.Utf8;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** What the engine wants done, collected in order during one step. */
 public final class Effects {
@@ -15,6 +16,7 @@ public final class Effects {
     private final NoticeLimit limit = new NoticeLimit();
     private final Alarm alarm = new Alarm();
     private final Counters counters;
+    private Predicate<ClusterEvent> filter = event -> true;
     private long nowNanos;
 
     public Effects(Counters counters) {
@@ -53,7 +55,19 @@ public final class Effects {
         alarm.rings(nowNanos);
     }
 
+    /** Sets who is asked of each change whether readers may hear of it. */
+    public void filter(Predicate<ClusterEvent> passes) {
+        filter = passes;
+    }
+
     public void changed(ClusterEvent event) {
+        if (filter.test(event)) {
+            show(event);
+        }
+    }
+
+    /** Reports a change of believed state, past the filter. */
+    public void show(ClusterEvent event) {
         pending.add(new Effect.Changed(event));
     }
 

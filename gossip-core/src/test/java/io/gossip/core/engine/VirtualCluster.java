@@ -15,8 +15,10 @@ import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.ProtocolVersion;
+import java.security.KeyPair;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +171,9 @@ final class VirtualCluster {
     /** Who knows nothing of V1 and drops it. */
     final Set<GossipAddress> readOnlyV0 = new java.util.HashSet<>();
 
+    /** With what those sign that start from now on, by port. */
+    final Map<Integer, KeyPair> identityKeys = new HashMap<>();
+
     long nowNanos = 1_000_000_000L;
 
     VirtualCluster(long randomSeed) {
@@ -193,7 +198,8 @@ final class VirtualCluster {
         GossipConfig.Builder builder = GossipConfig.builder(new NodeIdentity(id, generation, address(port)), "test")
                 .gossipInterval(INTERVAL)
                 .detector(new DetectorSettings(8.0, 1000, Duration.ofSeconds(10), INTERVAL));
-        Gossiper engine = new Gossiper(settings.apply(builder).build(), keys, new Random(random.nextLong()), nowNanos);
+        Gossiper engine = new Gossiper(
+                settings.apply(builder).build(), identityKeys.get(port), keys, new Random(random.nextLong()), nowNanos);
         Node node = new Node(engine, address(port));
         nodes.put(node.address, node);
         Set<GossipAddress> seeds = new java.util.HashSet<>();

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.signature;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Somebody whose signature makes state believed.
+ *
+ * @param publicKey the 32 bytes of an Ed25519 public key, as hexadecimal digits in lower case
+ * @param nodeId the only node id that it may sign for; empty for any
+ */
+public record TrustedSigner(String publicKey, Optional<String> nodeId) {
+    /** What X.509 puts before the bytes of any such key. */
+    private static final String X509_HEAD = "302a300506032b6570032100";
+
+    private static final String EXPECTED = "must be an Ed25519 public key, 32 bytes in hexadecimal or base64";
+
+    /** Throws an {@link IllegalArgumentException} for what is no such key, without quoting it: it may be the private one. */
+    public TrustedSigner {
+        if (!publicKey.matches("[0-9a-f]{64}")) {
+            throw new IllegalArgumentException(EXPECTED);
+        }
+        if (nodeId.filter(String::isEmpty).isPresent()) {
+            throw new IllegalArgumentException("must have a node id behind its @");
+        }
+        try {
+            verifier(publicKey);
+        } catch (GeneralSecurityException noKey) {
+            throw new IllegalArgumentException(EXPECTED + "; these are no point of the curve", noKey);
+        }
+    }
+
+    /**
+     * Reads {@code KEY} or {@code KEY@NODE-ID}. The key is hexadecimal, base64, or the middle line of a public key in PEM.
+     *
+     * @throws IllegalArgumentException if it is none of these
+     */
+    public static TrustedSigner parse(String text) {
+        String[] parts = text.strip().split("@", 2);
+        String digits = parts[0].matches("[A-Za-z0-9+/]{43}=?|MCow[A-Za-z0-9+/]{55}=?")
+                ? digits(Base64.getDecoder().decode(parts[0]))
+                : parts[0].toLowerCase(Locale.ROOT);
+        return new TrustedSigner(digits, parts.length == 2 ? Optional.of(parts[1]) : Optional.empty());
+    }
+
+    /**
+     * {@return the holder of a key, for any node id}
+     *
+     * @throws IllegalArgumentException if it is not one of Ed25519
+     */
+    public static TrustedSigner of(PublicKey key) {
+        return new TrustedSigner(digits(key.getEncoded()), Optional.empty());
+    }
+
+    private static String digits(byte[] key) {
+        return HexFormat.of().formatHex(key).replaceFirst("^" + X509_HEAD, "");
+    }
+
+    /** {@return whether these are the 64 bytes of its signature of a message} */
+    public boolean signed(byte[] message, byte[] signature) {
+        try {
+            Signature verifier = verifier(publicKey);
+            verifier.update(message);
+            return verifier.verify(signature);
+        } catch (GeneralSecurityException malformed) {
+            return false;
+        }
+    }
+
+    private static Signature verifier(String publicKey) throws GeneralSecurityException {
+        var encoded = new X509EncodedKeySpec(HexFormat.of().parseHex(X509_HEAD + publicKey));
+        Signature verifier = Signature.getInstance("Ed25519");
+        verifier.initVerify(KeyFactory.getInstance("Ed25519").generatePublic(encoded));
+        return verifier;
+    }
+}
