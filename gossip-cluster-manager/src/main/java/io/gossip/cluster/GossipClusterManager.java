@@ -53,6 +53,7 @@ public class GossipClusterManager implements ClusterManager {
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable BusMembers members;
     private volatile @Nullable BusNode bus;
+    private volatile @Nullable BusSecurity security;
     private volatile @Nullable NodeInfo info;
     private volatile @Nullable RegistrationListener registrationListener;
     private volatile @Nullable NodeListener nodeListener;
@@ -127,6 +128,7 @@ public class GossipClusterManager implements ClusterManager {
                 }))
                 .compose(joined -> {
                     bus = joined;
+                    security = BusSecurity.of(owner, joined.node());
                     return joined.announce().compose(said -> meet(joined)).compose(met -> agree(joined.node()));
                 })
                 .onComplete(promise);
@@ -203,6 +205,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void setNodeInfo(NodeInfo own, Completable<Void> promise) {
+        Objects.requireNonNull(security, "join first").verify();
         info = own;
         joined().say(BusKeys.NODE, () -> Optional.of(BusKeys.write(own))).onComplete(promise);
     }

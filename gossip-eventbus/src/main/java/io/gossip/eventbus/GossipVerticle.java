@@ -268,6 +268,7 @@ public class GossipVerticle extends VerticleBase {
             return givenNode == null ? node.close() : serving.withdraw();
         });
         node.termination().onComplete(ended -> member.leave()); // whoever ends it
+        member.protect(node.connectionSecurity());
         member.serve(service);
         Publisher publisher = new Publisher(node.clusterId(), told(member, addresses, options.isJsonPublications()));
         return consumer.completion()

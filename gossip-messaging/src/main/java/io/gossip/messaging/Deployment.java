@@ -2,8 +2,11 @@
 package io.gossip.messaging;
 
 import io.gossip.eventbus.ClusterView;
+import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.local.LocalMember;
 import io.gossip.transport.Reconfiguration;
+import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -53,7 +56,8 @@ final class Deployment<E extends Endpoint> {
         @Override
         public Future<?> start() {
             return ClusterView.follow(vertx, addressPrefix).compose(view -> {
-                E fresh = maker.apply(new Endpoint.Place(vertx, context, addressPrefix, view));
+                ConnectionSecurity security = LocalMember.security(vertx, new GossipAddresses(addressPrefix));
+                E fresh = maker.apply(new Endpoint.Place(vertx, context, addressPrefix, view, security));
                 endpoint = fresh;
                 return fresh.open();
             });

@@ -28,6 +28,7 @@ import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.file.TlsPair;
 import io.gossip.transport.option.Option;
+import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -72,7 +73,7 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
     private @Nullable Meters meters;
 
     /** Where an endpoint runs: on the event loop of a verticle, beside a member that gossips. */
-    record Place(Vertx vertx, Context context, String addressPrefix, ClusterView view) {}
+    record Place(Vertx vertx, Context context, String addressPrefix, ClusterView view, ConnectionSecurity security) {}
 
     /** Not seen by anybody yet. */
     Endpoint(Place place, MessagingOptions options, Metering metering, boolean isProxy) {
@@ -90,7 +91,7 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
         address = HostPort.parse("listenAddress", options.getListenAddress());
         limits = options.limits();
         MessagingTls tls = options.getTls();
-        sockets = new Sockets(vertx, tls == null ? null : tls.keys());
+        sockets = new Sockets(vertx, tls == null ? null : tls.keys(), place.security());
         server = new ConnectionServer(vertx, sockets, this::limits, this::hello, this);
         backoffs = new Backoffs(this::limits, random);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
@@ -18,6 +19,7 @@ final class FaultyWire {
     private final int targetPort;
     private final Set<NetSocket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger connections = new AtomicInteger();
+    private volatile Handler<Buffer> listener = bytes -> {};
     private volatile boolean stalled;
     private volatile long delayMillis;
 
@@ -36,6 +38,11 @@ final class FaultyWire {
     /** How many connections there were so far. */
     int connections() {
         return connections.get();
+    }
+
+    /** Has somebody read along. */
+    void tap(Handler<Buffer> value) {
+        listener = value;
     }
 
     /** Closes what is open; new connections are let through. */
@@ -86,6 +93,7 @@ final class FaultyWire {
     private void pass(NetSocket from, NetSocket to, Lane lane) {
         sockets.add(from);
         from.handler(bytes -> {
+            listener.handle(bytes);
             lane.broken |= stalled;
             if (!lane.broken) {
                 later(() -> to.write(Buffer.buffer(bytes.getBytes())));

@@ -4,6 +4,7 @@ package io.gossip.messaging;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +88,11 @@ final class Talkers implements AutoCloseable {
 
     /** Only gossips. */
     void gossip(String name) {
+        gossip(name, options -> {});
+    }
+
+    /** Only gossips, with further options. */
+    GossipNode gossip(String name, Consumer<GossipNodeOptions> more) {
         int port = ports.computeIfAbsent(name, none -> FIRST_PORT + ports.size());
         GossipNodeOptions gossip = new GossipNodeOptions()
                 .setNodeId(name)
@@ -97,8 +104,11 @@ final class Talkers implements AutoCloseable {
                 .setInitialIntervalMillis(500)
                 .setMaxIntervalMillis(2_000)
                 .setPhiThreshold(phiThreshold);
+        more.accept(gossip);
         GossipOptions bus = new GossipOptions().setAddressPrefix(name).setNode(gossip);
-        gossipDeployments.put(name, Waiting.result(vertx.deployVerticle(new GossipVerticle(bus, network.transport()))));
+        GossipVerticle verticle = new GossipVerticle(bus, network.transport());
+        gossipDeployments.put(name, Waiting.result(vertx.deployVerticle(verticle)));
+        return verticle.node();
     }
 
     MessageProxy startProxy(String name) {

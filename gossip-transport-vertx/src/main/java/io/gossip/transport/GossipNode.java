@@ -18,6 +18,7 @@ import io.gossip.transport.lifeline.Mail;
 import io.gossip.transport.memory.NodeMemory;
 import io.gossip.transport.store.MemberStore;
 import io.gossip.transport.store.StoreHealth;
+import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -332,6 +333,11 @@ public final class GossipNode {
     public GossipNode roundHandler(@Nullable Handler<Duration> handler) {
         loop.listeners().roundHandler(handler);
         return this;
+    }
+
+    /** For the modules of gossip: what protects TCP connections between members by the secrets of this node. */
+    public ConnectionSecurity connectionSecurity() {
+        return socket.security();
     }
 
     /** For the modules of gossip: letters over TCP, read and sent on the node's context. Fails for a node without a TCP port. */

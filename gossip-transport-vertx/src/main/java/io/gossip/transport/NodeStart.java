@@ -6,7 +6,6 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.lifeline.Cover;
 import io.gossip.transport.lifeline.LifePort;
 import io.gossip.transport.log.Failures;
 import io.gossip.transport.memory.NodeMemory;
@@ -19,6 +18,7 @@ import io.gossip.transport.name.PatientResolver;
 import io.gossip.transport.option.OptionException;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberStore;
+import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Brings one node up, step by step; what is open already is closed again when a later step fails. Confined. */
@@ -193,14 +192,14 @@ final class NodeStart {
         }
         int number = options.getLifeLinePort();
         GossipAddress address = GossipAddress.of(bound.ip(), number);
-        SecretKeeper keeper = secrets;
-        Supplier<Cover> covers = keeper == null ? () -> Cover.NONE : keeper.transport()::cover;
+        ConnectionSecurity security = SecretKeeper.security(secrets);
         return Future.succeededFuture()
-                .compose(begun -> LifePort.open(context.vertx(), self, address, covers))
+                .compose(begun -> LifePort.open(context.vertx(), self, address, security))
                 // An application likes to serve HTTP at the number of the gossip port.
                 .compose(port -> number != 0 || port.number() != bound.port()
                         ? Future.succeededFuture(port)
-                        : LifePort.open(context.vertx(), self, address, covers).onComplete(another -> port.close()))
+                        : LifePort.open(context.vertx(), self, address, security)
+                                .onComplete(another -> port.close()))
                 .<@Nullable LifePort>map(port -> port)
                 .recover(failure -> {
                     String reason =
@@ -234,6 +233,9 @@ final class NodeStart {
         GossipNode node = new GossipNode(context, engine.config().self(), socket, memory, loop, port);
         if (!context.closeWithOwner(node::close)) {
             throw new IllegalStateException("Vert.x, or the verticle that starts the node, is closed");
+        }
+        if (secrets != null) {
+            secrets.readWith(node::snapshot);
         }
         loop.begin();
         return node;

@@ -2,8 +2,6 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.lifeline.Cover;
-import io.gossip.transport.lifeline.SealedCover;
 import io.gossip.transport.log.LimitedLog;
 import io.gossip.transport.seal.Refusal;
 import io.gossip.transport.seal.Seal;
@@ -65,11 +63,6 @@ final class SealedTransport implements Transport {
     @Override
     public int payloadBytes(int datagramBytes) {
         return actual.payloadBytes(datagramBytes) - Seal.BYTES;
-    }
-
-    /** {@return what hides the words on a new connection of the life line, as datagrams are hidden} */
-    Cover cover() {
-        return new SealedCover(seal, () -> plain != PlainDatagrams.REFUSE, plain == PlainDatagrams.SEND);
     }
 
     private void refuse(Refusal why, Datagram datagram) {

@@ -2,6 +2,8 @@
 package io.gossip.transport;
 
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.ClusterSnapshot;
+import io.gossip.core.event.MemberSnapshot;
 import io.gossip.transport.context.NodeContext;
 import io.gossip.transport.file.FileWatch;
 import io.gossip.transport.log.Failures;
@@ -9,7 +11,11 @@ import io.gossip.transport.option.OptionException;
 import io.gossip.transport.seal.Seal;
 import io.gossip.transport.seal.Secret;
 import io.gossip.transport.seal.SecretFile;
+import io.gossip.transport.tls.ConnectionSecurity;
+import io.gossip.transport.tls.Credentials;
+import io.gossip.transport.tls.SecretTls;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -17,13 +23,17 @@ import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Has a running node seal with what its file of secrets says, also when that changes, and tells the others which secrets it has.
- * Confined.
+ * Has a running node seal datagrams and protect connections with what its file of secrets says, also when that changes, and tells the
+ * others which secrets it has. Confined.
  */
 final class SecretKeeper {
     /** Time between two looks at the file. */
@@ -34,14 +44,19 @@ final class SecretKeeper {
     private final FileWatch watch;
     private final Seal seal;
     private final SealedTransport transport;
+    private final SecretTls tls;
     private final Logger logger;
     private final long lookMillis;
     private SecretFile content;
     private PlainDatagrams plain;
     private BiConsumer<String, String> teller = (key, value) -> {};
+    private Supplier<Future<List<MemberSnapshot>>> members = () -> Future.succeededFuture(List.of());
     private String complaint = "";
     private long timer;
     private boolean isStopped;
+
+    /** What a changed file says, with what was made of it off the event loop. */
+    private record Change(SecretFile content, Credentials credentials) {}
 
     private SecretKeeper(
             NodeContext context,
@@ -59,8 +74,10 @@ final class SecretKeeper {
         this.plain = options.getPlain();
         this.seal = new Seal(options.getClusterId(), content.secrets(), new SecureRandom());
         this.transport = new SealedTransport(actual, seal, plain, logger);
+        this.tls = new SecretTls(new Credentials(options.getClusterId(), content.secrets()), logger);
         this.logger = logger;
         this.lookMillis = lookMillis;
+        applyPlain();
     }
 
     /** Throws if options speak of plain datagrams where nothing is sealed: somebody may believe that he is safe. */
@@ -93,6 +110,16 @@ final class SecretKeeper {
         return transport;
     }
 
+    /** {@code keeper} is null for a node without secrets. From any thread. */
+    static ConnectionSecurity security(@Nullable SecretKeeper keeper) {
+        return keeper == null ? ConnectionSecurity.NONE : keeper.tls;
+    }
+
+    /** Sets where to read what the others tell of their secrets. */
+    void readWith(Supplier<Future<ClusterSnapshot>> cluster) {
+        members = () -> cluster.get().map(ClusterSnapshot::members);
+    }
+
     /** Looks at the file from now on. {@code teller} writes reserved keys. */
     void begin(BiConsumer<String, String> teller) {
         this.teller = teller;
@@ -103,9 +130,14 @@ final class SecretKeeper {
     void plain(PlainDatagrams value) {
         if (plain != value) {
             plain = value;
-            transport.plain(value);
+            applyPlain();
             tell();
         }
+    }
+
+    private void applyPlain() {
+        transport.plain(plain);
+        tls.plain(plain != PlainDatagrams.REFUSE, plain == PlainDatagrams.SEND);
     }
 
     void stop() {
@@ -122,6 +154,9 @@ final class SecretKeeper {
         };
         logger.log(Level.INFO, what);
         String names = content.secrets().stream().map(Secret::name).collect(Collectors.joining(","));
+        // First: who sees that a member has a secret has the proof of it, too.
+        teller.accept(
+                ReservedKeys.CERTIFICATES, String.join(",", tls.credentials().serials()));
         teller.accept(ReservedKeys.SECRETS, plain == PlainDatagrams.REFUSE ? names : names + ",plain=" + plain.word());
     }
 
@@ -140,11 +175,15 @@ final class SecretKeeper {
     /** Goes over to what the file says if that has changed and come to rest. */
     private Future<?> look() {
         SecretFile former = content;
-        return context.callBlocking(() -> watch.hasChanged(List.of(file))
-                        ? Optional.of(SecretFile.read(file, former))
-                        : Optional.<SecretFile>empty())
+        return context.callBlocking(
+                        () -> watch.hasChanged(List.of(file)) ? Optional.of(read(former)) : Optional.<Change>empty())
                 .onSuccess(changed -> changed.ifPresent(this::use))
                 .onFailure(this::complain);
+    }
+
+    private Change read(SecretFile former) throws IOException {
+        SecretFile wanted = SecretFile.read(file, former);
+        return new Change(wanted, tls.credentials().with(wanted.secrets()));
     }
 
     /** The next looks try again, since a mode may be mended without a change of the content; the log says it once. */
@@ -157,7 +196,8 @@ final class SecretKeeper {
         }
     }
 
-    private void use(SecretFile wanted) {
+    private void use(Change change) {
+        SecretFile wanted = change.content();
         complaint = "";
         List<Secret> former = content.secrets();
         content = wanted;
@@ -168,9 +208,21 @@ final class SecretKeeper {
                         "no secret in " + file + " is one that was there before: who has only those is cut off");
             }
             seal.use(wanted.secrets());
+            tls.use(change.credentials());
             tell();
+            if (!wanted.secrets().containsAll(former)) {
+                members.get().map(SecretKeeper::serials).otherwise(Set.of()).onSuccess(tls::review);
+            }
         }
         wanted.warning().ifPresent(text -> logger.log(Level.WARNING, text));
+    }
+
+    private static Set<String> serials(List<MemberSnapshot> members) {
+        return members.stream()
+                .flatMap(member -> member.node().entries().stream())
+                .filter(entry -> entry.key().equals(ReservedKeys.CERTIFICATES))
+                .flatMap(entry -> Stream.of(entry.value().split(",")))
+                .collect(Collectors.toSet());
     }
 
     /** What can be shown of them. */

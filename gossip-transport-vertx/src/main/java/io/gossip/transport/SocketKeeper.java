@@ -8,6 +8,7 @@ import io.gossip.transport.context.Backoff;
 import io.gossip.transport.context.Timers;
 import io.gossip.transport.log.Failures;
 import io.gossip.transport.log.LimitedLog;
+import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -85,6 +86,10 @@ final class SocketKeeper {
 
     Transport transport() {
         return transport;
+    }
+
+    ConnectionSecurity security() {
+        return SecretKeeper.security(secrets);
     }
 
     GossipAddress address() {

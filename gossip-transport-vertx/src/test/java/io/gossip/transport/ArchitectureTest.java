@@ -19,7 +19,19 @@ class ArchitectureTest {
 
     /** Each may use those before it, never one after it. */
     private static final List<String> LAYERS = List.of(
-            "option", "log", "file", "store", "bus", "context", "name", "udp", "event", "memory", "seal", "lifeline");
+            "option",
+            "log",
+            "file",
+            "store",
+            "bus",
+            "context",
+            "name",
+            "udp",
+            "event",
+            "memory",
+            "seal",
+            "tls",
+            "lifeline");
 
     private static final JavaClasses TRANSPORT = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -53,7 +53,9 @@ class SecretKeeperTest {
         write(file, "too short", "a secret is 32 to 1024");
         Files.delete(file);
         untilLogged("no such file");
-        assertThat(told).containsExactly(ReservedKeys.SECRETS + "=" + one);
+        assertThat(told)
+                .filteredOn(line -> line.startsWith(ReservedKeys.SECRETS))
+                .containsExactly(ReservedKeys.SECRETS + "=" + one);
 
         Path open = Files.writeString(directory.resolve("open"), TWO + "\n" + ONE);
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-rw-rw-"));
@@ -69,6 +71,7 @@ class SecretKeeperTest {
             return Future.succeededFuture();
         }));
         assertThat(told)
+                .filteredOn(line -> line.startsWith(ReservedKeys.SECRETS))
                 .containsExactly(
                         ReservedKeys.SECRETS + "=" + one,
                         ReservedKeys.SECRETS + "=" + two + "," + one,

@@ -33,6 +33,9 @@ public final class ReservedKeys {
      */
     public static final String SECRETS = PREFIX + "secrets";
 
+    /** The serial numbers of the certificates that a member's secrets give its key for TLS, with commas between them. */
+    public static final String CERTIFICATES = PREFIX + "certificates";
+
     /** The value of {@link #STATE} of a member that says goodbye. */
     public static final String LEAVING = "leaving";
 

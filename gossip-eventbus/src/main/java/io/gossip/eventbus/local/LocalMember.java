@@ -5,6 +5,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
+import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -26,6 +27,7 @@ public final class LocalMember implements Shareable {
     private final GossipAddresses addresses;
     private volatile @Nullable ClusterPicture picture;
     private volatile @Nullable GossipService service;
+    private volatile ConnectionSecurity security = ConnectionSecurity.NONE;
     private volatile boolean hasLeft;
 
     private LocalMember(Vertx vertx, GossipAddresses addresses) {
@@ -72,6 +74,17 @@ public final class LocalMember implements Shareable {
     /** The latest picture, as one that readers start from; empty before the first. */
     public Optional<Shown> shown() {
         return Optional.ofNullable(picture).map(latest -> new Shown(this, latest, null));
+    }
+
+    /** Sets what protects connections to other members; before the first picture is shown. */
+    public void protect(ConnectionSecurity value) {
+        security = value;
+    }
+
+    /** What protects the connections of whoever has a prefix; a program that answers there by hand has no secret. */
+    public static ConnectionSecurity security(Vertx vertx, GossipAddresses addresses) {
+        LocalMember member = members(vertx).get(addresses.prefix());
+        return member == null ? ConnectionSecurity.NONE : member.security;
     }
 
     /** Has calls answered from now on. */

@@ -6,7 +6,6 @@ import io.gossip.messaging.frame.PeerId;
 import io.gossip.transport.HostPort;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionServer implements Connection.Owner {
     private final Vertx vertx;
-    private final NetServer server;
+    private final Sockets sockets;
     private final Supplier<Limits> limits;
     private final Supplier<Frame.Hello> ownHello;
     private final Owner owner;
@@ -51,7 +50,7 @@ public final class ConnectionServer implements Connection.Owner {
     public ConnectionServer(
             Vertx vertx, Sockets sockets, Supplier<Limits> limits, Supplier<Frame.Hello> ownHello, Owner owner) {
         this.vertx = vertx;
-        server = sockets.server();
+        this.sockets = sockets;
         this.limits = limits;
         this.ownHello = ownHello;
         this.owner = owner;
@@ -59,9 +58,7 @@ public final class ConnectionServer implements Connection.Owner {
 
     /** Takes connections from now on. Completes with the port. */
     public Future<Integer> listen(HostPort address) {
-        return server.connectHandler(this::enter)
-                .listen(address.port(), address.host())
-                .map(NetServer::actualPort);
+        return sockets.listen(address, this::enter);
     }
 
     /** The connection of each peer that is accepted; a live view. */

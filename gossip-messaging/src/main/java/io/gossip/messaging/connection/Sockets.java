@@ -2,7 +2,9 @@
 package io.gossip.messaging.connection;
 
 import io.gossip.transport.HostPort;
+import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.KeyCertOptions;
@@ -20,23 +22,28 @@ public final class Sockets {
 
     private final NetServer server;
     private final NetClient client;
+    private final ConnectionSecurity security;
 
     /** For mutual TLS: what this member shows, and what others must show. */
     public record Keys(KeyCertOptions own, TrustOptions trusted) {}
 
-    /** With TLS, or in clear text if there are no keys. */
-    public Sockets(Vertx vertx, @Nullable Keys keys) {
+    /** With TLS by keys of its own; if there are none, protected like the other connections of the member. */
+    public Sockets(Vertx vertx, @Nullable Keys keys, ConnectionSecurity ofMember) {
+        security = keys == null ? ofMember : ConnectionSecurity.NONE;
         server = vertx.createNetServer(serverOptions(keys));
         client = vertx.createNetClient(clientOptions(keys));
     }
 
-    NetServer server() {
-        return server;
+    /** Takes connections from now on. Completes with the port. */
+    Future<Integer> listen(HostPort address, Handler<NetSocket> handler) {
+        return server.connectHandler(socket -> handler.handle(security.incoming(socket)))
+                .listen(address.port(), address.host())
+                .map(NetServer::actualPort);
     }
 
     /** Connects to another member. */
     public Future<NetSocket> connect(HostPort address) {
-        return client.connect(address.port(), address.host());
+        return client.connect(address.port(), address.host()).compose(socket -> security.outgoing(socket));
     }
 
     /** Uses other keys, if they fit together; connections that are open stay as they are. */

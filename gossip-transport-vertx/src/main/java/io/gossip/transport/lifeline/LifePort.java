@@ -3,6 +3,7 @@ package io.gossip.transport.lifeline;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -19,7 +20,6 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,22 +47,23 @@ public final class LifePort implements Connection.Network {
 
     private final ContextInternal context;
     private final NodeIdentity self;
-    private final Supplier<Cover> covers;
+    private final ConnectionSecurity security;
     private @Nullable Channel listener;
     private @Nullable Function<Connection, Connection.Owner> acceptor;
     private @Nullable Mail mail;
     private final Set<Channel> guests = new HashSet<>();
 
-    private LifePort(ContextInternal context, NodeIdentity self, Supplier<Cover> covers) {
+    private LifePort(ContextInternal context, NodeIdentity self, ConnectionSecurity security) {
         this.context = context;
         this.self = self;
-        this.covers = covers;
+        this.security = security;
     }
 
-    /** Listens, on the event loop of the current context (port 0 for any free one). Each connection has a cover of its own. */
-    public static Future<LifePort> open(Vertx vertx, NodeIdentity self, GossipAddress address, Supplier<Cover> covers) {
+    /** Listens, on the event loop of the current context (port 0 for any free one). */
+    public static Future<LifePort> open(
+            Vertx vertx, NodeIdentity self, GossipAddress address, ConnectionSecurity security) {
         ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
-        LifePort port = new LifePort(context, self, covers);
+        LifePort port = new LifePort(context, self, security);
         Promise<LifePort> opened = context.promise();
         new ServerBootstrap()
                 .group(context.nettyEventLoop())
@@ -108,11 +109,12 @@ public final class LifePort implements Connection.Network {
         return opened;
     }
 
-    private void receive(Channel channel, NodeIdentity sender, Cover cover) {
+    private void receive(Channel channel, NodeIdentity sender) {
         if (mail == null) {
             channel.close();
         } else {
-            mail.receive(channel, sender, cover, () -> guests.remove(channel));
+            guests.remove(channel);
+            mail.receive(channel, sender);
         }
     }
 
@@ -124,8 +126,9 @@ public final class LifePort implements Connection.Network {
         }
         guests.add(channel);
         channel.closeFuture().addListener(closed -> guests.remove(channel));
-        Wire wire = Wire.incoming(context, self, covers.get(), current, this::receive);
+        Wire wire = Wire.incoming(context, self, current, this::receive);
         wire.addTo(channel);
+        security.incoming(channel);
         channel.eventLoop()
                 .schedule(
                         () -> {
@@ -139,13 +142,13 @@ public final class LifePort implements Connection.Network {
 
     @Override
     public Connection connect(GossipAddress target, Frame.Purpose purpose, Connection.Owner owner) {
-        Wire wire = Wire.outgoing(context, self, covers.get(), owner);
+        Wire wire = Wire.outgoing(context, self, owner);
         new Bootstrap()
                 .group(context.nettyEventLoop())
                 .channelFactory(context.owner().transport().channelFactory(false))
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .option(ChannelOption.SO_KEEPALIVE, true)
-                .handler(wire.initializer())
+                .handler(wire.initializer(security))
                 .connect(socketAddress(target))
                 .addListener(connected -> wire.attempted(connected.cause(), purpose));
         return wire;

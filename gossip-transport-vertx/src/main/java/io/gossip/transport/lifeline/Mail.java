@@ -7,12 +7,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
-import io.netty.handler.codec.TooLongFrameException;
 import io.vertx.core.internal.ContextInternal;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,12 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class Mail {
     /** More than any letter has. */
     static final int MOST_BYTES = 128 << 20;
-
-    /**
-     * Until the first letter has come, which is empty: the greeting before it may be an old one that somebody recorded, and he must not
-     * make us keep much.
-     */
-    private static final int MOST_FIRST_BYTES = 1_024;
 
     /** So much may wait for a member that does not read; what is sent then is lost. */
     private static final int MOST_WAITING_BYTES = 32 << 20;
@@ -109,61 +100,30 @@ public final class Mail {
         List.copyOf(incoming).forEach(Channel::close);
     }
 
-    /** Letters come in on a channel from now on. {@code proven} runs when the first one shows that its sender speaks now. */
-    void receive(Channel channel, NodeIdentity sender, Cover cover, Runnable proven) {
+    /** Letters come in on a channel from now on. */
+    void receive(Channel channel, NodeIdentity sender) {
         if (isClosed) {
             channel.close();
             return;
         }
         incoming.add(channel);
         channel.closeFuture().addListener(closed -> incoming.remove(channel));
-        ChannelPipeline pipeline = channel.pipeline();
-        while (pipeline.last() != null) {
-            pipeline.removeLast(); // what read the greeting
-        }
-        Cutter cutter = new Cutter();
-        pipeline.addLast(cutter).addLast(new SimpleChannelInboundHandler<ByteBuf>() {
-            @Override
-            protected void channelRead0(ChannelHandlerContext handler, ByteBuf bytes) {
-                byte[] letter = cover.uncoverLetter(ByteBufUtil.getBytes(bytes));
-                if (letter == null) {
-                    handler.close();
-                    return;
-                }
-                if (!cutter.isProven) {
-                    cutter.isProven = true;
-                    proven.run();
-                    return;
-                }
-                context.emit(letter, read -> {
-                    heardNanos.put(sender, nanoTime.getAsLong());
-                    reader.received(sender, read);
+        channel.pipeline()
+                .addLast(new LengthFieldBasedFrameDecoder(MOST_BYTES, 0, Integer.BYTES, 0, Integer.BYTES))
+                .addLast(new SimpleChannelInboundHandler<ByteBuf>() {
+                    @Override
+                    protected void channelRead0(ChannelHandlerContext handler, ByteBuf bytes) {
+                        context.emit(ByteBufUtil.getBytes(bytes), read -> {
+                            heardNanos.put(sender, nanoTime.getAsLong());
+                            reader.received(sender, read);
+                        });
+                    }
+
+                    @Override
+                    public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
+                        handler.close();
+                    }
                 });
-            }
-
-            @Override
-            public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
-                handler.close();
-            }
-        });
-    }
-
-    /** Cuts letters out of what comes. */
-    private static final class Cutter extends LengthFieldBasedFrameDecoder {
-        boolean isProven;
-
-        Cutter() {
-            super(MOST_BYTES, 0, Integer.BYTES, 0, Integer.BYTES);
-        }
-
-        @Override
-        protected long getUnadjustedFrameLength(ByteBuf bytes, int offset, int length, ByteOrder order) {
-            long letterBytes = super.getUnadjustedFrameLength(bytes, offset, length, order);
-            if (!isProven && letterBytes > MOST_FIRST_BYTES) {
-                throw new TooLongFrameException("the first letter has " + letterBytes + " bytes");
-            }
-            return letterBytes;
-        }
     }
 
     /** The connection to one member; keeps the letters until it stands. */
@@ -192,7 +152,6 @@ public final class Mail {
         public void greeted(NodeIdentity other) {
             if (other.equals(target) && connection instanceof Wire wire) {
                 open = wire;
-                wire.send(new byte[0], MOST_WAITING_BYTES);
                 waiting.forEach(this::send);
                 waiting.clear();
             } else {

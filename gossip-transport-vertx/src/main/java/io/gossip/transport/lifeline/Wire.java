@@ -2,6 +2,7 @@
 package io.gossip.transport.lifeline;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -22,12 +23,11 @@ import org.jspecify.annotations.Nullable;
 final class Wire extends SimpleChannelInboundHandler<ByteBuf> implements Connection {
     /** Where letters go. */
     interface Mailbox {
-        void open(Channel channel, NodeIdentity sender, Cover cover);
+        void open(Channel channel, NodeIdentity sender);
     }
 
     private final ContextInternal context;
     private final NodeIdentity self;
-    private final Cover cover;
     private final @Nullable Function<Connection, Owner> acceptor;
     private final Mailbox mailbox;
     private @Nullable Owner owner;
@@ -37,38 +37,34 @@ final class Wire extends SimpleChannelInboundHandler<ByteBuf> implements Connect
     private Wire(
             ContextInternal context,
             NodeIdentity self,
-            Cover cover,
             @Nullable Function<Connection, Owner> acceptor,
             Mailbox mailbox,
             @Nullable Owner owner) {
         this.context = context;
         this.self = self;
-        this.cover = cover;
         this.acceptor = acceptor;
         this.mailbox = mailbox;
         this.owner = owner;
     }
 
     /** One that we open. */
-    static Wire outgoing(ContextInternal context, NodeIdentity self, Cover cover, Owner owner) {
-        return new Wire(context, self, cover, null, (channel, sender, same) -> {}, owner);
+    static Wire outgoing(ContextInternal context, NodeIdentity self, Owner owner) {
+        return new Wire(context, self, null, (channel, sender) -> {}, owner);
     }
 
     /** One that comes in: nobody owns it until it says that it is a line. {@code mailbox} takes it over if letters follow. */
     static Wire incoming(
-            ContextInternal context,
-            NodeIdentity self,
-            Cover cover,
-            Function<Connection, Owner> acceptor,
-            Mailbox mailbox) {
-        return new Wire(context, self, cover, acceptor, mailbox, null);
+            ContextInternal context, NodeIdentity self, Function<Connection, Owner> acceptor, Mailbox mailbox) {
+
+        return new Wire(context, self, acceptor, mailbox, null);
     }
 
-    ChannelInitializer<Channel> initializer() {
+    ChannelInitializer<Channel> initializer(ConnectionSecurity security) {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel opened) {
                 addTo(opened);
+                security.outgoing(opened);
             }
         };
     }
@@ -85,13 +81,8 @@ final class Wire extends SimpleChannelInboundHandler<ByteBuf> implements Connect
         Channel open = channel;
         ChannelOutboundBuffer waiting = open == null ? null : open.unsafe().outboundBuffer();
         if (open != null && waiting != null && waiting.totalPendingWriteBytes() < mostWaitingBytes) {
-            byte[] covered = cover.coverLetter(letter);
-            if (covered == null) {
-                open.close();
-                return;
-            }
             open.writeAndFlush(Unpooled.wrappedBuffer(
-                    Unpooled.buffer(Integer.BYTES).writeInt(covered.length), Unpooled.wrappedBuffer(covered)));
+                    Unpooled.buffer(Integer.BYTES).writeInt(letter.length), Unpooled.wrappedBuffer(letter)));
         }
     }
 
@@ -117,8 +108,7 @@ final class Wire extends SimpleChannelInboundHandler<ByteBuf> implements Connect
 
     @Override
     protected void channelRead0(ChannelHandlerContext handler, ByteBuf bytes) {
-        ByteBuf words = cover.uncover(bytes);
-        Frame frame = words == null ? null : Frame.read(words);
+        Frame frame = Frame.read(bytes);
         if (frame == null) {
             handler.close();
         } else if (frame.isFor(Frame.Purpose.RELEASE)) {
@@ -133,7 +123,8 @@ final class Wire extends SimpleChannelInboundHandler<ByteBuf> implements Connect
             greeted(frame.speaker());
         } else if (frame.isFor(Frame.Purpose.MAIL) && owner == null) {
             handler.writeAndFlush(words(Frame.Purpose.MAIL));
-            mailbox.open(handler.channel(), frame.speaker(), cover);
+            handler.pipeline().remove(this).remove(LengthFieldBasedFrameDecoder.class);
+            mailbox.open(handler.channel(), frame.speaker());
         } else {
             handler.close();
         }
@@ -150,7 +141,7 @@ final class Wire extends SimpleChannelInboundHandler<ByteBuf> implements Connect
     }
 
     private ByteBuf words(Frame.Purpose purpose) {
-        return cover.cover(Frame.write(purpose, self));
+        return Frame.write(purpose, self);
     }
 
     private void greeted(NodeIdentity other) {

@@ -60,8 +60,7 @@ final class Ciphers {
         return null;
     }
 
-    /** {@code context} is what the receiver has to know besides. */
-    byte[] seal(byte kind, byte[] content, byte[] context) {
+    byte[] seal(byte kind, byte[] content) {
         Header header = new Header(kind, sealing.secret(), self, ++counter);
         byte[] sealed = new byte[Header.BYTES + content.length + Header.TAG_BYTES];
         header.writeTo(sealed);
@@ -69,7 +68,6 @@ final class Ciphers {
             Cipher cipher = sealing.cipher();
             cipher.init(Cipher.ENCRYPT_MODE, sealing.key(), header.nonce());
             cipher.updateAAD(sealed, 0, Header.BYTES);
-            cipher.updateAAD(context);
             cipher.doFinal(content, 0, content.length, sealed, Header.BYTES);
             return sealed;
         } catch (GeneralSecurityException e) {
@@ -83,7 +81,7 @@ final class Ciphers {
      * @param sender the start that the header names; null if it is not known. Nothing is kept for those: who forges, or plays what
      *     was recorded, may name any
      */
-    byte @Nullable [] open(Header header, byte[] sealed, byte[] context, @Nullable KnownStart sender) {
+    byte @Nullable [] open(Header header, byte[] sealed, @Nullable KnownStart sender) {
         Secret secret = find(header.secret());
         if (secret == null) {
             return null;
@@ -95,7 +93,6 @@ final class Ciphers {
             Cipher cipher = opening.cipher();
             cipher.init(Cipher.DECRYPT_MODE, opening.key(), header.nonce());
             cipher.updateAAD(sealed, 0, Header.BYTES);
-            cipher.updateAAD(context);
             byte[] content = cipher.doFinal(sealed, Header.BYTES, sealed.length - Header.BYTES);
             if (sender != null && !isKept) {
                 keep(sender, new KeyedCipher(opening.secret(), cipher(), opening.key()));

@@ -24,8 +24,6 @@ public final class Seal {
 
     private static final byte MESSAGE = 0;
     private static final byte GREETING = 1;
-    private static final byte LINE = 2;
-    private static final byte[] NO_CONTEXT = {};
 
     /** More than any cluster has members; each takes some 150 bytes. */
     private static final int MOST_STARTS = 16_384;
@@ -77,8 +75,8 @@ public final class Seal {
         Ciphers ciphers = new Ciphers("", RandomNumber.of(random), List.of(Secret.of(Secret.create(random))));
         KnownStart sender = new KnownStart(0, GossipAddress.of(new byte[Integer.BYTES], 0));
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-            byte[] sealed = ciphers.seal(MESSAGE, new byte[Header.BYTES], NO_CONTEXT);
-            ciphers.open(Header.read(sealed), sealed, NO_CONTEXT, sender);
+            byte[] sealed = ciphers.seal(MESSAGE, new byte[Header.BYTES]);
+            ciphers.open(Header.read(sealed), sealed, sender);
         }
     }
 
@@ -99,7 +97,7 @@ public final class Seal {
 
     /** {@return a message, sealed} */
     public byte[] seal(byte[] message) {
-        return ciphers.seal(MESSAGE, message, NO_CONTEXT);
+        return ciphers.seal(MESSAGE, message);
     }
 
     /** Opens a datagram that {@linkplain #isSealed is sealed}. */
@@ -114,7 +112,7 @@ public final class Seal {
             return;
         }
         KnownStart sender = known.find(header.start());
-        byte[] content = ciphers.open(header, datagram, NO_CONTEXT, sender);
+        byte[] content = ciphers.open(header, datagram, sender);
         if (content == null) {
             outlet.refused(Refusal.NOT_OPENED);
         } else if (header.start().equals(self)) {
@@ -165,31 +163,6 @@ public final class Seal {
     /** Questions are answered for whoever knows the secret: an answer helps nobody but who asked. */
     private byte[] greeting(RandomNumber asked, RandomNumber answered) {
         ByteBuffer content = ByteBuffer.allocate(2 * RandomNumber.BYTES);
-        return ciphers.seal(GREETING, answered.writeTo(asked.writeTo(content)).array(), NO_CONTEXT);
-    }
-
-    /**
-     * Seals what is said on a connection.
-     *
-     * @param before what was sealed on it before and has to be known to open this; empty for the first words
-     */
-    public byte[] sealOnLine(byte[] words, byte[] before) {
-        return ciphers.seal(LINE, words, before);
-    }
-
-    /**
-     * Opens what was said on a connection. Unless it is the first, it was said on this one and by the other end.
-     *
-     * @param before as above
-     * @return null if it does not open
-     */
-    public byte @Nullable [] openOnLine(byte[] sealed, byte[] before) {
-        if (sealed.length < BYTES || !isSealed(sealed)) {
-            return null;
-        }
-        Header header = Header.read(sealed);
-        return header.kind() == LINE && !header.start().equals(self)
-                ? ciphers.open(header, sealed, before, known.find(header.start()))
-                : null;
+        return ciphers.seal(GREETING, answered.writeTo(asked.writeTo(content)).array());
     }
 }

@@ -62,7 +62,8 @@ public final class Secret {
         return name;
     }
 
-    byte[] key(byte[] salt, byte[] purpose) {
+    /** {@return 32 bytes that follow from it, others for each salt and purpose}; an empty salt is none */
+    public byte[] key(byte[] salt, byte[] purpose) {
         return Hkdf.derive(text, salt, purpose);
     }
 

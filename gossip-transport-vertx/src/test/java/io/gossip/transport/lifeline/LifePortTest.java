@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.seal.Seal;
 import io.gossip.transport.seal.Secret;
+import io.gossip.transport.tls.ConnectionSecurity;
+import io.gossip.transport.tls.Credentials;
+import io.gossip.transport.tls.SecretTls;
 import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,7 +16,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,12 +34,12 @@ class LifePortTest {
         private final NodeIdentity caller = Stage.member("a", 1);
         private final NodeIdentity called = Stage.member("b", -1);
         private final Vertx vertx;
-        private final Supplier<Supplier<Cover>> covers;
+        private final Supplier<ConnectionSecurity> security;
         private final LifePort port;
 
-        /** {@code covers} makes those of one member. */
-        Sockets(boolean preferNative, Supplier<Supplier<Cover>> covers) {
-            this.covers = covers;
+        /** {@code security} makes that of one member. */
+        Sockets(boolean preferNative, Supplier<ConnectionSecurity> security) {
+            this.security = security;
             vertx = Vertx.vertx(
                     new VertxOptions().setPreferNativeTransport(preferNative).setEventLoopPoolSize(1));
             port = open(called);
@@ -135,12 +136,12 @@ class LifePortTest {
         }
 
         @Test
-        void whoHasOnlyGreetedCannotMakeItKeepMuch() {
+        void whoAnnouncesMoreThanAnyLetterHasIsCutOff() {
             get(onLoop(() -> Future.succeededFuture(port.openMail((sender, letter) -> {}))));
             BlockingQueue<String> told = new LinkedBlockingQueue<>();
             NetSocket socket = get(vertx.createNetClient().connect(port.number(), "127.0.0.1"));
             socket.closeHandler(closed -> told.add("closed"));
-            socket.handler(answer -> socket.write(Buffer.buffer().appendInt(1 << 20)));
+            socket.handler(answer -> socket.write(Buffer.buffer().appendInt(Mail.MOST_BYTES + 1)));
             socket.write(Buffer.buffer(ByteBufUtil.getBytes(Frame.write(Frame.Purpose.MAIL, caller))));
             assertThat(take(told)).isEqualTo("closed");
         }
@@ -164,7 +165,7 @@ class LifePortTest {
         }
 
         private LifePort open(NodeIdentity self) {
-            return get(onLoop(() -> LifePort.open(vertx, self, ANY_PORT, covers.get())));
+            return get(onLoop(() -> LifePort.open(vertx, self, ANY_PORT, security.get())));
         }
 
         private Connection connect(int number, Frame.Purpose purpose, Connection.Owner owner) {
@@ -183,14 +184,14 @@ class LifePortTest {
     @Nested
     class OfTheJdk extends Sockets {
         OfTheJdk() {
-            super(false, () -> () -> Cover.NONE);
+            super(false, () -> ConnectionSecurity.NONE);
         }
     }
 
     @Nested
     class OfTheSystem extends Sockets {
         OfTheSystem() {
-            super(true, () -> () -> Cover.NONE);
+            super(true, () -> ConnectionSecurity.NONE);
         }
     }
 
@@ -199,10 +200,11 @@ class LifePortTest {
         private static final List<Secret> SECRETS = List.of(Secret.of("0123456789abcdef0123456789abcdef"));
 
         Sealed() {
-            super(false, () -> {
-                Seal seal = new Seal("cluster", SECRETS, new SecureRandom());
-                return () -> new SealedCover(seal, () -> false, false);
-            });
+            super(true, Sealed::tls);
+        }
+
+        static SecretTls tls() {
+            return new SecretTls(new Credentials("cluster", SECRETS), System.getLogger("tls"));
         }
     }
 
@@ -214,8 +216,9 @@ class LifePortTest {
         OnTheWayToTheSeal() {
             super(false, () -> {
                 boolean speaksPlain = MEMBERS.incrementAndGet() % 2 == 0;
-                Seal seal = new Seal("cluster", Sealed.SECRETS, new SecureRandom());
-                return () -> new SealedCover(seal, () -> true, speaksPlain);
+                SecretTls tls = Sealed.tls();
+                tls.plain(true, speaksPlain);
+                return tls;
             });
         }
     }

@@ -97,11 +97,11 @@ class SealTest {
         Ciphers ciphers = new Ciphers(CLUSTER, numberFrom(0), List.of(secret));
 
         assertThat(secret.name()).isEqualTo("16f9083d");
-        assertThat(HEX.formatHex(ciphers.seal((byte) 0, HEX.parseHex("53b0000200"), new byte[0])))
+        assertThat(HEX.formatHex(ciphers.seal((byte) 0, HEX.parseHex("53b0000200"))))
                 .isEqualTo("5ea10016f9083d000102030405060708090a0b0c0d0e0f0100000000000000"
                         + "0d4799547d787fd477de198dd831d6b4058a926578");
         byte[] question = ByteBuffer.allocate(32).put(numberFrom(16).bytes()).array();
-        assertThat(HEX.formatHex(ciphers.seal((byte) 1, question, new byte[0])))
+        assertThat(HEX.formatHex(ciphers.seal((byte) 1, question)))
                 .isEqualTo("5ea10116f9083d000102030405060708090a0b0c0d0e0f0200000000000000"
                         + "e179dbadae1cd05c7b075ba77fd2aeff37b52df9490ca25dbf19f5a7dee4a6e0"
                         + "54c2944ce9b4e13282fa4e9b3d2aacaa");
@@ -300,21 +300,5 @@ class SealTest {
         }
         assertThat(held.take(last, source)).hasSize(1);
         assertThat(held.size()).isLessThan(10);
-    }
-
-    @Test
-    void wordsOnOneConnectionMeanNothingOnAnother() {
-        Seal a = member(old).seal;
-        Seal b = member(old).seal;
-        byte[] question = a.sealOnLine(new byte[] {1}, new byte[0]);
-        byte[] another = a.sealOnLine(new byte[] {2}, new byte[0]);
-        assertThat(b.openOnLine(question, new byte[0])).containsExactly(1);
-        byte[] answer = b.sealOnLine(new byte[] {3}, question);
-        assertThat(a.openOnLine(answer, question)).containsExactly(3);
-        assertThat(a.openOnLine(answer, another)).isNull();
-        assertThat(b.openOnLine(answer, question)).as("its own").isNull();
-        assertThat(b.openOnLine(a.seal(new byte[] {1}), new byte[0]))
-                .as("a datagram")
-                .isNull();
     }
 }

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.PlainDatagrams;
+import io.gossip.transport.seal.Secret;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Messages of members whose gossip has a secret, with a listener on the way to the receiver. */
+class SharedSecretIT {
+    private static final String OLD = "0123456789abcdef0123456789abcdef";
+    private static final String NEW = "fedcba9876543210fedcba9876543210";
+
+    private final Talkers talkers = new Talkers();
+    private final List<GossipNode> members = new ArrayList<>();
+    private final List<String> seen = new CopyOnWriteArrayList<>();
+    private final List<String> heard = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    Path directory = Path.of("unset");
+
+    @AfterEach
+    void close() {
+        talkers.close();
+    }
+
+    @Test
+    void messagesGoFromPlainToTlsAndOutlastARotation() throws IOException {
+        Path file = Files.writeString(directory.resolve("secrets"), OLD + "\n" + NEW);
+        int port = FreePorts.next();
+        FaultyWire wire = new FaultyWire(talkers.vertx, port);
+        wire.tap(bytes -> seen.add(bytes.toString(StandardCharsets.ISO_8859_1)));
+        MessageNode sender = start("the-sender", file, Talkers.patientOptions());
+        MessageNode receiver = start(
+                "the-receiver",
+                file,
+                Talkers.patientOptions()
+                        .setListenAddress("127.0.0.1:" + port)
+                        .setAdvertiseAddress("127.0.0.1:" + wire.port()));
+        receiver.incoming().handler(message -> heard.add(message.payload().toString()));
+        Waiting.until(
+                () -> !sender.peers().current().isEmpty()
+                        && !receiver.peers().current().isEmpty(),
+                () -> "they meet");
+
+        send(sender, "for everybody");
+        for (PlainDatagrams plain : List.of(PlainDatagrams.ACCEPT, PlainDatagrams.REFUSE)) {
+            members.forEach(
+                    member -> Waiting.result(member.reconfigure(member.options().setPlain(plain))));
+        }
+        send(sender, "for members");
+        int connections = wire.connections();
+        Files.writeString(file, NEW);
+        for (GossipNode member : members) {
+            Waiting.until(
+                    () -> Waiting.result(
+                                    member.withState(state -> state.getVersioned(member.self(), ReservedKeys.SECRETS)))
+                            .orElseThrow()
+                            .value()
+                            .equals(Secret.of(NEW).name()),
+                    () -> "the old secret is gone");
+        }
+        send(sender, "for members, on the same connection");
+        assertThat(wire.connections()).isEqualTo(connections);
+        wire.cut();
+        send(sender, "for members, on another");
+
+        assertThat(heard).hasSize(4).doesNotHaveDuplicates();
+        assertThat(String.join("", seen)).contains("for everybody").doesNotContain("for members");
+        Waiting.result(receiver.close());
+    }
+
+    private MessageNode start(String name, Path file, MessagingOptions options) {
+        members.add(talkers.gossip(
+                name, gossip -> gossip.setSecretFile(file.toString()).setPlain(PlainDatagrams.SEND)));
+        return Waiting.result(MessageNode.join(talkers.vertx, name, options, null, ChannelMetrics.NONE));
+    }
+
+    private static void send(MessageNode sender, String text) {
+        Waiting.result(sender.direct("the-receiver", Buffer.buffer(text)));
+    }
+}
