@@ -16,12 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** What sealed datagrams cost a cluster at rest: members in one process seal and do not seal in turns. */
+/** What sealed datagrams cost a cluster at rest: members in one process seal and do not seal in turns. Takes two minutes. */
 public final class SealCost {
+    /** Of each kind. */
     private static final int PHASES = 8;
-    private static final int PHASE_SECONDS = 6;
+
+    /** Until the JVM has compiled both ways; only its last compiler uses the processor's instructions for AES. */
+    private static final int WARM_UP_PHASES = 4;
+
+    private static final int PHASE_SECONDS = 5;
     private static final int INTERVAL_MILLIS = 100;
-    private static final int FIRST_PORT = 20_000;
 
     /** Kept, or its level would be forgotten. */
     private static final Logger LOGGER = Logger.getLogger("io.gossip");
@@ -47,15 +51,20 @@ public final class SealCost {
                         vertx,
                         new GossipNodeOptions()
                                 .setNodeId("node-%04d".formatted(i))
-                                .setListenAddress("127.0.0.1:" + (FIRST_PORT + i))
-                                .setSeedNodes(List.of("127.0.0.1:" + FIRST_PORT))
+                                .setListenAddress("127.0.0.1:0")
+                                .setSeedNodes(
+                                        i == 0
+                                                ? List.of()
+                                                : List.of(nodes.get(0)
+                                                        .listenAddress()
+                                                        .toString()))
                                 .setGossipIntervalMillis(INTERVAL_MILLIS)
                                 .setSecretFile(secrets.toString())
                                 .setPlain(PlainDatagrams.SEND))));
             }
             List<Double> plain = new ArrayList<>();
             List<Double> sealed = new ArrayList<>();
-            for (int phase = -2; phase < PHASES; phase++) { // the first two warm up
+            for (int phase = -2 * WARM_UP_PHASES; phase < 2 * PHASES; phase++) {
                 boolean seals = phase % 2 != 0;
                 for (GossipNode node : nodes) {
                     PlainDatagrams mode = seals ? PlainDatagrams.ACCEPT : PlainDatagrams.SEND;
@@ -67,8 +76,14 @@ public final class SealCost {
                 }
             }
             System.out.printf(
-                    "%d members, %d ms per round, %% of a core: plain %.1f %s, sealed %.1f %s%n",
-                    size, INTERVAL_MILLIS, median(plain), plain, median(sealed), sealed);
+                    "%d members, %d ms per round, %% of a core: plain %.1f %s, sealed %.1f %s, ratio %.2f%n",
+                    size,
+                    INTERVAL_MILLIS,
+                    median(plain),
+                    plain,
+                    median(sealed),
+                    sealed,
+                    median(sealed) / median(plain));
         } finally {
             Files.delete(secrets);
             await(vertx.close());
@@ -76,7 +91,7 @@ public final class SealCost {
     }
 
     private static double percentOfACore() throws InterruptedException {
-        TimeUnit.SECONDS.sleep(1);
+        TimeUnit.MILLISECONDS.sleep(5 * INTERVAL_MILLIS); // each member tells all of its change
         double before = processorSeconds();
         long from = System.nanoTime();
         TimeUnit.SECONDS.sleep(PHASE_SECONDS);
