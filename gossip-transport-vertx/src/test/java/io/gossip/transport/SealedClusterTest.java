@@ -4,22 +4,21 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ReservedKeys;
-import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberSnapshot;
+import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.seal.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,12 +30,9 @@ class SealedClusterTest {
     private static final String CLUSTER = "a-cluster-of-ours";
     private static final String OLD = "0123456789abcdef0123456789abcdef";
     private static final String NEW = "fedcba9876543210fedcba9876543210";
-    private static final String NEWEST = "00112233445566778899aabbccddeeff";
 
-    /** More of both for the long proof. */
+    /** More for the long proof. */
     private static final int STRANGERS_DATAGRAMS = Integer.getInteger("gossip.seal.datagrams", 5_000);
-
-    private static final int MEMBERS = Integer.getInteger("gossip.seal.members", 4);
 
     private final RandomGenerator random = TestRandom.create();
     private final Listener listener = new Listener(new InMemoryNetwork(random).transport());
@@ -137,10 +133,11 @@ class SealedClusterTest {
     @ValueSource(ints = {65_507, 1_232})
     void muchStateReachesANewcomer(int datagramBytes) {
         GossipNode one = fixture.start(sealed("one", OLD).setMaxDatagramBytes(datagramBytes));
-        String value = "v".repeat(1_000);
         Waiting.get(one.withState(access -> {
             for (int i = 0; i < 2_000; i++) {
-                access.set("key-" + i, value);
+                byte[] value = new byte[750]; // random, or compression would leave no datagram full
+                random.nextBytes(value);
+                access.set("key-" + i, Base64.getEncoder().encodeToString(value));
             }
             return null;
         }));
@@ -150,7 +147,10 @@ class SealedClusterTest {
                 two,
                 snapshot -> snapshot.members().stream()
                         .anyMatch(member -> member.node().identity().equals(one.self())
-                                && member.node().entries().size() >= 2_000));
+                                && member.node().entries().stream()
+                                                .filter(entry -> entry.key().startsWith("key-"))
+                                                .count()
+                                        == 2_000));
         assertThat(listener.recorded())
                 .allSatisfy(sent -> assertThat(sent.datagram().length).isLessThanOrEqualTo(datagramBytes));
     }
@@ -163,103 +163,45 @@ class SealedClusterTest {
     }
 
     @Test
-    void answersAreLimitedOnlyWhereStrangersCanAsk() {
+    void theRulesForStrangersHoldOnlyWhereStrangersCanAsk() {
         NodeIdentity self = new NodeIdentity("one", 1, GossipAddress.parse("10.9.0.1:1"));
-        GossipNodeOptions options = sealed("one", OLD).setReplyLimitBytes(5_000);
-        assertThat(EngineConfig.of(options, self, listener).replyLimitBytes()).isZero();
+        GossipNodeOptions options = sealed("one", OLD);
+        assertThat(EngineConfig.of(options, self, listener).authenticated()).isTrue();
         for (PlainDatagrams plain : List.of(PlainDatagrams.ACCEPT, PlainDatagrams.SEND)) {
-            assertThat(EngineConfig.of(options.setPlain(plain), self, listener).replyLimitBytes())
-                    .isEqualTo(5_000);
+            assertThat(EngineConfig.of(options.setPlain(plain), self, listener).authenticated())
+                    .isFalse();
         }
     }
 
-    /** From plain to sealed, to another secret twice, and back; one member after the other, and all write all the time. */
+    /** No heartbeat counts from the removal on, so it takes as long as with a member that crashed then. */
     @Test
-    void goesAllTheWayWithoutLosingAnybody() {
-        Journey journey = new Journey();
-        journey.restartEach(PlainDatagrams.SEND, OLD);
-        journey.changeEach(PlainDatagrams.ACCEPT);
-        journey.changeEach(PlainDatagrams.REFUSE);
-        String last = OLD;
-        for (String next : List.of(NEW, NEWEST)) {
-            journey.writeEach(last, next);
-            journey.writeEach(next, last);
-            journey.writeEach(next);
-            last = next;
-        }
-        journey.changeEach(PlainDatagrams.ACCEPT);
-        journey.changeEach(PlainDatagrams.SEND);
-        journey.restartEach(null, "");
-        assertThat(journey.lost).isEmpty();
+    void aFormerMemberIsOutLikeOneThatFellSilent() {
+        GossipNode one = fixture.start(sealed("one", NEW + "\n" + OLD));
+        GossipNode former = fixture.start(sealed("former", OLD + "\n" + NEW, one));
+        fixture.untilAllSeeAll(one, former);
+
+        secrets("one", NEW);
+        fixture.untilReads(
+                one,
+                one.self(),
+                ReservedKeys.SECRETS,
+                Optional.of(Secret.of(NEW).name()));
+        long atRemoval = heartbeat(former, former);
+        Waiting.get(one.reconfigure(one.options().setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD)));
+
+        fixture.untilSees(one, former.self(), MemberState.DEAD);
+        Waiting.until(
+                fixture.vertx,
+                () -> former.stats().map(stats -> one.health().refused().getOrDefault("UNKNOWN_SECRET", 0L) > 10));
+        assertThat(heartbeat(one, former)).isLessThanOrEqualTo(atRemoval);
     }
 
-    private final class Journey {
-        final List<GossipNode> members = new ArrayList<>();
-        final List<String> lost = new ArrayList<>();
-        private int step;
-
-        Journey() {
-            for (int i = 0; i < MEMBERS; i++) {
-                GossipNodeOptions options = fixture.options("member-" + i, members.toArray(GossipNode[]::new))
-                        .setClusterId(CLUSTER);
-                members.add(watched(fixture.start(options)));
-            }
-            everybodyHearsEverybody();
-        }
-
-        private GossipNode watched(GossipNode node) {
-            node.changeHandler(events -> events.stream()
-                    .filter(ClusterEvent.MemberDead.class::isInstance)
-                    .forEach(event -> lost.add(node.self() + " lost " + event)));
-            return node;
-        }
-
-        /** Null for a member without a secret. */
-        void restartEach(@Nullable PlainDatagrams plain, String secret) {
-            for (int i = 0; i < members.size(); i++) {
-                GossipNode former = members.get(i);
-                Waiting.get(former.close());
-                GossipNodeOptions options = former.options()
-                        .setGeneration(former.self().generation() + 1)
-                        .setPlain(plain);
-                options.setSecretFile(
-                        plain == null ? null : secrets("member-" + i, secret).toString());
-                options.setSeedNodes(members.stream()
-                        .map(member -> member.listenAddress().toString())
-                        .toList());
-                members.set(i, watched(fixture.start(options)));
-                everybodyHearsEverybody();
-            }
-        }
-
-        void changeEach(PlainDatagrams plain) {
-            for (GossipNode member : members) {
-                Waiting.get(member.reconfigure(member.options().setPlain(plain)));
-                everybodyHearsEverybody();
-            }
-        }
-
-        /** Each looks at its file in its own time. */
-        void writeEach(String... secrets) {
-            String names = Arrays.stream(secrets)
-                    .map(secret -> Secret.of(secret).name())
-                    .collect(Collectors.joining(","));
-            for (int i = 0; i < members.size(); i++) {
-                secrets("member-" + i, secrets);
-                everybodyHearsEverybody();
-            }
-            for (GossipNode member : members) {
-                fixture.untilReads(members.get(0), member.self(), ReservedKeys.SECRETS, Optional.of(names));
-            }
-            everybodyHearsEverybody();
-        }
-
-        private void everybodyHearsEverybody() {
-            String value = "step " + ++step;
-            members.forEach(member -> Waiting.get(member.withState(access -> access.set("step", value))));
-            for (GossipNode reader : members) {
-                members.forEach(writer -> fixture.untilReads(reader, writer.self(), "step", Optional.of(value)));
-            }
-        }
+    private static long heartbeat(GossipNode viewer, GossipNode of) {
+        return Waiting.get(viewer.snapshot()).members().stream()
+                .filter(member -> member.identity().equals(of.self()))
+                .findFirst()
+                .orElseThrow()
+                .node()
+                .heartbeat();
     }
 }

@@ -192,6 +192,11 @@ public final class GossipConfig {
         return settings.solicitedAnswersOnly;
     }
 
+    /** {@return whether only members can reach the engine, so that nobody is a stranger} */
+    public boolean authenticated() {
+        return settings.authenticated;
+    }
+
     /** {@return the extra condition for a live node to be published; null for none} */
     public @Nullable Predicate<NodeSnapshot> livenessPredicate() {
         return settings.livenessPredicate;
@@ -228,6 +233,7 @@ public final class GossipConfig {
         private long replyLimitBytes = 1024 * 1024;
         private int deadNodeMemory = 5_000;
         private boolean solicitedAnswersOnly;
+        private boolean authenticated;
         private @Nullable Predicate<NodeSnapshot> livenessPredicate;
         private @Nullable SharedInstances sharedInstances;
         private SignatureRules signatures = SignatureRules.DEFAULT;
@@ -360,6 +366,12 @@ public final class GossipConfig {
         /** Whether answers are taken only from addresses asked lately; default false. */
         public Builder solicitedAnswersOnly(boolean value) {
             solicitedAnswersOnly = value;
+            return this;
+        }
+
+        /** Whether the transport proves sender and source of each datagram; default false. No rule for strangers holds then. */
+        public Builder authenticated(boolean value) {
+            authenticated = value;
             return this;
         }
 

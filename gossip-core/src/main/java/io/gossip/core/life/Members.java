@@ -39,7 +39,7 @@ public final class Members implements Admission.Roster {
 
     public final ClusterState cluster;
     public final NodeState self;
-    public final SourceTrust trust = new SourceTrust();
+    public final SourceTrust trust = new SourceTrust(this::config);
     public final Strangers strangers;
     public final DeadNodeMemory deadNodes;
     public final MemberIndex index;

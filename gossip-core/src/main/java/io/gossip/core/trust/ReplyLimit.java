@@ -44,6 +44,6 @@ public final class ReplyLimit {
     }
 
     private boolean isFree(GossipAddress source) {
-        return config.get().replyLimitBytes() == 0 || trust.isLiveMember(source);
+        return config.get().authenticated() || config.get().replyLimitBytes() == 0 || trust.isLiveMember(source);
     }
 }

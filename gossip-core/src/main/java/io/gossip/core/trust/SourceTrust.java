@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.trust;
 
+import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Whose word counts about whom, judged by the address a datagram came from.
@@ -13,7 +15,8 @@ import java.util.Set;
  * themselves</em>. A live member or a seed node may name members we do not know; an address at which a member has ever
  * been live may tell of members we know; anyone else is heard only about the identity that advertises the very address
  * the datagram came from. It does not stop those who join as a member and lie from then on, or who forge the address of
- * a live one: only authentication will.
+ * a live one: only authentication will. Where the transport has that, every source vouches: so no member is ever a stranger, and
+ * the rules for those have nothing to do.
  */
 public final class SourceTrust {
     /** What an address may tell us about other members. */
@@ -39,9 +42,17 @@ public final class SourceTrust {
     }
 
     private final Map<GossipAddress, Standing> members = new HashMap<>();
+    private final Supplier<GossipConfig> config;
     private Set<GossipAddress> seedNodes = Set.of();
 
+    public SourceTrust(Supplier<GossipConfig> config) {
+        this.config = config;
+    }
+
     public Level of(GossipAddress source) {
+        if (config.get().authenticated()) {
+            return Level.VOUCHES;
+        }
         Standing standing = members.get(source);
         if ((standing != null && standing.live > 0) || seedNodes.contains(source)) {
             return Level.VOUCHES;

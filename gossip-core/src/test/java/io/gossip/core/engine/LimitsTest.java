@@ -76,6 +76,21 @@ class LimitsTest {
     }
 
     @Test
+    void noAnswerIsLimitedWhereDatagramsAreAuthenticated() {
+        VirtualCluster.Node node = cluster.start(
+                "a",
+                1,
+                1,
+                Map.of("k", randomText(30_000)),
+                b -> b.replyLimitBytes(1_000).authenticated(true));
+        VirtualCluster.Outsider newcomer = cluster.outsider(9);
+
+        newcomer.syn(node);
+
+        assertThat(newcomer.inbox).anyMatch(answer -> answer.length > 20_000);
+    }
+
+    @Test
     void anAnswerThatNeededNoCuttingDoesNotCountAsLimited() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of("k", "v"), b -> b.replyLimitBytes(1_000));
         VirtualCluster.Outsider stranger = cluster.outsider(9);

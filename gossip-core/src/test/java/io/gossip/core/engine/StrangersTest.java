@@ -63,6 +63,15 @@ class StrangersTest {
     }
 
     @Test
+    void nobodyIsAStrangerWhereDatagramsAreAuthenticated() {
+        VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.authenticated(true));
+
+        cluster.outsider(9).syn(node, entry(new NodeIdentity("named", 1, VirtualCluster.address(77)), 5));
+
+        assertThat(idsListedBy(node)).containsExactly("a", "named");
+    }
+
+    @Test
     void aSeedNodeMayNameAnyone() {
         VirtualCluster.Outsider seed = cluster.outsider(9);
         VirtualCluster.Node node = cluster.start("a", 1, 9);
