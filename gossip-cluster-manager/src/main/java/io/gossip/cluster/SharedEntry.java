@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,19 +16,34 @@ record SharedEntry(
         long time, long expiresAtMillis, @Nullable String value) {
     private static final int RADIX = 36;
 
+    /** 2^12 writes a millisecond before time runs ahead; it lasts for 70,000 years. */
+    private static final int COUNTER_BITS = 12;
+
+    /** Of two writes at one time all members must choose the same: a removal, else the greater value. */
+    private static final Comparator<SharedEntry> ORDER = Comparator.comparingLong(SharedEntry::time)
+            .thenComparing(entry -> entry.value == null)
+            .thenComparing(SharedEntry::write);
+
     /** {@return a time for a write that replaces another one} */
     static long after(@Nullable SharedEntry former, long nowMillis) {
-        // 2^12 writes a millisecond before time runs ahead; it lasts for 140,000 years.
-        return Math.max(nowMillis << 12, former == null ? 0 : former.time + 1);
+        return Math.max(nowMillis << COUNTER_BITS, former == null ? 0 : former.time + 1);
+    }
+
+    long writtenAtMillis() {
+        return time >> COUNTER_BITS;
+    }
+
+    long visibleUntilMillis() {
+        return value == null ? Long.MIN_VALUE : expiresAtMillis;
     }
 
     boolean isVisible(long nowMillis) {
-        return value != null && nowMillis < expiresAtMillis;
+        return nowMillis < visibleUntilMillis();
     }
 
     /** {@return whether this one holds and not the other} */
-    boolean isLaterThan(@Nullable SharedEntry other) {
-        return other == null || time > other.time;
+    boolean isLaterThan(SharedEntry other) {
+        return !equals(other) && ORDER.compare(this, other) > 0;
     }
 
     String write() {

@@ -30,11 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class SharedMaps {
     static final String PREFIX = ReservedKeys.MAPS;
 
-    /** How long a removal is remembered: a member cut off for longer may bring back what it missed the removal of. */
-    private static final long REMOVAL_MILLIS = 600_000;
-
     private final NodeIdentity self;
-    private final Map<String, Map<NodeIdentity, SharedEntry>> copies = new HashMap<>();
+    private final Map<String, Copies> copies = new HashMap<>();
     private final TreeSet<NodeIdentity> alive = new TreeSet<>();
     private final Map<String, Optional<String>> chores = new LinkedHashMap<>();
 
@@ -79,9 +76,8 @@ final class SharedMaps {
                 alive.add(member);
             } else if (!(event instanceof ClusterEvent.MemberJoined) && !member.equals(self)) {
                 alive.remove(member);
-                if (successor(member).equals(self)) {
-                    takeOver(member, nowMillis);
-                }
+                // Of all who are gone: this one may have died before it took over from another.
+                copies.forEach((key, all) -> takeOver(key, all, nowMillis));
                 if (event instanceof ClusterEvent.MemberRemoved) {
                     forget(member);
                 }
@@ -101,26 +97,22 @@ final class SharedMaps {
             drop(member, key);
             return;
         }
-        Map<NodeIdentity, SharedEntry> all = copies.computeIfAbsent(key, same -> new HashMap<>(2));
+        Copies all = copies.computeIfAbsent(key, same -> new Copies(entry.get()));
         all.put(member, entry.get());
-        SharedEntry own = all.get(self);
-        if (own != null && !member.equals(self) && entry.get().isLaterThan(own)) {
+        if (all.isOutdatedAt(self)) {
             chores.put(key, Optional.empty());
         }
     }
 
     private void drop(NodeIdentity member, String key) {
-        copies.computeIfPresent(key, (same, all) -> {
-            all.remove(member);
-            return all.isEmpty() ? null : all;
-        });
+        Copies all = copies.get(key);
+        if (all != null) {
+            all.drop(member);
+        }
     }
 
     private void forget(NodeIdentity member) {
-        copies.values().removeIf(all -> {
-            all.remove(member);
-            return all.isEmpty();
-        });
+        copies.values().forEach(all -> all.drop(member));
     }
 
     private NodeIdentity successor(NodeIdentity gone) {
@@ -128,19 +120,12 @@ final class SharedMaps {
         return next == null ? alive.first() : next;
     }
 
-    private void takeOver(NodeIdentity gone, long nowMillis) {
-        copies.forEach((key, all) -> {
-            SharedEntry left = all.get(gone);
-            boolean isKept = all.entrySet().stream()
-                    .anyMatch(copy -> alive.contains(copy.getKey()) && !isLater(left, copy.getValue()));
-            if (left != null && !isKept && nowMillis < left.expiresAtMillis()) {
-                chores.put(key, Optional.of(left.write()));
-            }
-        });
-    }
-
-    private static boolean isLater(@Nullable SharedEntry one, SharedEntry other) {
-        return one != null && one.isLaterThan(other);
+    private void takeOver(String key, Copies all, long nowMillis) {
+        if (all.holders().stream().noneMatch(alive::contains)
+                && all.holders().stream().map(this::successor).anyMatch(self::equals)
+                && all.isNeeded(nowMillis)) {
+            chores.put(key, Optional.of(all.latest().write()));
+        }
     }
 
     boolean hasChores() {
@@ -154,12 +139,14 @@ final class SharedMaps {
         return due;
     }
 
-    /** Finds what this member need no longer keep: what has expired, and removals that everybody has heard of. */
+    /** Finds what this member need no longer keep, and what it has to take over though it saw nobody go. */
     void sweep(long nowMillis) {
+        copies.values().removeIf(Copies::sweep);
         copies.forEach((key, all) -> {
-            SharedEntry own = all.get(self);
-            if (own != null && !own.isVisible(nowMillis) && (own.time() >> 12) + REMOVAL_MILLIS < nowMillis) {
+            if (all.holders().contains(self) && !all.isNeeded(nowMillis)) {
                 chores.put(key, Optional.empty());
+            } else {
+                takeOver(key, all, nowMillis);
             }
         });
     }
@@ -167,11 +154,8 @@ final class SharedMaps {
     /** {@return the write that holds for a key; null if there is none} */
     @Nullable
     SharedEntry latest(String key) {
-        SharedEntry latest = null;
-        for (SharedEntry entry : copies.getOrDefault(key, Map.of()).values()) {
-            latest = entry.isLaterThan(latest) ? entry : latest;
-        }
-        return latest;
+        Copies all = copies.get(key);
+        return all == null ? null : all.latest();
     }
 
     /** {@return the entries of a map that hold now: text of the key, text of the value} */

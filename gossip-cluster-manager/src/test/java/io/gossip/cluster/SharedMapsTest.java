@@ -85,7 +85,59 @@ class SharedMapsTest {
         happened(new ClusterEvent.MemberRemoved(one));
 
         assertThat(maps.chores()).containsKey(KEY);
-        assertThat(visible()).isEmpty(); // until it has written what it took over
+        assertThat(visible()).containsEntry("s1", "x");
+    }
+
+    @Test
+    void takesOverFromTwoThatDiedTogether() {
+        happened(new ClusterEvent.MemberAlive(one));
+        happened(new ClusterEvent.MemberAlive(three));
+        written(three, entry(1, "x"));
+
+        happened(new ClusterEvent.MemberDead(three));
+        happened(new ClusterEvent.MemberDead(one));
+
+        assertThat(maps.chores()).containsEntry(KEY, Optional.of(entry(1, "x").write()));
+    }
+
+    @Test
+    void choosesBetweenWritesOfOneTimeByWhatTheySay() {
+        written(one, entry(1, "x"));
+        written(three, entry(1, "y"));
+        assertThat(visible()).containsEntry("s1", "y");
+
+        written(one, entry(2, "y"));
+        written(three, entry(2, "x"));
+        assertThat(visible()).containsEntry("s1", "y");
+
+        written(two, entry(2, null));
+        assertThat(visible()).isEmpty();
+    }
+
+    @Test
+    void keepsARemovalWhileADeadMemberHasTheValue() {
+        written(one, entry(1, "x"));
+        happened(new ClusterEvent.MemberDead(one));
+        written(two, entry(NOW << 12, null));
+
+        maps.sweep(NOW + 3_600_000);
+        assertThat(maps.chores()).isEmpty();
+
+        happened(new ClusterEvent.MemberRemoved(one));
+        maps.sweep(NOW + 3_600_000);
+        assertThat(maps.chores()).containsEntry(KEY, Optional.empty());
+    }
+
+    @Test
+    void missesNoEntryWhoseCopyGoesBeforeTheLaterWriteIsHere() {
+        written(one, entry(1, "x"));
+        happened(new ClusterEvent.KeysChanged(
+                one, false, 2, 0, List.of(new KeyChange(KEY, "", 2, KeyChange.Kind.DELETED))));
+
+        maps.sweep(NOW);
+        assertThat(visible()).containsEntry("s1", "x");
+        maps.sweep(NOW);
+        assertThat(maps.latest(KEY)).isNull();
     }
 
     @Test
