@@ -17,14 +17,15 @@ import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +37,18 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to the context of the node, but for {@link #present}.
  */
 final class BusMembers {
+    /** Whoever has not said by then that it is on the bus is taken for a member that only gossips. */
+    private static final long NEW_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private static final class Member {
         private final NodeIdentity identity;
         private final String nodeId;
-        private final Map<String, List<Long>> consumers = new HashMap<>();
+        private final long listedNanos = System.nanoTime();
+        /** By address, as its keys have them. */
+        private final Map<String, String> consumers = new HashMap<>();
+
+        private Welcome welcome = Welcome.NONE;
+        private boolean closing;
         private boolean alive;
         private boolean joined;
         private @Nullable NodeInfo info;
@@ -55,18 +64,21 @@ final class BusMembers {
     }
 
     private final NodeIdentity self;
+    private final String ownNodeId;
     private final Map<NodeIdentity, Member> members = new TreeMap<>();
     private final Map<String, Set<Member>> byAddress = new HashMap<>();
-    private final Map<String, List<Long>> localOnly = new HashMap<>();
-    private final Set<NodeIdentity> unjudged = new HashSet<>();
+    private final OwnConsumers localOnly = new OwnConsumers();
     private final Set<String> touched = new LinkedHashSet<>();
     private final List<Runnable> arrivals = new ArrayList<>();
+    private boolean isWelcomeDue;
+    private boolean hasProgress;
     private volatile List<String> present = List.of();
     private volatile @Nullable RegistrationListener registrationListener;
     private volatile @Nullable NodeListener nodeListener;
 
     BusMembers(NodeIdentity self) {
         this.self = self;
+        this.ownNodeId = BusKeys.nodeId(self);
         member(self).alive = true;
     }
 
@@ -101,27 +113,52 @@ final class BusMembers {
         tell();
     }
 
-    /** {@return whether others are here} */
-    boolean hasCompany() {
-        return members.values().stream().anyMatch(one -> one.alive && !one.identity.equals(self));
+    String ownNodeId() {
+        return ownNodeId;
     }
 
-    /** {@return whether somebody who was just heard of waits for a verdict; one who died long ago gets none} */
-    boolean awaitsVerdict() {
-        return !unjudged.isEmpty();
+    private Stream<Member> others() {
+        return members.values().stream().filter(one -> one.isPresent() && !one.identity.equals(self));
+    }
+
+    /** {@return whether all others have welcomed this member, and none of them sees more members} */
+    boolean isWelcomed() {
+        return others().allMatch(one -> one.welcome.names(ownNodeId) && one.welcome.members() <= present.size());
+    }
+
+    /** {@return whether keys have come, since the last call, of a member whose welcome is not here yet} */
+    boolean takeProgress() {
+        boolean had = hasProgress;
+        hasProgress = false;
+        return had;
+    }
+
+    /** {@return what to tell those who are joining, if anybody came or went since the last call} */
+    Optional<Welcome> takeWelcome() {
+        if (!isWelcomeDue) {
+            return Optional.empty();
+        }
+        isWelcomeDue = false;
+        List<String> joining =
+                others().filter(one -> one.info == null).map(one -> one.nodeId).toList();
+        return joining.isEmpty() ? Optional.empty() : Optional.of(Welcome.of(present.size(), joining));
+    }
+
+    /** {@return whom a write waits for, and this member; one of the reference would take a round to confirm what it has no use for} */
+    Set<NodeIdentity> readers() {
+        long nowNanos = System.nanoTime();
+        return members.values().stream()
+                .filter(one -> one.joined || nowNanos - one.listedNanos < NEW_NANOS)
+                .map(one -> one.identity)
+                .collect(Collectors.toSet());
     }
 
     private void changed(ClusterEvent event) {
-        if (event instanceof ClusterEvent.MemberJoined) {
-            unjudged.add(event.identity());
-        } else if (!(event instanceof ClusterEvent.KeysChanged)) {
-            unjudged.remove(event.identity());
-        }
         if (event instanceof ClusterEvent.MemberRemoved removed) {
             Member gone = members.remove(removed.identity());
             if (gone != null) {
                 alive(gone, false);
-                forgetKeys(gone);
+                forgetConsumers(gone);
             }
             return;
         }
@@ -132,13 +169,14 @@ final class BusMembers {
             alive(member, member.identity.equals(self));
         } else if (event instanceof ClusterEvent.KeysChanged keys) {
             if (keys.reset()) {
-                forgetKeys(member);
+                forgetConsumers(member);
             }
             for (KeyChange change : keys.changes()) {
                 boolean visible =
                         change.kind() == KeyChange.Kind.SET || change.kind() == KeyChange.Kind.DELETE_AFTER_TTL;
                 keyChanged(member, change.key(), visible ? change.value() : null);
             }
+            hasProgress |= member.joined && !member.identity.equals(self) && !member.welcome.names(ownNodeId);
         }
     }
 
@@ -146,15 +184,19 @@ final class BusMembers {
         return members.computeIfAbsent(identity, Member::new);
     }
 
-    private void forgetKeys(Member member) {
-        List.copyOf(member.consumers.keySet()).forEach(address -> consumers(member, address, List.of()));
-        keyChanged(member, BusKeys.NODE, null);
+    private void forgetConsumers(Member member) {
+        List.copyOf(member.consumers.keySet()).forEach(address -> consumers(member, address, null));
     }
 
     private void keyChanged(Member member, String key, @Nullable String value) {
         if (key.startsWith(BusKeys.CONSUMERS)) {
             String address = key.substring(BusKeys.CONSUMERS.length());
-            consumers(member, address, value == null ? List.of() : BusKeys.readNumbers(value));
+            consumers(member, address, value);
+        } else if (key.equals(BusKeys.WELCOME)) {
+            member.welcome = value == null ? Welcome.NONE : Welcome.read(value);
+        } else if (key.equals(BusKeys.CLOSING)) {
+            member.closing = value != null && !member.identity.equals(self);
+            touched.addAll(member.consumers.keySet());
         } else if (key.equals(BusKeys.NODE)) {
             boolean before = member.isPresent();
             member.joined = value != null;
@@ -164,8 +206,8 @@ final class BusMembers {
         }
     }
 
-    private void consumers(Member member, String address, List<Long> numbers) {
-        if (numbers.isEmpty()) {
+    private void consumers(Member member, String address, @Nullable String numbers) {
+        if (numbers == null) {
             member.consumers.remove(address);
             byAddress.computeIfPresent(address, (same, listeners) -> {
                 listeners.remove(member);
@@ -192,6 +234,7 @@ final class BusMembers {
             return;
         }
         touched.addAll(member.consumers.keySet());
+        isWelcomeDue = true;
         present = members.values().stream()
                 .filter(Member::isPresent)
                 .map(one -> one.nodeId)
@@ -225,47 +268,26 @@ final class BusMembers {
         told.forEach(Runnable::run);
     }
 
-    /** {@return who listens to an address, consumers of this process alone included} */
+    /** {@return who listens to an address, consumers of this process alone included; closing members only if nobody else does} */
     List<RegistrationInfo> registrations(String address) {
-        List<RegistrationInfo> registrations = new ArrayList<>();
+        List<RegistrationInfo> staying = new ArrayList<>();
+        List<RegistrationInfo> closing = new ArrayList<>();
         for (Member member : byAddress.getOrDefault(address, Set.of())) {
             if (member.isPresent()) {
-                member.consumers
-                        .getOrDefault(address, List.of())
-                        .forEach(number -> registrations.add(new RegistrationInfo(member.nodeId, number, false)));
+                for (long number : BusKeys.readNumbers(member.consumers.getOrDefault(address, ""))) {
+                    (member.closing ? closing : staying).add(new RegistrationInfo(member.nodeId, number, false));
+                }
             }
         }
-        localOnly
-                .getOrDefault(address, List.of())
-                .forEach(number -> registrations.add(new RegistrationInfo(BusKeys.nodeId(self), number, true)));
-        return registrations;
-    }
-
-    /** {@return the sequence numbers that this member's key for an address has to hold after a change} */
-    List<Long> ownConsumers(String address, long number, boolean added) {
-        return with(member(self).consumers.getOrDefault(address, List.of()), number, added);
+        localOnly.of(address).forEach(number -> staying.add(new RegistrationInfo(ownNodeId, number, true)));
+        return staying.isEmpty() ? closing : staying;
     }
 
     /** Consumers that other members are not told of. */
     void localOnly(String address, long number, boolean added) {
-        List<Long> numbers = with(localOnly.getOrDefault(address, List.of()), number, added);
-        if (numbers.isEmpty()) {
-            localOnly.remove(address);
-        } else {
-            localOnly.put(address, numbers);
-        }
+        localOnly.change(address, number, added);
         touched.add(address);
         tell();
-    }
-
-    private static List<Long> with(List<Long> numbers, long number, boolean added) {
-        Set<Long> changed = new TreeSet<>(numbers);
-        if (added) {
-            changed.add(number);
-        } else {
-            changed.remove(number);
-        }
-        return List.copyOf(changed);
     }
 
     /** {@return where the bus reaches a member, also one that has just gone; empty if it never said} */

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.WriteResult;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.bus.BusKeys;
+import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
@@ -14,11 +16,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,23 +33,37 @@ import org.jspecify.annotations.Nullable;
  */
 final class BusNode {
     private static final long SWEEP_MILLIS = 60_000;
-    private static final long LOOK_MILLIS = 10;
+
+    /** Whoever does not confirm in time is told by gossip all the same. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
-    /** So long nothing new has come, and everything is here that came with the first answers. */
-    private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(3 * LOOK_MILLIS);
+
+    /** Longer, for a member that misses a consumer fails its requests, and no answer to a browser waits for this. */
+    private static final Duration REGISTRATION_PATIENCE = Duration.ofSeconds(5);
+
+    /** For messages that were sent before their senders knew that this member closes. */
+    private static final long DRAIN_MILLIS = 20;
 
     private final Vertx vertx;
     private final GossipNode node;
     private final BusMembers members;
     private final SharedMaps maps;
     private final long sweeper;
-    private volatile long lastNewsNanos = System.nanoTime();
+    private final OwnConsumers consumers = new OwnConsumers();
+    private final Reunions reunions;
+    private final Confirmations writes;
+    private final Confirmations registrations;
+    /** In a field, since Vert.x holds its hooks weakly. */
+    private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
 
     private BusNode(Vertx vertx, GossipNode node, BusMembers members) {
         this.vertx = vertx;
         this.node = node;
         this.members = members;
         this.maps = new SharedMaps(node.self());
+        this.reunions = new Reunions(node.self(), new BusConnections(vertx)::renew, this::tell);
+        this.writes = new Confirmations(version -> node.awaitKnown(version, members.readers(), PATIENCE));
+        this.registrations =
+                new Confirmations(version -> node.awaitKnown(version, members.readers(), REGISTRATION_PATIENCE));
         this.sweeper = vertx.setPeriodic(SWEEP_MILLIS, timer -> sweep());
     }
 
@@ -63,6 +78,7 @@ final class BusNode {
             BusMembers members = new BusMembers(node.self());
             begun.accept(members);
             BusNode bus = new BusNode(vertx, node, members);
+            ((VertxInternal) vertx).closeFuture().add(bus.closeHook);
             return node.observe(
                             first -> {
                                 members.begin(first);
@@ -74,8 +90,7 @@ final class BusNode {
     }
 
     // A node ends with the context that starts it, and Vert.x ends all of its own before the verticles: their last
-    // messages
-    // would find nobody. This context nobody ends; the cluster manager is told to leave when all else is done.
+    // messages would find nobody. This context nobody ends; the cluster manager leaves when all else is done.
     private static Future<GossipNode> onItsOwn(Vertx vertx, Supplier<Future<GossipNode>> start) {
         ContextInternal context = ((VertxInternal) vertx)
                 .contextBuilder()
@@ -92,10 +107,15 @@ final class BusNode {
     }
 
     private void changed(List<ClusterEvent> events) {
-        lastNewsNanos = System.nanoTime();
+        events.forEach(reunions::changed);
         maps.changed(events, System.currentTimeMillis());
-        members.changed(events);
         doChores();
+        members.changed(events);
+        members.takeWelcome().ifPresent(welcome -> tell(BusKeys.WELCOME, Optional.of(welcome.write())));
+    }
+
+    private void tell(String key, Optional<String> value) {
+        node.withState(access -> access.setReserved(key, value));
     }
 
     private void sweep() {
@@ -110,44 +130,25 @@ final class BusNode {
     private void doChores() {
         if (maps.hasChores()) {
             node.withState(access -> {
-                maps.chores().forEach(access::setReserved);
+                maps.chores().forEach((key, value) -> doChore(access, key, value));
                 return null;
             });
         }
     }
 
-    /**
-     * Waits until this member knows who is there and what they have: others are alive, and no more news comes in.
-     *
-     * @param mostMillis how long to wait for anybody at all
-     */
-    Future<Boolean> meet(long mostMillis) {
-        Promise<Boolean> met = Promise.promise();
-        long begin = System.nanoTime();
-        vertx.setPeriodic(
-                LOOK_MILLIS,
-                timer -> onContext(() -> new Look(members.hasCompany(), members.awaitsVerdict()))
-                        .onComplete(looked -> {
-                            long nowNanos = System.nanoTime();
-                            boolean isLate = nowNanos - begin > TimeUnit.MILLISECONDS.toNanos(mostMillis);
-                            boolean isOver = looked.failed()
-                                    || looked.result().isOver(nowNanos - lastNewsNanos, nowNanos - begin);
-                            if (isOver || isLate) {
-                                vertx.cancelTimer(timer);
-                                met.tryComplete(
-                                        looked.succeeded() && looked.result().hasCompany());
-                            }
-                        }));
-        return met.future();
+    private static void doChore(ClusterAccess access, String key, Optional<String> value) {
+        try {
+            access.setReserved(key, value);
+        } catch (RefusedWriteException tooLarge) {
+            // It fitted its writer's datagrams but not ours, and stays readable while that one is listed.
+        }
     }
 
-    private record Look(boolean hasCompany, boolean awaitsVerdict) {
-        // In a cluster that is never quiet, a second is enough for all that was there before.
-        boolean isOver(long quietNanos, long sinceNanos) {
-            return hasCompany
-                    && (quietNanos > (awaitsVerdict ? 10 : 1) * QUIET_NANOS
-                            || sinceNanos > TimeUnit.SECONDS.toNanos(1));
-        }
+    /** Waits until this member knows who is there and what they have; not at all if it has nobody to ask. */
+    Future<Void> meet() {
+        return node.options().otherSeedNodes().isEmpty()
+                ? Future.succeededFuture()
+                : Meeting.hold(vertx, node, members);
     }
 
     /** Reads on the context of the node. */
@@ -162,13 +163,26 @@ final class BusNode {
 
     /** Tells the others that this member is on the bus; completes when they know. */
     Future<Void> announce() {
-        return node.withState(access -> access.setReserved(BusKeys.NODE, Optional.of("{}")))
-                .compose(this::known);
+        return say(BusKeys.NODE, "{}");
     }
 
-    /** Writes or deletes one of this member's reserved keys; completes when the others know it. */
-    Future<Void> say(String key, Supplier<Optional<String>> value) {
-        return node.withState(access -> access.setReserved(key, value.get())).compose(this::known);
+    /** Writes one of this member's reserved keys; completes when the others know it. */
+    Future<Void> say(String key, String value) {
+        return begin(
+                access -> writes.of(access.setReserved(key, Optional.of(value)).version()));
+    }
+
+    /** Adds or removes a consumer; completes when the others know. */
+    Future<Void> register(String address, RegistrationInfo consumer, boolean added) {
+        return begin(access -> {
+            if (consumer.localOnly()) {
+                members.localOnly(address, consumer.seq(), added);
+                return Future.succeededFuture();
+            }
+            consumers.change(address, consumer.seq(), added);
+            WriteResult written = access.setReserved(BusKeys.CONSUMERS + address, consumers.value(address));
+            return (added ? registrations : writes).of(written.version());
+        });
     }
 
     /**
@@ -178,27 +192,30 @@ final class BusNode {
      * @return what held before, when the others know of the change
      */
     Future<@Nullable SharedEntry> write(String key, Function<@Nullable SharedEntry, SharedEntry> change) {
-        return node.withState(access -> {
-                    SharedEntry former = maps.latest(key);
-                    try {
-                        return new Written(
-                                former,
-                                access.setReserved(
-                                        key, Optional.of(change.apply(former).write())));
-                    } catch (RefusedWriteException tooLarge) {
-                        // Its message quotes the key, and that of a web session is a secret.
-                        throw new IllegalArgumentException(
-                                "key and value are too large for a shared map: they have to fit one datagram");
-                    }
-                })
-                .compose(written -> known(written.result()).map(written.former()));
+        return begin(access -> {
+            SharedEntry former = maps.latest(key);
+            try {
+                String entry = change.apply(former).write();
+                return writes.of(access.setReserved(key, Optional.of(entry)).version())
+                        .map(former);
+            } catch (RefusedWriteException tooLarge) {
+                // Its message quotes the key, and that of a web session is a secret.
+                throw new IllegalArgumentException(
+                        "key and value are too large for a shared map: they have to fit one datagram");
+            }
+        });
     }
 
-    private record Written(@Nullable SharedEntry former, WriteResult result) {}
+    /** Begins something on the context of the node; completes on that of the caller. */
+    private <T extends @Nullable Object> Future<T> begin(Function<ClusterAccess, Future<T>> task) {
+        return node.withState(task).compose(begun -> begun);
+    }
 
-    // Whoever does not confirm in time is told by gossip all the same; nobody else shall wait for that.
-    private Future<Void> known(WriteResult written) {
-        return node.awaitKnown(written.version(), Set.of(), PATIENCE).mapEmpty();
+    // Vert.x removes a consumer first and tells us then, so what is on its way is lost. This comes before all that.
+    private Future<Void> drain() {
+        return begin(access -> consumers.isEmpty() || members.present().size() < 2
+                ? Future.<Void>succeededFuture()
+                : say(BusKeys.CLOSING, "").compose(known -> vertx.timer(DRAIN_MILLIS)));
     }
 
     /** Says goodbye, and stops the node when the others know. */

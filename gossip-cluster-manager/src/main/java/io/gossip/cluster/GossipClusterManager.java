@@ -20,8 +20,8 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class GossipClusterManager implements ClusterManager {
     private static final Logger LOG = System.getLogger(GossipClusterManager.class.getName());
-    private static final long MEET_MILLIS = 3_000;
+    private static final String NOT_JOINED = "the cluster manager has not joined a cluster, or has left it";
 
     /** The map of vertx-web's {@code ClusteredSessionStore}, unless it is given another name. */
     private static final String WEB_SESSIONS = "vertx-web.sessions";
@@ -129,15 +129,9 @@ public class GossipClusterManager implements ClusterManager {
                 .compose(joined -> {
                     bus = joined;
                     security = BusSecurity.of(owner, joined.node());
-                    return joined.announce().compose(said -> meet(joined)).compose(met -> agree(joined.node()));
+                    return joined.announce().compose(said -> joined.meet()).compose(met -> agree(joined.node()));
                 })
                 .onComplete(promise);
-    }
-
-    private Future<Void> meet(BusNode joined) {
-        return joined.node().options().otherSeedNodes().isEmpty()
-                ? Future.succeededFuture()
-                : joined.meet(MEET_MILLIS).mapEmpty();
     }
 
     private Future<Void> agree(GossipNode node) {
@@ -176,7 +170,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public String getNodeId() {
-        return BusKeys.nodeId(joined().node().self());
+        return book().ownNodeId();
     }
 
     @Override
@@ -207,58 +201,48 @@ public class GossipClusterManager implements ClusterManager {
     public void setNodeInfo(NodeInfo own, Completable<Void> promise) {
         Objects.requireNonNull(security, "join first").verify();
         info = own;
-        joined().say(BusKeys.NODE, () -> Optional.of(BusKeys.write(own))).onComplete(promise);
+        whileJoined(running -> running.say(BusKeys.NODE, BusKeys.write(own)), promise);
     }
 
     @Override
-    public NodeInfo getNodeInfo() {
-        return Objects.requireNonNull(info, "the bus has not started");
+    public @Nullable NodeInfo getNodeInfo() {
+        return info;
     }
 
     @Override
     public void getNodeInfo(String nodeId, Completable<NodeInfo> promise) {
-        BusMembers book = book();
-        joined().onContext(() -> book.info(nodeId)
-                        .orElseThrow(
-                                () -> new IllegalArgumentException("no member " + nodeId + " is on the event bus")))
-                .onComplete(promise);
+        Supplier<NodeInfo> lookUp = () -> book().info(nodeId)
+                .orElseThrow(() -> new IllegalArgumentException("no member " + nodeId + " is on the event bus"));
+        whileJoined(running -> running.onContext(lookUp), promise);
     }
 
     @Override
     public void addRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
-        register(address, registration, true).onComplete(promise);
+        whileJoined(running -> running.register(address, registration, true), promise);
     }
 
     @Override
     public void removeRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
-        register(address, registration, false).onComplete(promise);
-    }
-
-    private Future<Void> register(String address, RegistrationInfo registration, boolean added) {
-        BusMembers book = book();
-        if (registration.localOnly()) {
-            return joined().onContext(() -> {
-                book.localOnly(address, registration.seq(), added);
-                return null;
-            });
+        BusNode running = bus;
+        if (running == null) {
+            promise.succeed(); // all have gone with the member
+        } else {
+            running.register(address, registration, false).onComplete(promise);
         }
-        return joined().say(BusKeys.CONSUMERS + address, () -> {
-            List<Long> numbers = book.ownConsumers(address, registration.seq(), added);
-            return numbers.isEmpty() ? Optional.empty() : Optional.of(BusKeys.writeNumbers(numbers));
-        });
     }
 
     @Override
     public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
-        BusMembers book = book();
-        joined().onContext(() -> book.registrations(address)).onComplete(promise);
+        whileJoined(running -> running.onContext(() -> book().registrations(address)), promise);
     }
 
     @Override
     public <K, V> void getAsyncMap(String name, Completable<AsyncMap<K, V>> promise) {
         AgreedData data = agreed;
-        BusNode running = joined();
-        promise.succeed(data == null || eventualMaps.contains(name) ? new SharedMap<>(name, running) : data.map(name));
+        whileJoined(
+                running -> Future.<AsyncMap<K, V>>succeededFuture(
+                        data == null || eventualMaps.contains(name) ? new SharedMap<>(name, running) : data.map(name)),
+                promise);
     }
 
     /** Vert.x asks for one when high availability is enabled, and for nothing else. */
@@ -298,10 +282,19 @@ public class GossipClusterManager implements ClusterManager {
         return joined().node().self().gossipAddress().host();
     }
 
+    private <T> void whileJoined(Function<BusNode, Future<T>> task, Completable<T> promise) {
+        BusNode running = bus;
+        if (running == null) {
+            promise.fail(new IllegalStateException(NOT_JOINED));
+        } else {
+            task.apply(running).onComplete(promise);
+        }
+    }
+
     private BusNode joined() {
         BusNode running = bus;
         if (running == null) {
-            throw new IllegalStateException("the cluster manager has not joined a cluster, or has left it");
+            throw new IllegalStateException(NOT_JOINED);
         }
         return running;
     }

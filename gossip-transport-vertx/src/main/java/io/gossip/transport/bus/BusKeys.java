@@ -18,6 +18,15 @@ public final class BusKeys {
     /** Before an address: the sequence numbers of its consumers here. */
     public static final String CONSUMERS = NODE + "/";
 
+    /** Whom a member has seen join: how many are on the bus, then a word for each newcomer. */
+    public static final String WELCOME = NODE + "-welcome";
+
+    /** Before the name of another member: how often that one came back after it was taken for dead. */
+    public static final String MISSED = NODE + "-missed/";
+
+    /** There when a member's Vert.x is closing: messages should go to others. */
+    public static final String CLOSING = NODE + "-closing";
+
     private static final int MAX_CONSUMERS = 1_000_000;
 
     private BusKeys() {}
@@ -67,8 +76,8 @@ public final class BusKeys {
     public static List<Long> readNumbers(String text) {
         List<Long> numbers = new ArrayList<>();
         for (Run run : runs(text)) {
-            for (long number = run.first; number <= run.last; number++) {
-                numbers.add(number);
+            for (int i = 0; i < run.length(); i++) {
+                numbers.add(run.first + i);
             }
         }
         return List.copyOf(numbers);
@@ -93,7 +102,7 @@ public final class BusKeys {
                 int dash = run.indexOf('-', 1);
                 long first = Long.parseLong(dash < 0 ? run : run.substring(0, dash));
                 long last = dash < 0 ? first : Long.parseLong(run.substring(dash + 1));
-                if (last < first || last - first >= MAX_CONSUMERS - count) {
+                if (last < first || Long.compareUnsigned(last - first, MAX_CONSUMERS - count) >= 0) {
                     return List.of();
                 }
                 runs.add(new Run(first, last));

@@ -14,6 +14,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BusKeysTest {
     @Test
+    void readsNumbersAtTheEndsOfTheRange() {
+        assertThat(BusKeys.readNumbers("" + Long.MAX_VALUE)).containsExactly(Long.MAX_VALUE);
+        assertThat(BusKeys.readNumbers("-9-" + Long.MAX_VALUE)).isEmpty();
+    }
+
+    @Test
     void writesRunsOfConsumersInFewBytes() {
         assertThat(BusKeys.writeNumbers(List.of(1L, 2L, 3L, 7L, 9L, 10L))).isEqualTo("1-3,7,9-10");
     }
