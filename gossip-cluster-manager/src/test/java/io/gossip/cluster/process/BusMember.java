@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -94,6 +95,12 @@ final class BusMember {
     String ask(int requests) {
         commands.println("ask " + requests);
         return nextAnswer();
+    }
+
+    /** {@return the longest silence that its failure detector bears of another member} */
+    Duration patience() {
+        commands.println("patience");
+        return Duration.ofMillis(Long.parseLong(nextAnswer()));
     }
 
     /** Has it leave in good order; returns when the process has ended. */

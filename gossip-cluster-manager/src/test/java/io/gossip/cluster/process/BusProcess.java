@@ -2,6 +2,9 @@
 package io.gossip.cluster.process;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.event.MemberState;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -18,23 +21,29 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One member: answers at the address {@value #WORK}, keeps sending requests to {@value #LOAD}, and has a page that remembers in the
  * web session what it was told. It does what it reads line by line: {@code ask N} sends requests and says who answered how
- * often, {@code leave} ends it in good order. It ends by itself when its test does.
+ * often, {@code patience} says after how many ms of silence it takes any other for dead,
+ * {@code leave} ends it in good order. It ends by itself when its test does.
  */
 public final class BusProcess {
     private static final String WORK = "work";
     private static final String LOAD = "load";
+    private static final String NOBODY = "nobody";
     private static final long LOAD_PAUSE_MILLIS = 10;
     private static final DeliveryOptions SHORT = new DeliveryOptions().setSendTimeout(500);
 
     private final Vertx vertx;
+    private final GossipNode node;
     private final String name;
 
-    private BusProcess(Vertx vertx, String name) {
+    private BusProcess(Vertx vertx, GossipNode node, String name) {
+        this.node = node;
         this.vertx = vertx;
         this.name = name;
     }
@@ -52,12 +61,13 @@ public final class BusProcess {
                 .setAdvertiseAddress(args[2])
                 .setSeedNodes(Arrays.asList(args).subList(3, args.length))
                 .setGossipIntervalMillis(200);
-        Vertx vertx = Vertx.builder()
-                .withClusterManager(new GossipClusterManager(options))
-                .buildClustered()
-                .await();
-        BusProcess member =
-                new BusProcess(vertx, args[0] + "/" + ProcessHandle.current().pid());
+        GossipClusterManager manager = new GossipClusterManager(options);
+        Vertx vertx =
+                Vertx.builder().withClusterManager(manager).buildClustered().await();
+        BusProcess member = new BusProcess(
+                vertx,
+                Objects.requireNonNull(manager.node()),
+                args[0] + "/" + ProcessHandle.current().pid());
         System.out.println("ready " + member.name + " " + member.serve().await());
         member.obey(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
     }
@@ -92,17 +102,34 @@ public final class BusProcess {
                 vertx.close().await();
                 System.exit(0);
             }
-            Map<String, Integer> shares = new TreeMap<>();
-            for (int i = Integer.parseInt(line.substring("ask ".length())); i > 0; i--) {
-                String who = vertx.eventBus()
-                        .<String>request(WORK, "", SHORT)
-                        .map(Message::body)
-                        .otherwise("nobody")
-                        .await();
-                shares.merge(who, 1, Integer::sum);
-            }
-            System.out.println(shares);
+            System.out.println(
+                    line.equals("patience")
+                            ? patienceMillis()
+                            : ask(Integer.parseInt(line.substring("ask ".length()))));
         }
         Runtime.getRuntime().halt(1); // whoever started it is gone
+    }
+
+    private long patienceMillis() {
+        return node.withState(ClusterAccess::vitals).await().stream()
+                .filter(other -> other.state() == MemberState.LIVE)
+                .mapToLong(other -> TimeUnit.NANOSECONDS.toMillis(
+                        other.detectionTimeoutNanos().orElse(0)))
+                .max()
+                .orElse(0);
+    }
+
+    // Ends with the first request that is lost: more time-outs would count as time until a death is seen.
+    private Map<String, Integer> ask(int requests) {
+        Map<String, Integer> shares = new TreeMap<>();
+        for (int i = 0; i < requests && !shares.containsKey(NOBODY); i++) {
+            String who = vertx.eventBus()
+                    .<String>request(WORK, "", SHORT)
+                    .map(Message::body)
+                    .otherwise(NOBODY)
+                    .await();
+            shares.merge(who, 1, Integer::sum);
+        }
+        return shares;
     }
 }

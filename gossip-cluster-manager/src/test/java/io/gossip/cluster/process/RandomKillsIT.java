@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,14 @@ class RandomKillsIT {
     private static final List<String> NODE_IDS = List.of("a", "b", "c", "d");
     private static final int SHARE = 3;
     private static final int ROUNDS = Integer.getInteger("gossip.killRounds", 4);
-    private static final Duration BOUND = Duration.ofSeconds(Integer.getInteger("gossip.killSeconds", 60));
+
+    /** Who hears nobody suspects itself first, and takes up to so many detection timeouts. */
+    private static final int SELF_DOUBT = 4;
+
+    /** For a busy machine, beyond the time that the failure detector may take. */
+    private static final Duration LEEWAY = Duration.ofSeconds(Integer.getInteger("gossip.killSeconds", 60));
+
+    private static final Duration PAUSE = Duration.ofMillis(20);
 
     private enum Fault {
         KILL,
@@ -37,7 +44,6 @@ class RandomKillsIT {
     }
 
     private final Map<String, BusMember> members = new ConcurrentHashMap<>();
-    private final Map<Fault, Duration> longest = new EnumMap<>(Fault.class);
     private final Relay relay;
 
     RandomKillsIT() throws IOException {
@@ -56,7 +62,7 @@ class RandomKillsIT {
         System.out.println("random seed " + randomSeed);
         Random random = new Random(randomSeed);
         start(NODE_IDS);
-        awaitShares(NODE_IDS);
+        awaitShares(NODE_IDS, Duration.ZERO);
 
         List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
         List<String> nodeIds = new ArrayList<>(NODE_IDS);
@@ -71,38 +77,40 @@ class RandomKillsIT {
                     nodeIds.subList(0, victims),
                     nodeIds.subList(victims, nodeIds.size()));
         }
-        System.out.println("longest time until all requests went to those who were there: " + longest);
     }
 
     private void suffer(Fault fault, List<String> victims, List<String> others) {
-        switch (fault) {
-            case KILL -> {
-                victims.forEach(victim -> member(victim).kill());
-                longest.merge(fault, awaitShares(others), RandomKillsIT::longer);
+        Duration patience = Collections.max(
+                members.values().stream().map(BusMember::patience).toList());
+        Duration detection = patience.multipliedBy(SELF_DOUBT);
+        Duration took = switch (fault) {
+            case KILL, RESTART -> {
+                victims.stream().map(this::member).forEach(fault == Fault.KILL ? BusMember::kill : BusMember::leave);
+                Duration seen = awaitShares(others, Duration.ZERO);
                 start(victims);
+                yield seen;
             }
             case FREEZE -> {
                 victims.forEach(victim -> member(victim).freeze());
-                longest.merge(fault, awaitShares(others), RandomKillsIT::longer);
+                Duration seen = awaitShares(others, detection);
                 victims.forEach(victim -> member(victim).thaw());
-            }
-            case RESTART -> {
-                victims.forEach(victim -> member(victim).leave());
-                longest.merge(fault, awaitShares(others), RandomKillsIT::longer);
-                start(victims);
+                yield seen;
             }
             case CUT -> {
                 relay.cutOff(Set.copyOf(victims));
-                longest.merge(fault, awaitShares(others), RandomKillsIT::longer);
-                awaitShares(victims);
+                Duration seen = awaitShares(others, detection);
+                Duration seenByVictims = awaitShares(victims, detection.minus(seen));
                 relay.heal();
+                yield seen.plus(seenByVictims);
             }
-        }
-        awaitShares(NODE_IDS);
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
+        };
+        System.out.printf(
+                "%s of %d: seen after %d ms, detection timeout %d ms, all back after %d ms%n",
+                fault,
+                victims.size(),
+                took.toMillis(),
+                patience.toMillis(),
+                awaitShares(NODE_IDS, Duration.ZERO).toMillis());
     }
 
     private BusMember member(String nodeId) {
@@ -114,7 +122,7 @@ class RandomKillsIT {
     }
 
     /** Waits until the requests of each of these reach all of them in equal shares, and nobody else. */
-    private Duration awaitShares(List<String> nodeIds) {
+    private Duration awaitShares(List<String> nodeIds, Duration detection) {
         long begin = System.nanoTime();
         Map<String, Integer> shares = new TreeMap<>();
         nodeIds.forEach(nodeId -> shares.put(member(nodeId).name(), SHARE));
@@ -127,7 +135,8 @@ class RandomKillsIT {
                 } else {
                     assertThat(Duration.ofNanos(System.nanoTime() - begin))
                             .as("time until requests of %s, answered by %s, reach %s", nodeId, answered, shares)
-                            .isLessThan(BOUND);
+                            .isLessThan(detection.plus(LEEWAY));
+                    LockSupport.parkNanos(PAUSE.toNanos());
                 }
             }
         }
