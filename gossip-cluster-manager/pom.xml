@@ -22,6 +22,8 @@
     <gossip.killSeconds>60</gossip.killSeconds>
     <gossip.startRounds>5</gossip.startRounds>
     <gossip.sessions>100</gossip.sessions>
+    <!-- Suites of Vert.x that listen at fixed ports, such as 8080. -->
+    <gossip.leftOut>GossipSessionHandlerIT, GossipMetricsIT</gossip.leftOut>
   </properties>
 
   <dependencies>
@@ -50,6 +52,23 @@
       <artifactId>vertx-web</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The suite of vertx-web for clustered sessions, and what it needs. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-web</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-web-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The official suite for cluster managers, which is written for JUnit 4. -->
     <dependency>
       <groupId>io.vertx</groupId>
@@ -70,6 +89,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${gossip.leftOut}</exclude>
+          </excludes>
           <systemPropertyVariables>
             <gossip.killRounds>${gossip.killRounds}</gossip.killRounds>
             <gossip.killSeconds>${gossip.killSeconds}</gossip.killSeconds>
@@ -130,9 +153,10 @@
       <id>kills</id>
       <properties>
         <gossip.killRounds>200</gossip.killRounds>
-        <gossip.killSeconds>10</gossip.killSeconds>
+        <gossip.killSeconds>5</gossip.killSeconds>
         <gossip.startRounds>50</gossip.startRounds>
         <gossip.sessions>1000</gossip.sessions>
+        <gossip.leftOut>none</gossip.leftOut>
       </properties>
     </profile>
 

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster;
+
+import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertx.tests.tracing.ClusteredEventBusTracerTest;
+
+/** The official suite for what tracers are told of messages between members. */
+public class GossipTracerIT extends ClusteredEventBusTracerTest {
+    private final Managers managers = new Managers();
+
+    @Override
+    protected ClusterManager getClusterManager() {
+        return managers.next();
+    }
+}
