@@ -24,42 +24,24 @@ final class UnpluggableTransport implements Transport {
         return udp.open(vertx, listenAddress).map(Cable::new);
     }
 
-    private final class Cable implements GossipSocket {
-        private final GossipSocket socket;
+    private final class Cable extends GossipSocket.Forwarding {
 
         Cable(GossipSocket socket) {
-            this.socket = socket;
-        }
-
-        @Override
-        public GossipAddress localAddress() {
-            return socket.localAddress();
+            super(socket);
         }
 
         @Override
         public Future<Void> send(byte[] datagram, GossipAddress target) {
-            return unplugged ? Future.succeededFuture() : socket.send(datagram, target);
+            return unplugged ? Future.succeededFuture() : super.send(datagram, target);
         }
 
         @Override
         public GossipSocket datagramHandler(Handler<Datagram> handler) {
-            socket.datagramHandler(datagram -> {
+            return super.datagramHandler(datagram -> {
                 if (!unplugged) {
                     handler.handle(datagram);
                 }
             });
-            return this;
-        }
-
-        @Override
-        public GossipSocket brokenHandler(Handler<Throwable> handler) {
-            socket.brokenHandler(handler);
-            return this;
-        }
-
-        @Override
-        public Future<Void> close() {
-            return socket.close();
         }
     }
 }

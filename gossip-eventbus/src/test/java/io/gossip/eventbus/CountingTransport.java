@@ -27,44 +27,26 @@ final class CountingTransport implements Transport {
         return actual.open(vertx, listenAddress).map(Counted::new);
     }
 
-    private final class Counted implements GossipSocket {
-        private final GossipSocket socket;
+    private final class Counted extends GossipSocket.Forwarding {
 
         Counted(GossipSocket socket) {
-            this.socket = socket;
-        }
-
-        @Override
-        public GossipAddress localAddress() {
-            return socket.localAddress();
+            super(socket);
         }
 
         @Override
         public Future<Void> send(byte[] datagram, GossipAddress target) {
             sent.incrementAndGet();
             sentBytes.addAndGet(datagram.length);
-            return socket.send(datagram, target);
+            return super.send(datagram, target);
         }
 
         @Override
         public GossipSocket datagramHandler(Handler<Datagram> handler) {
-            socket.datagramHandler(datagram -> {
+            return super.datagramHandler(datagram -> {
                 received.incrementAndGet();
                 receivedBytes.addAndGet(datagram.bytes().length);
                 handler.handle(datagram);
             });
-            return this;
-        }
-
-        @Override
-        public GossipSocket brokenHandler(Handler<Throwable> handler) {
-            socket.brokenHandler(handler);
-            return this;
-        }
-
-        @Override
-        public Future<Void> close() {
-            return socket.close();
         }
     }
 }

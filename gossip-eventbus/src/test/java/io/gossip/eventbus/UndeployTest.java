@@ -3,13 +3,10 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.Datagram;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.InMemoryNetwork;
 import io.gossip.transport.Transport;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -102,37 +99,13 @@ class UndeployTest {
     private Transport counted(Transport transport) {
         return (owner, address) -> transport.open(owner, address).map(socket -> {
             sockets.incrementAndGet();
-            return new CountedSocket(socket, sockets);
+            return new GossipSocket.Forwarding(socket) {
+                @Override
+                public Future<Void> close() {
+                    return super.close().onSuccess(closed -> sockets.decrementAndGet());
+                }
+            };
         });
-    }
-
-    private record CountedSocket(GossipSocket socket, AtomicInteger open) implements GossipSocket {
-        @Override
-        public GossipAddress localAddress() {
-            return socket.localAddress();
-        }
-
-        @Override
-        public Future<Void> send(byte[] datagram, GossipAddress target) {
-            return socket.send(datagram, target);
-        }
-
-        @Override
-        public GossipSocket datagramHandler(Handler<Datagram> handler) {
-            socket.datagramHandler(handler);
-            return this;
-        }
-
-        @Override
-        public GossipSocket brokenHandler(Handler<Throwable> handler) {
-            socket.brokenHandler(handler);
-            return this;
-        }
-
-        @Override
-        public Future<Void> close() {
-            return socket.close().onSuccess(closed -> open.decrementAndGet());
-        }
     }
 
     // There is no other way to ask for them.

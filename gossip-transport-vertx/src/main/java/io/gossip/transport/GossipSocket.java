@@ -36,4 +36,43 @@ public interface GossipSocket {
      * @return completes when that is done
      */
     Future<Void> close();
+
+    /**
+     * Passes every call on to another socket. A transport that decorates another overrides what it does differently.
+     */
+    abstract class Forwarding implements GossipSocket {
+        private final GossipSocket socket;
+
+        /** Takes over an open socket. */
+        protected Forwarding(GossipSocket socket) {
+            this.socket = socket;
+        }
+
+        @Override
+        public GossipAddress localAddress() {
+            return socket.localAddress();
+        }
+
+        @Override
+        public Future<Void> send(byte[] datagram, GossipAddress target) {
+            return socket.send(datagram, target);
+        }
+
+        @Override
+        public GossipSocket datagramHandler(Handler<Datagram> handler) {
+            socket.datagramHandler(handler);
+            return this;
+        }
+
+        @Override
+        public GossipSocket brokenHandler(Handler<Throwable> handler) {
+            socket.brokenHandler(handler);
+            return this;
+        }
+
+        @Override
+        public Future<Void> close() {
+            return socket.close();
+        }
+    }
 }

@@ -351,7 +351,7 @@ class GossipNodeTest {
     @Test
     void countsFailedSendsAndGoesOn() {
         Transport deaf =
-                (vertx, address) -> network.transport().open(vertx, address).map(MuteSocket::new);
+                (vertx, address) -> network.transport().open(vertx, address).map(GossipNodeTest::mute);
         NodeFixture mute = new NodeFixture(deaf, MADE_UP);
         GossipNode node = mute.start(mute.options("n").setSeedNodes(List.of("10.9.9.9:1")));
         Waiting.until(mute.vertx, () -> Future.succeededFuture(node.health().sendFailures() >= 3));
@@ -496,32 +496,12 @@ class GossipNodeTest {
     }
 
     /** Receives, but cannot send. */
-    private record MuteSocket(GossipSocket socket) implements GossipSocket {
-        @Override
-        public GossipAddress localAddress() {
-            return socket.localAddress();
-        }
-
-        @Override
-        public Future<Void> send(byte[] datagram, GossipAddress target) {
-            return Future.failedFuture(new IOException("no route"));
-        }
-
-        @Override
-        public GossipSocket datagramHandler(io.vertx.core.Handler<Datagram> handler) {
-            socket.datagramHandler(handler);
-            return this;
-        }
-
-        @Override
-        public GossipSocket brokenHandler(io.vertx.core.Handler<Throwable> handler) {
-            socket.brokenHandler(handler);
-            return this;
-        }
-
-        @Override
-        public Future<Void> close() {
-            return socket.close();
-        }
+    private static GossipSocket mute(GossipSocket socket) {
+        return new GossipSocket.Forwarding(socket) {
+            @Override
+            public Future<Void> send(byte[] datagram, GossipAddress target) {
+                return Future.failedFuture(new IOException("no route"));
+            }
+        };
     }
 }

@@ -3,7 +3,6 @@ package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -47,16 +46,10 @@ final class Listener implements Transport {
         return actual.open(vertx, listenAddress).map(Recording::new);
     }
 
-    private final class Recording implements GossipSocket {
-        private final GossipSocket socket;
+    private final class Recording extends GossipSocket.Forwarding {
 
         Recording(GossipSocket socket) {
-            this.socket = socket;
-        }
-
-        @Override
-        public GossipAddress localAddress() {
-            return socket.localAddress();
+            super(socket);
         }
 
         @Override
@@ -64,24 +57,7 @@ final class Listener implements Transport {
             if (counter.incrementAndGet() <= MOST) {
                 recorded.add(new Sent(datagram.clone(), target));
             }
-            return socket.send(datagram, target);
-        }
-
-        @Override
-        public GossipSocket datagramHandler(Handler<Datagram> handler) {
-            socket.datagramHandler(handler);
-            return this;
-        }
-
-        @Override
-        public GossipSocket brokenHandler(Handler<Throwable> handler) {
-            socket.brokenHandler(handler);
-            return this;
-        }
-
-        @Override
-        public Future<Void> close() {
-            return socket.close();
+            return super.send(datagram, target);
         }
     }
 }

@@ -2,12 +2,10 @@
 package io.gossip.benchmarks.sidebyside;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.Datagram;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.Transport;
 import io.gossip.transport.UdpTransport;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
@@ -36,16 +34,10 @@ final class CountingTransport implements Transport {
         return udp.open(vertx, listenAddress).map(Counting::new);
     }
 
-    private final class Counting implements GossipSocket {
-        private final GossipSocket socket;
+    private final class Counting extends GossipSocket.Forwarding {
 
         Counting(GossipSocket socket) {
-            this.socket = socket;
-        }
-
-        @Override
-        public GossipAddress localAddress() {
-            return socket.localAddress();
+            super(socket);
         }
 
         @Override
@@ -55,28 +47,11 @@ final class CountingTransport implements Transport {
             }
             messages.increment();
             bytes.add(datagram.length);
-            Future<Void> sent = socket.send(datagram, target);
+            Future<Void> sent = super.send(datagram, target);
             if (!sent.succeeded()) {
                 sent.onFailure(failure -> failed.increment());
             }
             return sent;
-        }
-
-        @Override
-        public GossipSocket datagramHandler(Handler<Datagram> handler) {
-            socket.datagramHandler(handler);
-            return this;
-        }
-
-        @Override
-        public GossipSocket brokenHandler(Handler<Throwable> handler) {
-            socket.brokenHandler(handler);
-            return this;
-        }
-
-        @Override
-        public Future<Void> close() {
-            return socket.close();
         }
     }
 }
