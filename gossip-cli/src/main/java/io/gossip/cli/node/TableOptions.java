@@ -4,13 +4,12 @@ package io.gossip.cli.node;
 import io.gossip.cli.value.Converters;
 import io.gossip.transport.NodeOptionTable;
 import io.gossip.transport.file.TypedText;
-import io.gossip.transport.option.Decimal;
+import io.gossip.transport.file.ValueForm;
 import io.gossip.transport.option.DurationText;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
 import io.gossip.transport.option.SizeText;
-import io.gossip.transport.option.Unsigned;
 import io.gossip.transport.option.Whole;
 import io.gossip.transport.option.Word;
 import io.gossip.web.WebOptionTable;
@@ -99,10 +98,9 @@ final class TableOptions {
         OptionSpec.Builder builder = OptionSpec.builder(names)
                 .paramLabel(label(option.form(), name))
                 .description(option.says()
-                        + (option.says().contains("(default: ")
-                                ? ""
-                                : " (default: " + shown(option, byDefault) + offBy(name, byDefault) + ")"));
-        if (byDefault instanceof List) {
+                        + offBy(name, byDefault)
+                        + (option.says().contains("(default: ") ? "" : " (default: " + shown(option, byDefault) + ")"));
+        if (option.form().isList()) {
             return builder.type(List.class)
                     .auxiliaryTypes(String.class)
                     .splitRegex(TypedText.SEPARATOR)
@@ -118,7 +116,7 @@ final class TableOptions {
     }
 
     private static String offBy(String name, @Nullable Object byDefault) {
-        return Boolean.TRUE.equals(byDefault) ? ", off by " + name + "=false" : "";
+        return Boolean.TRUE.equals(byDefault) ? "; off by " + name + "=false" : "";
     }
 
     private static String name(OptionTable table, Option<?> option) {
@@ -127,21 +125,11 @@ final class TableOptions {
 
     /** Of a text what its name ends with. */
     private static String label(Form<?> form, String name) {
-        if (form instanceof Whole<?> whole) {
-            return switch (whole.unit()) {
-                case NONE -> "N";
-                case MILLIS -> "DURATION";
-                case BYTES -> "SIZE";
-            };
-        }
-        if (form instanceof Word<?> word) {
-            return String.join("|", word.constants().keySet());
-        }
-        return form instanceof Unsigned
-                ? "N"
-                : form instanceof Decimal
-                        ? "NUMBER"
-                        : name.substring(name.lastIndexOf('-') + 1).toUpperCase(Locale.ROOT);
+        return form instanceof Word<?> word
+                ? String.join("|", word.constants().keySet())
+                : ValueForm.of(form)
+                        .label()
+                        .orElse(name.substring(name.lastIndexOf('-') + 1).toUpperCase(Locale.ROOT));
     }
 
     private static <T> String shown(Option<T> option, @Nullable T value) {

@@ -27,10 +27,10 @@ public final class EventsCommand extends OperatorCommand {
 
     @Override
     int run(NodeClient node) {
-        Retries persistence = new Retries(streams);
-        return persistence.keepOn(() -> {
-            follow(node).ifPresent(persistence::pauseFor);
-            persistence.pause();
+        Retries retries = new Retries(streams);
+        return retries.keepOn(() -> {
+            follow(node).ifPresent(retries::pauseFor);
+            retries.pause();
         });
     }
 

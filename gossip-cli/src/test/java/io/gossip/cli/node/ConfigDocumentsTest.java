@@ -13,6 +13,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.gossip.cli.Run;
 import io.gossip.cli.config.ConfigEnvironment;
+import io.gossip.cli.value.Converters;
 import io.gossip.transport.file.ConfigException;
 import io.gossip.transport.file.ConfigFile;
 import io.gossip.transport.file.ConfigKey;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** What is written about the configuration, held against the program. */
 final class ConfigDocumentsTest {
@@ -51,6 +53,19 @@ final class ConfigDocumentsTest {
         assertThat(Files.readString(PAGE))
                 .as("gossip config --table, the end of docs/configuration.md")
                 .endsWith(Run.of("config", "--table").out());
+    }
+
+    @Test
+    void everyDefaultIsAValueThatCanBeSet() {
+        String[] defaults = NodeSources.known().all().stream()
+                .filter(ConfigKey::hasDefaultValue)
+                .map(key -> key.option() + "=" + key.defaultValue())
+                .toArray(String[]::new);
+
+        assertThat(defaults).contains("--life-line=true", "--compare-members=true");
+        assertThatCode(() ->
+                        Converters.register(new CommandLine(new NodeOptions())).parseArgs(defaults))
+                .doesNotThrowAnyException();
     }
 
     @Test

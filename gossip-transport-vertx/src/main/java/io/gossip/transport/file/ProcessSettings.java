@@ -13,7 +13,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,12 +134,8 @@ public final class ProcessSettings {
         try {
             return name.isBlank() ? FileContent.empty() : ConfigFile.read(Path.of(name), keys);
         } catch (IOException | InvalidPathException unreadable) {
-            throw new IllegalArgumentException("cannot read " + name + ": " + reason(unreadable), unreadable);
+            throw new IllegalArgumentException("cannot read " + name + ": " + Failures.ofFile(unreadable), unreadable);
         }
-    }
-
-    private static String reason(Exception unreadable) {
-        return unreadable instanceof NoSuchFileException ? "no such file" : Failures.oneLine(unreadable);
     }
 
     /** Why a text is no value, or none of several; empty if it is one. */

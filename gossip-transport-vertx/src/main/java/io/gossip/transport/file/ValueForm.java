@@ -13,6 +13,7 @@ import io.gossip.transport.option.Whole;
 import io.gossip.transport.option.Word;
 import java.math.BigDecimal;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** What one value looks like. Found by the label that the option has in the help, so that each is described once. */
@@ -101,6 +102,13 @@ public enum ValueForm {
             return TRUTH;
         }
         return form instanceof Unsigned ? INTEGER : form instanceof Decimal ? NUMBER : TEXT;
+    }
+
+    /** {@return what stands for such a value in the help; empty where the option has to say that} */
+    public Optional<String> label() {
+        return BY_LABEL.keySet().stream()
+                .filter(label -> this != TRUTH && ofLabel(label) == this)
+                .findAny();
     }
 
     /** {@return whether it is a name in the file system} */

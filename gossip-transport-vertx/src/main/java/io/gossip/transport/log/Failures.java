@@ -2,7 +2,6 @@
 package io.gossip.transport.log;
 
 import io.gossip.core.identity.Utf8;
-import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.regex.Pattern;
@@ -23,7 +22,7 @@ public final class Failures {
     }
 
     /** Why a file cannot be read, for whoever names it himself: of some failures the JDK tells nothing but the name. */
-    public static String ofFile(IOException unreadable) {
+    public static String ofFile(Exception unreadable) {
         if (unreadable instanceof NoSuchFileException) {
             return "no such file";
         }
