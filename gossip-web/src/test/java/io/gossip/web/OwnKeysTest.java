@@ -85,7 +85,10 @@ class OwnKeysTest {
                     .isEqualTo(created.bodyAsJsonObject().getLong("version"));
             assertThat(send("PUT", uri, JSON, "{\"value\":\"\"}").statusCode()).isEqualTo(200);
             assertThat(get(uri).bodyAsJsonObject().getString("value")).isEmpty();
-            assertThat(send("DELETE", uri, Map.of(), "").statusCode()).isEqualTo(200);
+            HttpResponse<Buffer> deleted = send("DELETE", uri, Map.of(), "");
+            assertThat(deleted.statusCode()).isEqualTo(200);
+            // Clients generated from the released description cannot read a fourth outcome.
+            assertThat(deleted.bodyAsJsonObject().getString("outcome")).isEqualTo("updated");
             assertThat(get(uri).statusCode()).isEqualTo(404);
             assertThat(send("DELETE", uri, Map.of(), "").statusCode()).isEqualTo(404);
         }
