@@ -3,7 +3,8 @@ package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
-import io.gossip.eventbus.json.PublicationJson;
+import io.gossip.eventbus.json.JsonParts;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -33,7 +34,16 @@ public record KeysPublication(
 
     @Override
     public JsonObject toJson() {
-        return PublicationJson.write(this);
+        return new JsonObject()
+                .put("sequence", JsonParts.unsigned(sequence))
+                .put("cluster_id", clusterId)
+                .put("node", JsonParts.identity(node))
+                .put("reset", reset)
+                .put("max_version", JsonParts.unsigned(maxVersion))
+                .put("last_gc_version", JsonParts.unsigned(lastGcVersion))
+                .put(
+                        "changes",
+                        new JsonArray(changes.stream().map(JsonParts::change).toList()));
     }
 
     /**
@@ -43,6 +53,13 @@ public record KeysPublication(
      * @throws IllegalArgumentException if a field is missing or malformed
      */
     public static KeysPublication fromJson(JsonObject json) {
-        return PublicationJson.readKeys(json);
+        return new KeysPublication(
+                JsonParts.unsigned(json, "sequence"),
+                JsonParts.text(json, "cluster_id"),
+                JsonParts.identity(JsonParts.object(json, "node")),
+                JsonParts.bool(json, "reset"),
+                JsonParts.unsigned(json, "max_version"),
+                JsonParts.unsigned(json, "last_gc_version"),
+                JsonParts.array(json, "changes", JsonParts::change));
     }
 }

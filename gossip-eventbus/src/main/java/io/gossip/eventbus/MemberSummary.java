@@ -30,7 +30,7 @@ public record MemberSummary(
     public JsonObject toJson() {
         return new JsonObject()
                 .put("id", JsonParts.identity(identity))
-                .put("state", state.name().toLowerCase(Locale.ROOT))
+                .put("state", JsonParts.word(state))
                 .put("service", service == null ? null : service.toJson())
                 .put("keys", keys)
                 .put("max_version", JsonParts.unsigned(maxVersion))

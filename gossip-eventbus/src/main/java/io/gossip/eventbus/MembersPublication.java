@@ -2,7 +2,7 @@
 package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.json.PublicationJson;
+import io.gossip.eventbus.json.JsonParts;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -40,7 +40,15 @@ public record MembersPublication(
 
     @Override
     public JsonObject toJson() {
-        return PublicationJson.write(this);
+        return new JsonObject()
+                .put("sequence", JsonParts.unsigned(sequence))
+                .put("cluster_id", clusterId)
+                .put("joined", JsonParts.identities(joined))
+                .put("alive", JsonParts.identities(alive))
+                .put("dead", JsonParts.identities(dead))
+                .put("left", JsonParts.identities(left))
+                .put("removed", JsonParts.identities(removed))
+                .put("live_nodes", JsonParts.identities(liveNodes));
     }
 
     /**
@@ -50,6 +58,14 @@ public record MembersPublication(
      * @throws IllegalArgumentException if a field is missing or malformed
      */
     public static MembersPublication fromJson(JsonObject json) {
-        return PublicationJson.readMembers(json);
+        return new MembersPublication(
+                JsonParts.unsigned(json, "sequence"),
+                JsonParts.text(json, "cluster_id"),
+                JsonParts.array(json, "joined", JsonParts::identity),
+                JsonParts.array(json, "alive", JsonParts::identity),
+                JsonParts.array(json, "dead", JsonParts::identity),
+                JsonParts.array(json, "left", JsonParts::identity),
+                JsonParts.array(json, "removed", JsonParts::identity),
+                JsonParts.array(json, "live_nodes", JsonParts::identity));
     }
 }

@@ -15,9 +15,7 @@ import java.util.Locale;
 public record WriteReply(long version, WriteResult.Outcome outcome) {
     /** {@return the reply as JSON} */
     public JsonObject toJson() {
-        return new JsonObject()
-                .put("version", JsonParts.unsigned(version))
-                .put("outcome", outcome.name().toLowerCase(Locale.ROOT));
+        return new JsonObject().put("version", JsonParts.unsigned(version)).put("outcome", JsonParts.word(outcome));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.StatusName;
+import io.gossip.transport.option.Unsigned;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
@@ -14,20 +15,20 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of which all our JSON is made: unsigned numbers, identities, entries; and reading them with clear errors. */
 public final class JsonParts {
+    public static final String UNCONFIRMED = "unconfirmed";
+
     private JsonParts() {}
 
     /** A number that JSON shows as an unsigned integer. */
     public static Number unsigned(long value) {
-        if (value >= 0) {
-            return value;
-        }
-        return new BigInteger(Long.toUnsignedString(value));
+        return Unsigned.number(value);
     }
 
     public static long unsigned(JsonObject json, String field) {
@@ -119,11 +120,20 @@ public final class JsonParts {
     }
 
     public static JsonObject entry(KeyMutation entry) {
+        return change(KeyChange.of(entry));
+    }
+
+    public static JsonObject change(KeyChange change) {
         return new JsonObject()
-                .put("key", entry.key())
-                .put("value", entry.value())
-                .put("version", unsigned(entry.version()))
-                .put("status", StatusName.of(entry.status()));
+                .put("key", change.key())
+                .put("value", change.value())
+                .put("version", unsigned(change.version()))
+                .put("status", StatusName.of(change.kind()));
+    }
+
+    public static KeyChange change(JsonObject json) {
+        return new KeyChange(
+                text(json, "key"), text(json, "value"), unsigned(json, "version"), kind(text(json, "status")));
     }
 
     public static KeyMutation entry(JsonObject json) {
@@ -146,5 +156,16 @@ public final class JsonParts {
                 .filter(value -> names.apply(value).equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("unknown status of a " + what + ": " + name));
+    }
+
+    /** A constant as JSON names it: in lower case. */
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The members that did not confirm a write in time. */
+    public static JsonObject unconfirmed(Set<NodeIdentity> members) {
+        return new JsonObject()
+                .put(UNCONFIRMED, identities(members.stream().sorted().toList()));
     }
 }

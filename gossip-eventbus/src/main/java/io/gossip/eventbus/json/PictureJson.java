@@ -6,7 +6,6 @@ import io.gossip.eventbus.MemberPicture;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
-import java.util.Locale;
 
 /** The JSON form of a whole picture. */
 public final class PictureJson {
@@ -40,7 +39,7 @@ public final class PictureJson {
     public static JsonObject head(MemberPicture member) {
         return new JsonObject()
                 .put("id", JsonParts.identity(member.identity()))
-                .put("state", member.state().name().toLowerCase(Locale.ROOT))
+                .put("state", JsonParts.word(member.state()))
                 .put("since_ms", member.since().map(Instant::toEpochMilli).orElse(null))
                 .put("heartbeat", JsonParts.unsigned(member.heartbeat()))
                 .put("max_version", JsonParts.unsigned(member.maxVersion()))

@@ -7,7 +7,6 @@ import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -20,13 +19,9 @@ public final class StatusJson {
 
     public static JsonObject write(NodeStatus status) {
         EngineStats stats = status.stats();
-        JsonArray vitals = new JsonArray();
-        status.vitals().forEach(member -> vitals.add(write(member)));
-        return new JsonObject()
-                .put("sequence", JsonParts.unsigned(status.sequence()))
-                .put("cluster_id", status.clusterId())
-                .put("self", JsonParts.identity(status.self()))
-                .put("protocol_version", status.protocolVersion().name().toLowerCase(Locale.ROOT))
+
+        return head(status)
+                .put("protocol_version", JsonParts.word(status.protocolVersion()))
                 .put(
                         "transport",
                         health(status.transport().state(), status.transport().lastError()))
@@ -36,13 +31,23 @@ public final class StatusJson {
                 .put("rounds", stats.rounds())
                 .put("answered", stats.answered())
                 .put("superseded", stats.superseded())
-                .put("vitals", vitals);
+                .put("vitals", vitals(status));
     }
 
-    private static JsonObject health(Enum<?> state, Optional<String> lastError) {
+    /** Whose status it is, and of when. */
+    public static JsonObject head(NodeStatus status) {
         return new JsonObject()
-                .put("state", state.name().toLowerCase(Locale.ROOT))
-                .put("last_error", lastError.orElse(null));
+                .put("sequence", JsonParts.unsigned(status.sequence()))
+                .put("cluster_id", status.clusterId())
+                .put("self", JsonParts.identity(status.self()));
+    }
+
+    public static JsonArray vitals(NodeStatus status) {
+        return new JsonArray(status.vitals().stream().map(StatusJson::write).toList());
+    }
+
+    public static JsonObject health(Enum<?> state, Optional<String> lastError) {
+        return new JsonObject().put("state", JsonParts.word(state)).put("last_error", lastError.orElse(null));
     }
 
     private static JsonObject write(EngineStats.Members members) {
@@ -52,14 +57,14 @@ public final class StatusJson {
                 .put("left", members.left());
     }
 
-    private static JsonObject write(Readiness readiness) {
+    public static JsonObject write(Readiness readiness) {
         return new JsonObject().put("ready", readiness.ready()).put("reason", readiness.reason());
     }
 
     private static JsonObject write(MemberVitals member) {
         return new JsonObject()
                 .put("id", JsonParts.identity(member.identity()))
-                .put("state", member.state().name().toLowerCase(Locale.ROOT))
+                .put("state", JsonParts.word(member.state()))
                 .put("phi", finite(member.phi()))
                 .put("silence_ms", millis(member.silenceNanos()))
                 .put("detection_timeout_ms", millis(member.detectionTimeoutNanos()))

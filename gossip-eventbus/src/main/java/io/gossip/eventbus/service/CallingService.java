@@ -146,8 +146,8 @@ public final class CallingService implements InvocationHandler {
             return isOne ? list.keys().get(0) : list.keys();
         }
         if (reply instanceof JsonObject json) {
-            return json.containsKey(JsonRequests.UNCONFIRMED)
-                    ? Set.copyOf(JsonParts.array(json, JsonRequests.UNCONFIRMED, JsonParts::identity))
+            return json.containsKey(JsonParts.UNCONFIRMED)
+                    ? Set.copyOf(JsonParts.array(json, JsonParts.UNCONFIRMED, JsonParts::identity))
                     : null; // it says no more than that it is done
         }
         return reply;

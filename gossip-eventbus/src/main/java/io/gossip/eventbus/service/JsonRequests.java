@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.service;
 
-import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.KeyList;
@@ -15,7 +14,6 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * to the verticle's context.
  */
 public final class JsonRequests {
-    /** The members that did not confirm in time. */
-    static final String UNCONFIRMED = "unconfirmed";
 
     private static final List<String> ACTIONS = List.of(
             "snapshot",
@@ -119,7 +115,7 @@ public final class JsonRequests {
                 member.awaitKnown(
                                 request.unsigned("version"),
                                 Duration.ofMillis(request.integerOr("timeout_ms", DEFAULT_PATIENCE_MILLIS)))
-                        .map(JsonRequests::unconfirmed);
+                        .map(JsonParts::unconfirmed);
             case "setService" ->
                 writer(request)
                         .setService(request.text("type"), request.integerOr("shard", 0), request.textOrNull("host"));
@@ -136,11 +132,6 @@ public final class JsonRequests {
             default ->
                 throw Refusal.badRequest("unknown action '" + action + "', known: " + String.join(", ", ACTIONS));
         };
-    }
-
-    private static JsonObject unconfirmed(Set<NodeIdentity> members) {
-        return new JsonObject()
-                .put(UNCONFIRMED, JsonParts.identities(members.stream().sorted().toList()));
     }
 
     private GossipService writer(Request request) {

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.table;
 
+import static io.gossip.eventbus.table.BinarySearch.firstIndex;
+
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.state.EntryStatus;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
 
 /**
  * One member's entries in UTF-8 order of their keys, immutable, cut into chunks of at most {@value #MAX_CHUNK} entries.
@@ -79,10 +80,8 @@ public final class KeyTable {
         int next = 0; // first chunk that is not in the result yet
         for (int from = 0; from < sorted.size(); ) {
             int at = chunkOf(sorted.get(from).key());
-            int to = at + 1 < chunks.size()
-                    ? firstChangeNotBelow(
-                            sorted, from, chunks.get(at + 1).get(0).key())
-                    : sorted.size();
+            int to = firstIndex(
+                    from + 1, sorted.size(), i -> chunkOf(sorted.get(i).key()) > at);
             List<KeyMutation> chunk = chunks.isEmpty() ? List.of() : chunks.get(at);
             List<KeyMutation> merged = merge(chunk, sorted.subList(from, to));
             shownMore += shown == UNKNOWN ? 0 : shown(merged) - shown(chunk);
@@ -160,21 +159,6 @@ public final class KeyTable {
                 from, entries.size(), at -> Utf8.compare(entries.get(at).key(), key) >= 0);
     }
 
-    /** The first index for which the condition holds, when it holds for all that follow it. */
-    private static int firstIndex(int from, int to, IntPredicate condition) {
-        int low = from;
-        int high = to;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (condition.test(middle)) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
-    }
-
     private KeyMutation entry(int index) {
         int at = Arrays.binarySearch(starts, index);
         int chunk = at >= 0 ? at : -at - 2;
@@ -189,14 +173,6 @@ public final class KeyTable {
         for (int from = 0; from < entries.size(); from += NEW_CHUNK) {
             target.add(entries.subList(from, Math.min(entries.size(), from + NEW_CHUNK)));
         }
-    }
-
-    private static int firstChangeNotBelow(List<KeyChange> sorted, int from, String key) {
-        int at = from;
-        while (at < sorted.size() && Utf8.compare(sorted.get(at).key(), key) < 0) {
-            at++;
-        }
-        return at;
     }
 
     private static List<KeyMutation> merge(List<KeyMutation> entries, List<KeyChange> changes) {

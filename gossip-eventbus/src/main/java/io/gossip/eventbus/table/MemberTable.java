@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.table;
 
+import static io.gossip.eventbus.table.BinarySearch.firstIndex;
+
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.eventbus.MemberPicture;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.RandomAccess;
-import java.util.function.Predicate;
 
 /**
  * All members of a picture in identity order, cut into chunks of {@value #CHUNK}. Putting another in the place of one
@@ -66,7 +67,7 @@ public final class MemberTable extends AbstractList<MemberPicture> implements Ra
 
     /** Where a member stands; negative if it is not there. */
     public int indexOf(NodeIdentity identity) {
-        int at = firstIndex(member -> member.identity().compareTo(identity) >= 0);
+        int at = firstIndex(0, size, i -> get(i).identity().compareTo(identity) >= 0);
         return at < size && get(at).identity().equals(identity) ? at : -1;
     }
 
@@ -75,23 +76,8 @@ public final class MemberTable extends AbstractList<MemberPicture> implements Ra
      * clocks were never set back.
      */
     public Optional<MemberPicture> named(String nodeId) {
-        int from = firstIndex(member -> Utf8.compare(member.identity().nodeId(), nodeId) >= 0);
-        int to = firstIndex(member -> Utf8.compare(member.identity().nodeId(), nodeId) > 0);
+        int from = firstIndex(0, size, i -> Utf8.compare(get(i).identity().nodeId(), nodeId) >= 0);
+        int to = firstIndex(0, size, i -> Utf8.compare(get(i).identity().nodeId(), nodeId) > 0);
         return subList(from, to).stream().reduce((low, high) -> low.isLive() && !high.isLive() ? low : high);
-    }
-
-    /** The first for which the condition holds, when it holds for all that follow it. */
-    private int firstIndex(Predicate<MemberPicture> condition) {
-        int low = 0;
-        int high = size;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (condition.test(get(middle))) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
     }
 }

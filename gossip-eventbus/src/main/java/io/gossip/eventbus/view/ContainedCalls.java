@@ -15,18 +15,10 @@ final class ContainedCalls {
     <T> void call(Handler<? super T> handler, T value) {
         try {
             handler.handle(value);
-        } catch (RuntimeException failure) {
-            report(failure);
-        } catch (AssertionError | StackOverflowError failure) {
+        } catch (RuntimeException | AssertionError | StackOverflowError failure) {
             context.runOnContext(nothing -> {
                 throw failure;
             });
         }
-    }
-
-    void report(RuntimeException failure) {
-        context.runOnContext(nothing -> {
-            throw failure;
-        });
     }
 }

@@ -6,6 +6,7 @@ import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.KeyEvent;
+import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.Registration;
 import io.gossip.eventbus.local.LocalMember;
@@ -33,7 +34,12 @@ public final class FollowingView implements ClusterView {
     private final Vertx vertx;
     private final Context context;
     private final GossipAddresses addresses;
-    private final ViewHandlers handlers;
+    private final ContainedCalls calls;
+    private final HandlerList<ClusterPublication> publications;
+    private final HandlerList<ClusterPicture> resets;
+    private final HandlerList<MembersPublication> members;
+    private final HandlerList<KeysPublication> keys;
+    private final HandlerList<ClusterPicture> changes;
     private final Conditions conditions;
     private final Promise<ClusterView> first = Promise.promise();
     private @Nullable MessageConsumer<Shown> pictures;
@@ -46,7 +52,12 @@ public final class FollowingView implements ClusterView {
         this.vertx = vertx;
         this.context = context;
         this.addresses = addresses;
-        handlers = new ViewHandlers(new ContainedCalls(context));
+        calls = new ContainedCalls(context);
+        publications = new HandlerList<>(calls);
+        resets = new HandlerList<>(calls);
+        members = new HandlerList<>(calls);
+        keys = new HandlerList<>(calls);
+        changes = new HandlerList<>(calls);
         conditions = new Conditions(vertx, this::current);
     }
 
@@ -105,11 +116,40 @@ public final class FollowingView implements ClusterView {
         }
         ClusterPublication publication = next.publication();
         if (publication != null && next.follows(before)) {
-            handlers.applied(before.picture(), publication, next.picture());
+            applied(before.picture(), publication, next.picture());
         } else {
-            handlers.replaced(before.picture(), next.picture());
+            replaced(before.picture(), next.picture());
         }
+        changes.call(next.picture());
         conditions.check(next.picture());
+    }
+
+    /** A publication led from one picture to the next. */
+    private void applied(ClusterPicture before, ClusterPublication publication, ClusterPicture after) {
+        publications.call(publication);
+        if (publication instanceof MembersPublication change) {
+            members.call(change);
+        } else if (publication instanceof KeysPublication change && !keys.isEmpty()) {
+            keys.call(change.reset() ? withoutReset(before, change, after) : change);
+        }
+    }
+
+    /** A snapshot took the place of the picture. */
+    private void replaced(ClusterPicture before, ClusterPicture after) {
+        resets.call(after);
+        if (!members.isEmpty()) {
+            PictureDifference.members(before, after).ifPresent(members::call);
+        }
+        if (!keys.isEmpty()) {
+            PictureDifference.keys(before, after).forEach(keys::call);
+        }
+    }
+
+    // Who watches a prefix is told which keys went; what "all" was before the reset they need not know.
+    private static KeysPublication withoutReset(ClusterPicture before, KeysPublication change, ClusterPicture after) {
+        return after.member(change.node())
+                .map(member -> PictureDifference.keys(before, after, member))
+                .orElse(change);
     }
 
     @Override
@@ -123,27 +163,32 @@ public final class FollowingView implements ClusterView {
 
     @Override
     public Registration onPublication(Handler<? super ClusterPublication> handler) {
-        return handlers.onPublication(handler);
+        return publications.add(handler);
     }
 
     @Override
     public Registration onReset(Handler<? super ClusterPicture> handler) {
-        return handlers.onReset(handler);
+        return resets.add(handler);
     }
 
     @Override
     public Registration onMembers(Handler<? super MembersPublication> handler) {
-        return handlers.onMembers(handler);
+        return members.add(handler);
     }
 
     @Override
     public Registration onKeys(String prefix, Handler<? super KeyEvent> handler) {
-        return handlers.onKeys(prefix, handler);
+        KeyWatch watch = new KeyWatch(prefix, handler, calls);
+        Registration registration = keys.add(watch);
+        return () -> {
+            watch.close();
+            registration.close();
+        };
     }
 
     @Override
     public Registration onChange(Handler<? super ClusterPicture> handler) {
-        return handlers.onChange(handler);
+        return changes.add(handler);
     }
 
     @Override

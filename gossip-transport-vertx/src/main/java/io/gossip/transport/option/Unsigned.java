@@ -26,6 +26,11 @@ public record Unsigned() implements Form<Long> {
 
     @Override
     public Object write(Long value) {
+        return number(value);
+    }
+
+    /** The number that JSON shows without a sign. */
+    public static Number number(long value) {
         return value >= 0 ? value : new BigInteger(Long.toUnsignedString(value));
     }
 }

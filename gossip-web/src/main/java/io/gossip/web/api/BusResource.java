@@ -4,9 +4,9 @@ package io.gossip.web.api;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.eventbus.BusPicture;
+import io.gossip.eventbus.json.JsonParts;
 import io.gossip.web.cluster.RecentAnswer;
 import io.gossip.web.document.JsonAnswer;
-import io.gossip.web.document.JsonText;
 import io.gossip.web.request.Parameters;
 import io.gossip.web.request.Resource;
 import io.gossip.web.request.Resources;
@@ -50,7 +50,7 @@ public final class BusResource {
         JsonArray members = new JsonArray();
         picture.members()
                 .forEach(member -> members.add(new JsonObject()
-                        .put("id", JsonText.identity(member.identity()))
+                        .put("id", JsonParts.identity(member.identity()))
                         .put("host", member.host())
                         .put("port", member.port())));
         List<Map.Entry<String, Map<NodeIdentity, Integer>>> found = picture.consumers().entrySet().stream()

@@ -6,6 +6,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.json.JsonParts;
 import io.gossip.web.cluster.FollowedCluster;
 import io.gossip.web.cluster.Heartbeats;
 import io.gossip.web.cluster.RecentAnswer;
@@ -15,7 +16,6 @@ import io.gossip.web.document.Document;
 import io.gossip.web.document.EntityTag;
 import io.gossip.web.document.FragmentCache;
 import io.gossip.web.document.JsonText;
-import io.gossip.web.document.Renderings;
 import io.gossip.web.document.SharedRendering;
 import io.gossip.web.page.DashboardPage;
 import io.gossip.web.request.Parameters;
@@ -38,15 +38,16 @@ public final class ClusterRoutes {
     private final StateRenderer stateRenderer = new StateRenderer();
     private final FragmentCache<byte[]> fragments = new FragmentCache<>(member -> JsonText.bytes(json(member)));
     private final SharedRendering<StateRenderer.Source, StateRenderer.Documents> states;
-    private final Renderings<Boolean, ClusterPicture> members;
+    private final SharedRendering<ClusterPicture, Document> liveMembers;
+    private final SharedRendering<ClusterPicture, Document> allMembers;
 
     public ClusterRoutes(Vertx vertx, FollowedCluster cluster, TaggedReads reads, RecentAnswer<Heartbeats> heartbeats) {
         this.cluster = cluster;
         this.reads = reads;
         this.heartbeats = heartbeats;
         states = new SharedRendering<>(vertx, stateRenderer::render);
-        members = new Renderings<>(
-                vertx, picture -> EntityTag.of(picture, "members"), all -> picture -> document(picture, all));
+        liveMembers = new SharedRendering<>(vertx, picture -> tag(picture, false), picture -> document(picture, false));
+        allMembers = new SharedRendering<>(vertx, picture -> tag(picture, true), picture -> document(picture, true));
     }
 
     public void addTo(Resources resources) {
@@ -79,7 +80,8 @@ public final class ClusterRoutes {
         reads.answer(
                 context,
                 parameters.waitMillis(),
-                picture -> new TaggedReads.Selected(tag(picture, all), () -> members.of(all, picture)));
+                picture -> new TaggedReads.Selected(
+                        tag(picture, all), () -> (all ? allMembers : liveMembers).of(picture)));
     }
 
     private static EntityTag tag(ClusterPicture picture, boolean all) {
@@ -99,7 +101,7 @@ public final class ClusterRoutes {
         NodeIdentity identity = member.identity();
         return new JsonObject()
                 .put("node_id", identity.nodeId())
-                .put("generation_id", JsonText.unsigned(identity.generation()))
+                .put("generation_id", JsonParts.unsigned(identity.generation()))
                 .put("gossip_addr", identity.gossipAddress().toString())
                 .put("alive", member.isLive())
                 .put("service", member.service().map(ServiceInfo::toJson).orElse(null));

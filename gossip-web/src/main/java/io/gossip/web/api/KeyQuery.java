@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.api;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.Utf8;
-import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.table.KeyTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,16 +31,11 @@ record KeyQuery(String prefix, boolean reserved, Optional<String> after, int lim
     /** The visible keys of a member that are asked for. */
     Result in(MemberPicture member) {
         List<KeyMutation> found = member.entries(prefix).stream()
-                .filter(entry -> isVisible(entry) && (reserved || !ReservedKeys.isReserved(entry.key())))
+                .filter(entry -> KeyTable.isVisible(entry, reserved))
                 .filter(entry -> after.isEmpty() || Utf8.compare(entry.key(), after.get()) > 0)
                 .limit(limit + 1L)
                 .toList();
         boolean more = found.size() > limit;
         return new Result(more ? found.subList(0, limit) : found, more);
-    }
-
-    /** Whether the key can be read: a tombstone cannot. */
-    static boolean isVisible(KeyMutation entry) {
-        return entry.status() != EntryStatus.TOMBSTONE;
     }
 }

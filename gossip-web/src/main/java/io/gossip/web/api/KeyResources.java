@@ -6,14 +6,14 @@ import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
-import io.gossip.eventbus.StatusName;
 import io.gossip.eventbus.WriteReply;
+import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.table.KeyTable;
 import io.gossip.web.cluster.ConditionalWrites;
 import io.gossip.web.cluster.TaggedReads;
 import io.gossip.web.document.Document;
 import io.gossip.web.document.EntityTag;
 import io.gossip.web.document.JsonAnswer;
-import io.gossip.web.document.JsonText;
 import io.gossip.web.document.Renderings;
 import io.gossip.web.request.Parameters;
 import io.gossip.web.request.ProblemException;
@@ -23,7 +23,6 @@ import io.gossip.web.request.Resources;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -40,12 +39,12 @@ public final class KeyResources {
 
     private final TaggedReads reads;
     private final ConditionalWrites writes;
-    private final Renderings<Question, KeyList.Source> lists;
+    private final Renderings<Question, KeyListRenderer.Source> lists;
 
     public KeyResources(Vertx vertx, TaggedReads reads, ConditionalWrites writes) {
         this.reads = reads;
         this.writes = writes;
-        lists = new Renderings<>(vertx, KeyList.Source::tag, question -> new KeyList(question.query()));
+        lists = new Renderings<>(vertx, KeyListRenderer.Source::tag, question -> new KeyListRenderer(question.query()));
     }
 
     /** A query and whose keys it is about. */
@@ -90,8 +89,8 @@ public final class KeyResources {
         reads.answer(context, wait, picture -> {
             MemberPicture member = member(picture, nodeId);
             Question question = new Question(member.identity().nodeId(), query);
-            EntityTag tag = EntityTag.of(picture, KeyList.REPRESENTATION);
-            return new TaggedReads.Selected(tag, () -> lists.of(question, new KeyList.Source(tag, member)));
+            EntityTag tag = EntityTag.of(picture, KeyListRenderer.REPRESENTATION);
+            return new TaggedReads.Selected(tag, () -> lists.of(question, new KeyListRenderer.Source(tag, member)));
         });
     }
 
@@ -107,20 +106,10 @@ public final class KeyResources {
     private static TaggedReads.Selected entry(ClusterPicture picture, Optional<String> nodeId, String key) {
         MemberPicture member = member(picture, nodeId);
         KeyMutation entry = member.entry(key)
-                .filter(KeyQuery::isVisible)
+                .filter(found -> KeyTable.isVisible(found, true))
                 .orElseThrow(() -> new ProblemException(404, "the member has no such key"));
         EntityTag tag = EntityTag.ofEntry(member.identity().generation(), entry.version());
-        return new TaggedReads.Selected(tag, () -> Future.succeededFuture(document(tag, entry)));
-    }
-
-    private static Document document(EntityTag tag, KeyMutation entry) {
-        return Document.of(
-                tag,
-                new JsonObject()
-                        .put("key", entry.key())
-                        .put("value", entry.value())
-                        .put("version", JsonText.unsigned(entry.version()))
-                        .put("status", StatusName.of(entry.status())));
+        return new TaggedReads.Selected(tag, () -> Future.succeededFuture(Document.of(tag, JsonParts.entry(entry))));
     }
 
     private static MemberPicture member(ClusterPicture picture, Optional<String> nodeId) {
@@ -161,13 +150,7 @@ public final class KeyResources {
         write.compose(reply -> waitMillis == 0
                         ? Future.succeededFuture(answer(context, reply))
                         : writes.known(reply, Duration.ofMillis(waitMillis))
-                                .map(missing -> answer(context, reply)
-                                        .put(
-                                                "unconfirmed",
-                                                new JsonArray(missing.stream()
-                                                        .sorted()
-                                                        .map(JsonText::identity)
-                                                        .toList()))))
+                                .map(missing -> answer(context, reply).mergeIn(JsonParts.unconfirmed(missing))))
                 .onComplete(body -> JsonAnswer.send(context, body), context::fail);
     }
 

@@ -3,8 +3,8 @@ package io.gossip.web.api;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.json.JsonParts;
 import io.gossip.web.document.JsonAnswer;
-import io.gossip.web.document.JsonText;
 import io.gossip.web.request.Parameters;
 import io.gossip.web.request.ProblemException;
 import io.gossip.web.request.Resource;
@@ -56,6 +56,6 @@ public final class LeaveResource {
         if (context.response().closed()) {
             return; // the goodbye is not taken back, but nobody hears of it
         }
-        JsonAnswer.send(context, new JsonObject().put("left", JsonText.identity(self)));
+        JsonAnswer.send(context, new JsonObject().put("left", JsonParts.identity(self)));
     }
 }

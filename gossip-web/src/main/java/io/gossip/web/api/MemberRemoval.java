@@ -5,10 +5,10 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.json.JsonParts;
 import io.gossip.web.cluster.FollowedCluster;
 import io.gossip.web.document.EntityTag;
 import io.gossip.web.document.JsonAnswer;
-import io.gossip.web.document.JsonText;
 import io.gossip.web.document.NamedTags;
 import io.gossip.web.request.Parameters;
 import io.gossip.web.request.ProblemException;
@@ -38,7 +38,7 @@ public final class MemberRemoval {
         ClusterPicture picture = cluster.current();
         MemberPicture member = find(picture, nodeId, generation);
         refuseLive(member);
-        NamedTags.requireForChange(context, EntityTag.of(picture, MemberSummaries.ONE));
+        NamedTags.requireForChange(context, EntityTag.of(picture, SummaryRenderer.ONE));
         service.remove(member.identity())
                 .onComplete(removed -> JsonAnswer.send(context, body(member.identity())), context::fail);
     }
@@ -65,7 +65,7 @@ public final class MemberRemoval {
     }
 
     private static JsonObject body(NodeIdentity removed) {
-        return new JsonObject().put("removed", JsonText.identity(removed));
+        return new JsonObject().put("removed", JsonParts.identity(removed));
     }
 
     private static long generation(String text) {

@@ -5,11 +5,11 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.json.JsonParts;
 import io.gossip.web.cluster.FollowedCluster;
 import io.gossip.web.cluster.TaggedReads;
 import io.gossip.web.document.Document;
 import io.gossip.web.document.EntityTag;
-import io.gossip.web.document.JsonText;
 import io.gossip.web.document.Renderings;
 import io.gossip.web.document.SharedRendering;
 import io.gossip.web.request.Parameters;
@@ -39,15 +39,16 @@ public final class MemberResources {
 
     private final FollowedCluster cluster;
     private final TaggedReads reads;
-    private final MemberSummaries summaries = new MemberSummaries();
+    private final SummaryRenderer summaries = new SummaryRenderer();
     private final SharedRendering<Source, Document> clusterSummary;
-    private final Renderings<MemberSummaries.Filter, ClusterPicture> lists;
+    private final Renderings<SummaryRenderer.Filter, ClusterPicture> lists;
 
     /** What {@code /api/v1/cluster} shows. */
     private record Source(ClusterPicture picture, ProtocolVersion protocolVersion) {
         EntityTag tag() {
             return EntityTag.of(
-                    picture, protocolVersion == ProtocolVersion.V0 ? "cluster" : "cluster-" + name(protocolVersion));
+                    picture,
+                    protocolVersion == ProtocolVersion.V0 ? "cluster" : "cluster-" + JsonParts.word(protocolVersion));
         }
     }
 
@@ -57,7 +58,7 @@ public final class MemberResources {
         clusterSummary = new SharedRendering<>(vertx, MemberResources::summary);
         lists = new Renderings<>(
                 vertx,
-                picture -> EntityTag.of(picture, MemberSummaries.LIST),
+                picture -> EntityTag.of(picture, SummaryRenderer.LIST),
                 filter -> picture -> summaries.list(filter, picture));
     }
 
@@ -96,36 +97,32 @@ public final class MemberResources {
         }
         JsonObject members = new JsonObject();
         for (MemberState state : MemberState.values()) {
-            members.put(JsonText.name(state), counts.getOrDefault(state, 0));
+            members.put(JsonParts.word(state), counts.getOrDefault(state, 0));
         }
         JsonObject json = new JsonObject()
-                .put("sequence", JsonText.unsigned(picture.sequence()))
+                .put("sequence", JsonParts.unsigned(picture.sequence()))
                 .put("cluster_id", picture.clusterId())
-                .put("self", JsonText.identity(picture.self()))
-                .put("protocol_version", name(source.protocolVersion()))
+                .put("self", JsonParts.identity(picture.self()))
+                .put("protocol_version", JsonParts.word(source.protocolVersion()))
                 .put(
                         "protocol_versions",
                         new JsonArray(Arrays.stream(ProtocolVersion.values())
-                                .map(MemberResources::name)
+                                .map(JsonParts::word)
                                 .toList()))
                 .put("members", members)
                 .put("keys", keys);
         return Document.of(source.tag(), json);
     }
 
-    private static String name(ProtocolVersion version) {
-        return version.name().toLowerCase(Locale.ROOT);
-    }
-
     private void members(RoutingContext context) {
         Parameters parameters = Parameters.of(context, "state", "service", "node_id", Parameters.WAIT);
-        MemberSummaries.Filter filter = new MemberSummaries.Filter(
+        SummaryRenderer.Filter filter = new SummaryRenderer.Filter(
                 state(parameters.oneOf("state", STATES)), parameters.get("service"), parameters.get("node_id"));
         reads.answer(
                 context,
                 parameters.waitMillis(),
                 picture -> new TaggedReads.Selected(
-                        EntityTag.of(picture, MemberSummaries.LIST), () -> lists.of(filter, picture)));
+                        EntityTag.of(picture, SummaryRenderer.LIST), () -> lists.of(filter, picture)));
     }
 
     private void member(RoutingContext context) {
@@ -134,8 +131,8 @@ public final class MemberResources {
         reads.answer(context, parameters.waitMillis(), picture -> {
             MemberPicture member = find(picture, nodeId);
             return new TaggedReads.Selected(
-                    EntityTag.of(picture, MemberSummaries.ONE),
-                    () -> Future.succeededFuture(MemberSummaries.one(picture, member)));
+                    EntityTag.of(picture, SummaryRenderer.ONE),
+                    () -> Future.succeededFuture(SummaryRenderer.one(picture, member)));
         });
     }
 

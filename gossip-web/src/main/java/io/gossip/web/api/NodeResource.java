@@ -4,6 +4,8 @@ package io.gossip.web.api;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.NodeStatus;
+import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.json.StatusJson;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.web.cluster.RecentAnswer;
@@ -18,8 +20,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
-import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
@@ -59,10 +59,7 @@ public final class NodeResource {
     }
 
     private static Buffer vitals(NodeStatus status) {
-        JsonObject all = status.toJson();
-        JsonObject shown = new JsonObject();
-        List.of("sequence", "cluster_id", "self").forEach(name -> shown.put(name, all.getValue(name)));
-        return Buffer.buffer(JsonText.bytes(shown.put("members", all.getValue("vitals"))));
+        return Buffer.buffer(JsonText.bytes(StatusJson.head(status).put("members", StatusJson.vitals(status))));
     }
 
     private JsonObject render(NodeStatus status) {
@@ -70,29 +67,17 @@ public final class NodeResource {
         EngineStats.Traffic refusals = stats.received().get(EngineStats.DatagramType.BAD_CLUSTER);
         TransportHealth transport = status.transport();
         StoreHealth store = status.store();
-        return new JsonObject()
-                .put("sequence", JsonText.unsigned(status.sequence()))
-                .put("cluster_id", status.clusterId())
-                .put("self", JsonText.identity(status.self()))
+        return StatusJson.head(status)
                 .put("time_ms", wallClockMillis.getAsLong())
-                .put("protocol_version", word(status.protocolVersion()))
+                .put("protocol_version", JsonParts.word(status.protocolVersion()))
                 .put(
                         "transport",
-                        new JsonObject()
-                                .put("state", word(transport.state()))
-                                .put("send_failures", transport.sendFailures())
-                                .put("last_error", transport.lastError().orElse(null)))
+                        StatusJson.health(transport.state(), transport.lastError())
+                                .put("send_failures", transport.sendFailures()))
                 .put(
                         "store",
-                        new JsonObject()
-                                .put("state", word(store.state()))
-                                .put("failures", store.failures())
-                                .put("last_error", store.lastError().orElse(null)))
-                .put(
-                        "readiness",
-                        new JsonObject()
-                                .put("ready", status.readiness().ready())
-                                .put("reason", status.readiness().reason()))
+                        StatusJson.health(store.state(), store.lastError()).put("failures", store.failures()))
+                .put("readiness", StatusJson.write(status.readiness()))
                 .put(
                         "seed_nodes",
                         new JsonArray(status.seedAddresses().stream()
@@ -109,9 +94,5 @@ public final class NodeResource {
                 .put("bad_cluster_answers", refusals == null ? 0 : refusals.datagrams())
                 .put("answered", stats.answered())
                 .put("superseded", stats.superseded());
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

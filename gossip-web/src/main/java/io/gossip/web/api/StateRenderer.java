@@ -7,6 +7,7 @@ import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.StatusName;
+import io.gossip.eventbus.json.JsonParts;
 import io.gossip.web.cluster.Heartbeats;
 import io.gossip.web.document.ChunkedBytes;
 import io.gossip.web.document.Chunks;
@@ -92,7 +93,7 @@ final class StateRenderer {
         rest.append(",\"max_version\":" + Long.toUnsignedString(member.maxVersion()) + ",\"last_gc_version\":"
                 + Long.toUnsignedString(member.lastGcVersion()) + "}");
         return new Fragment(
-                JsonText.bytes(JsonText.identity(member.identity())),
+                JsonText.bytes(JsonParts.identity(member.identity())),
                 JsonText.bytes(member.identity().nodeId()),
                 rest.finish());
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.compare;
 
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.MemberPicture;
@@ -15,8 +16,6 @@ import java.util.Arrays;
  * @param secure whether TLS is spoken there
  */
 public record PeerAddress(GossipAddress address, boolean secure) {
-    /** The reserved key in which members tell where they serve HTTP: {@code ip:port} or {@code https://ip:port}. */
-    static final String KEY = "gossip:http";
 
     private static final String SECURE = "https://";
 
@@ -34,8 +33,9 @@ public record PeerAddress(GossipAddress address, boolean secure) {
         if (!other.isLive()) {
             throw refusal("the member is not live");
         }
-        String told = other.value(KEY)
-                .orElseThrow(() -> refusal("the member does not tell where it serves HTTP (its key " + KEY + ")"));
+        String told = other.value(ReservedKeys.HTTP)
+                .orElseThrow(() ->
+                        refusal("the member does not tell where it serves HTTP (its key " + ReservedKeys.HTTP + ")"));
         boolean secure = told.startsWith(SECURE);
         GossipAddress address = parse(secure ? told.substring(SECURE.length()) : told);
         if (!Arrays.equals(address.ip(), other.identity().gossipAddress().ip())) {
@@ -59,7 +59,7 @@ public record PeerAddress(GossipAddress address, boolean secure) {
         } catch (IllegalArgumentException notAnAddress) {
             // told below
         }
-        throw refusal("the member's key " + KEY + " is not an IP address with a port");
+        throw refusal("the member's key " + ReservedKeys.HTTP + " is not an IP address with a port");
     }
 
     private static void checkReach(GossipAddress ours, GossipAddress theirs) {

@@ -4,9 +4,9 @@ package io.gossip.web.compare;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.json.JsonParts;
 import io.gossip.web.cluster.FollowedCluster;
 import io.gossip.web.document.JsonAnswer;
-import io.gossip.web.document.JsonText;
 import io.gossip.web.request.Parameters;
 import io.gossip.web.request.ProblemException;
 import io.gossip.web.request.Resource;
@@ -90,8 +90,8 @@ public final class PeerViews {
                         ? keys(address, question.keysOf().get())
                         : members(address))
                 .map(diff -> new JsonObject()
-                        .put("self", JsonText.identity(picture.self()))
-                        .put("other", JsonText.identity(other.identity()))
+                        .put("self", JsonParts.identity(picture.self()))
+                        .put("other", JsonParts.identity(other.identity()))
                         .put("asked", address.toString())
                         .mergeIn(diff));
     }
@@ -99,7 +99,7 @@ public final class PeerViews {
     /** Another node may have taken the port since. */
     private static Future<Void> check(JsonObject summary, ClusterPicture picture, NodeIdentity expected) {
         boolean same = picture.clusterId().equals(summary.getValue("cluster_id"))
-                && JsonText.identity(expected).equals(summary.getValue("self"));
+                && JsonParts.identity(expected).equals(summary.getValue("self"));
         return same
                 ? Future.succeededFuture()
                 : Future.failedFuture(new ProblemException(502, "another than this member answers there"));
@@ -117,7 +117,7 @@ public final class PeerViews {
                 .compose(view -> with(picture -> StateDiff.ofKeys(
                         picture.member(nodeId)
                                 .filter(member ->
-                                        JsonText.identity(member.identity()).equals(view.getValue("node")))
+                                        JsonParts.identity(member.identity()).equals(view.getValue("node")))
                                 .orElse(null),
                         view)));
     }

@@ -5,16 +5,15 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
-import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.MemberSummary;
-import io.gossip.eventbus.StatusName;
-import io.gossip.web.document.JsonText;
+import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.table.KeyTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.Locale;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,18 +43,15 @@ public final class StateDiff {
 
         JsonObject toJson() {
             return new JsonObject()
-                    .put("state", state.name().toLowerCase(Locale.ROOT))
-                    .put("max_version", JsonText.unsigned(maxVersion));
+                    .put("state", JsonParts.word(state))
+                    .put("max_version", JsonParts.unsigned(maxVersion));
         }
     }
 
-    private record Entry(String value, long version, String status) {
-        JsonObject toJson() {
-            return new JsonObject()
-                    .put("value", Utf8.start(value, VALUE_LENGTH))
-                    .put("version", JsonText.unsigned(version))
-                    .put("status", status);
-        }
+    private static JsonObject shown(KeyMutation entry) {
+        JsonObject json = JsonParts.entry(entry).put("value", Utf8.start(entry.value(), VALUE_LENGTH));
+        json.remove("key"); // it stands beside both sides
+        return json;
     }
 
     /**
@@ -73,7 +69,7 @@ public final class StateDiff {
             MemberSummary member = MemberSummary.fromJson((JsonObject) shown);
             theirs.put(member.identity(), new Belief(member));
         }
-        return compare(ours, theirs, id -> new JsonObject().put("id", JsonText.identity(id)), Belief::toJson);
+        return compare(ours, theirs, id -> new JsonObject().put("id", JsonParts.identity(id)), Belief::toJson);
     }
 
     /**
@@ -84,40 +80,24 @@ public final class StateDiff {
      * @return {@code {"compared","differing","truncated","differences":[{"key","here","there"}…]}}
      */
     static JsonObject ofKeys(@Nullable MemberPicture here, @Nullable JsonObject there) {
-        NavigableMap<String, Entry> ours = here == null ? none() : entries(here);
-        NavigableMap<String, Entry> theirs = there == null ? none() : entries(there);
+        NavigableMap<String, KeyMutation> ours = visible(here == null ? List.of() : here.entries());
+        NavigableMap<String, KeyMutation> theirs =
+                visible(there == null ? List.of() : JsonParts.array(there, "keys", JsonParts::entry));
         boolean cut = there != null && there.getBoolean("more");
         if (cut) {
             ours.tailMap(theirs.lastKey(), false).clear(); // what the other shows behind its last key is not known
         }
         theirs.keySet().removeIf(ReservedKeys::isSecret); // which members of release 0.1 still show
-        JsonObject diff = compare(ours, theirs, key -> new JsonObject().put("key", key), Entry::toJson);
+        JsonObject diff = compare(ours, theirs, key -> new JsonObject().put("key", key), StateDiff::shown);
         return diff.put("truncated", cut || diff.getBoolean("truncated"));
     }
 
-    private static NavigableMap<String, Entry> none() {
-        return new TreeMap<>(Utf8::compare);
-    }
-
-    private static NavigableMap<String, Entry> entries(MemberPicture member) {
-        NavigableMap<String, Entry> entries = none();
-        for (KeyMutation entry : member.entries()) {
-            if (entry.status() != EntryStatus.TOMBSTONE) {
-                entries.put(entry.key(), new Entry(entry.value(), entry.version(), StatusName.of(entry.status())));
-            }
-        }
-        return entries;
-    }
-
-    private static NavigableMap<String, Entry> entries(JsonObject answer) {
-        NavigableMap<String, Entry> entries = none();
-        for (Object shown : answer.getJsonArray("keys")) {
-            JsonObject entry = (JsonObject) shown;
-            long version = Long.parseUnsignedLong(entry.getValue("version").toString());
-            entries.put(
-                    entry.getString("key"), new Entry(entry.getString("value"), version, entry.getString("status")));
-        }
-        return entries;
+    private static NavigableMap<String, KeyMutation> visible(List<KeyMutation> entries) {
+        NavigableMap<String, KeyMutation> byKey = new TreeMap<>(Utf8::compare);
+        entries.stream()
+                .filter(entry -> KeyTable.isVisible(entry, true))
+                .forEach(entry -> byKey.put(entry.key(), entry));
+        return byKey;
     }
 
     private static <K, V> JsonObject compare(

@@ -3,17 +3,12 @@ package io.gossip.web.document;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.gossip.core.event.MemberState;
-import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.vertx.core.json.Json;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /** Writes the parts that several documents have in common, straight to bytes. */
 public final class JsonText {
@@ -35,18 +30,6 @@ public final class JsonText {
         return wellFormed(Json.encode(json)).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** {@code {"node_id","generation_id","gossip_advertise_addr"}}. */
-    public static JsonObject identity(NodeIdentity identity) {
-        return new JsonObject()
-                .put("node_id", identity.nodeId())
-                .put("generation_id", unsigned(identity.generation()))
-                .put("gossip_advertise_addr", identity.gossipAddress().toString());
-    }
-
-    public static String name(MemberState state) {
-        return state.name().toLowerCase(Locale.ROOT);
-    }
-
     /** {@code {"key","value","version","status"}}. */
     public static void entry(JsonGenerator json, String key, String value, long version, String status)
             throws IOException {
@@ -63,11 +46,6 @@ public final class JsonText {
         json.writeNumber(Long.toUnsignedString(value));
     }
 
-    /** The number as JSON shows it, without a sign. */
-    public static Number unsigned(long value) {
-        return value >= 0 ? value : new BigInteger(Long.toUnsignedString(value));
-    }
-
     public static void text(JsonGenerator json, String field, String value) throws IOException {
         json.writeFieldName(wellFormed(field));
         json.writeString(wellFormed(value));
@@ -76,16 +54,7 @@ public final class JsonText {
     // Text of other members that came through JSON escapes may hold unpaired surrogates, which have no UTF-8 form: one
     // such text must not keep everybody from reading the rest.
     public static String wellFormed(String value) {
-        return hasNoSurrogates(value) || Utf8.isWellFormed(value) ? value : repaired(value);
-    }
-
-    private static boolean hasNoSurrogates(String value) {
-        for (int i = 0; i < value.length(); i++) {
-            if (Character.isSurrogate(value.charAt(i))) {
-                return false;
-            }
-        }
-        return true;
+        return Utf8.isWellFormed(value) ? value : repaired(value);
     }
 
     private static String repaired(String value) {

@@ -49,17 +49,19 @@ public final class Resource {
 
     /** GET, and HEAD with it: what the action sends to HEAD must have no body. */
     public Resource read(Handler<RoutingContext> action) {
-        return get(Access.READ, action);
+        return readBy(Access.READ, action);
     }
 
     /** GET and HEAD of what is no secret. */
     public Resource readByAnyone(Handler<RoutingContext> action) {
-        return get(Access.ANYONE, action);
+        return readBy(Access.ANYONE, action);
     }
 
     /** GET and HEAD, with a say in who may. */
     public Resource readBy(Access needed, Handler<RoutingContext> action) {
-        return get(needed, action);
+        actions.put(HttpMethod.GET, new Guarded(needed, action));
+        actions.put(HttpMethod.HEAD, new Guarded(needed, action));
+        return this;
     }
 
     /**
@@ -147,12 +149,6 @@ public final class Resource {
         return Stream.concat(actions.keySet().stream(), Stream.of(HttpMethod.OPTIONS))
                 .map(HttpMethod::name)
                 .collect(Collectors.joining(", "));
-    }
-
-    private Resource get(Access needed, Handler<RoutingContext> action) {
-        actions.put(HttpMethod.GET, new Guarded(needed, action));
-        actions.put(HttpMethod.HEAD, new Guarded(needed, action));
-        return this;
     }
 
     private record Guarded(Access needed, Handler<RoutingContext> action) {}

@@ -2,7 +2,6 @@
 package io.gossip.web.security;
 
 import io.gossip.transport.HostPort;
-import io.gossip.transport.name.HostName;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -12,7 +11,7 @@ import java.util.regex.Pattern;
  * Where a page comes from (RFC 6454), in the one spelling in which two can be compared.
  *
  * @param scheme {@code http} or {@code https}
- * @param host as {@link HostName#canonical} writes it
+ * @param host as {@link HostPort#canonicalHost} writes it
  * @param port that of the scheme if none is named
  */
 public record Origin(String scheme, String host, int port) {

@@ -3,6 +3,7 @@ package io.gossip.web.stream;
 
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.MembersPublication;
+import io.gossip.eventbus.json.JsonParts;
 import io.gossip.web.document.ChunkedBytes;
 import io.gossip.web.document.Chunks;
 import io.gossip.web.document.JsonText;
@@ -26,7 +27,7 @@ final class EventText {
         return event(
                 "reset",
                 id(generation, sequence),
-                new JsonObject().put("sequence", JsonText.unsigned(sequence)).put("reason", reason));
+                new JsonObject().put("sequence", JsonParts.unsigned(sequence)).put("reason", reason));
     }
 
     /** The last event of a stream. It has no id, so the reader may come back with that of the event before. */

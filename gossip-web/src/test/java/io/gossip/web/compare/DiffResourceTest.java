@@ -7,12 +7,13 @@ import static io.gossip.web.FakeNode.identity;
 import static io.gossip.web.FakeNode.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.eventbus.json.JsonParts;
 import io.gossip.web.WebFixture;
-import io.gossip.web.document.JsonText;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
@@ -56,7 +57,8 @@ class DiffResourceTest {
                 })
                 .listen(0, "127.0.0.1"));
         answers.put(
-                "/api/v1/cluster", json(new JsonObject().put("cluster_id", "c").put("self", JsonText.identity(OTHER))));
+                "/api/v1/cluster",
+                json(new JsonObject().put("cluster_id", "c").put("self", JsonParts.identity(OTHER))));
     }
 
     @AfterEach
@@ -95,7 +97,7 @@ class DiffResourceTest {
         answers.put(
                 "/api/v1/keys",
                 json(new JsonObject()
-                        .put("node", JsonText.identity(identity("third", 1, "127.0.0.1:10002")))
+                        .put("node", JsonParts.identity(identity("third", 1, "127.0.0.1:10002")))
                         .put("keys", new JsonArray().add(key("a", "1", 1)).add(key("b", "old", 1)))
                         .put("more", false)));
 
@@ -113,7 +115,7 @@ class DiffResourceTest {
         answers.put(
                 "/api/v1/keys",
                 json(new JsonObject()
-                        .put("node", JsonText.identity(identity("third", 1, "127.0.0.1:10002")))
+                        .put("node", JsonParts.identity(identity("third", 1, "127.0.0.1:10002")))
                         .put("keys", new JsonArray().add(key("gossip:map/8/sessions/s1", "user", 1)))
                         .put("more", true)));
 
@@ -129,7 +131,7 @@ class DiffResourceTest {
         answers.put(
                 "/api/v1/keys",
                 json(new JsonObject()
-                        .put("node", JsonText.identity(identity("third", 1, "127.0.0.1:10002")))
+                        .put("node", JsonParts.identity(identity("third", 1, "127.0.0.1:10002")))
                         .put("keys", new JsonArray())
                         .put("more", false)));
 
@@ -194,7 +196,7 @@ class DiffResourceTest {
     void comparesWithNobodyElseWhoTookThePort() {
         start();
         answers.put(
-                "/api/v1/cluster", json(new JsonObject().put("cluster_id", "c").put("self", JsonText.identity(SELF))));
+                "/api/v1/cluster", json(new JsonObject().put("cluster_id", "c").put("self", JsonParts.identity(SELF))));
 
         assertRefused(502, "another than this member");
     }
@@ -254,7 +256,7 @@ class DiffResourceTest {
     }
 
     private void start(MemberSnapshot... more) {
-        KeyMutation http = entry(PeerAddress.KEY, "127.0.0.1:" + peer.actualPort(), 1);
+        KeyMutation http = entry(ReservedKeys.HTTP, "127.0.0.1:" + peer.actualPort(), 1);
         MemberSnapshot self = member(SELF, MemberState.LIVE, 1);
         MemberSnapshot other = member(OTHER, MemberState.LIVE, 1, http);
         web.node.with(Stream.concat(Stream.of(self, other), Stream.of(more))
@@ -284,7 +286,7 @@ class DiffResourceTest {
 
     private static JsonObject summary(NodeIdentity identity, String state, long version) {
         return new JsonObject()
-                .put("id", JsonText.identity(identity))
+                .put("id", JsonParts.identity(identity))
                 .put("state", state)
                 .put("service", null)
                 .put("keys", 0)

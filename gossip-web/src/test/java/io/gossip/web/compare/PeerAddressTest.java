@@ -7,6 +7,7 @@ import static io.gossip.web.FakeNode.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
@@ -84,7 +85,7 @@ class PeerAddressTest {
     void asksNeitherItselfNorTheDeadNorTheSilent() {
         NodeIdentity self = self("127.0.0.1:1");
         NodeIdentity other = identity("other", 1, "127.0.0.1:2");
-        var http = entry(PeerAddress.KEY, "127.0.0.1:8080", 1);
+        var http = entry(ReservedKeys.HTTP, "127.0.0.1:8080", 1);
 
         refuses(self, picture(self, MemberState.LIVE, http), "the node itself");
         refuses(self, picture(other, MemberState.DEAD, http), "not live");
@@ -105,7 +106,7 @@ class PeerAddressTest {
     }
 
     private static MemberPicture live(String gossip, String http) {
-        return picture(identity("other", 1, gossip), MemberState.LIVE, entry(PeerAddress.KEY, http, 1));
+        return picture(identity("other", 1, gossip), MemberState.LIVE, entry(ReservedKeys.HTTP, http, 1));
     }
 
     private static MemberPicture picture(NodeIdentity identity, MemberState state, KeyMutation entry) {

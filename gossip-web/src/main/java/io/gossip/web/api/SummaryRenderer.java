@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> thread-safe.
  */
-final class MemberSummaries {
+final class SummaryRenderer {
     static final String LIST = "members-v1";
     static final String ONE = "member";
 

@@ -4,6 +4,7 @@ package io.gossip.web.api;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.StatusName;
+import io.gossip.eventbus.json.JsonParts;
 import io.gossip.web.document.ChunkedBytes;
 import io.gossip.web.document.Chunks;
 import io.gossip.web.document.Document;
@@ -17,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> one at a time, each after the one before.
  */
-final class KeyList implements Function<KeyList.Source, Document> {
+final class KeyListRenderer implements Function<KeyListRenderer.Source, Document> {
     static final String REPRESENTATION = "keys";
 
     private final KeyQuery query;
     private @Nullable MemberPicture lastMember;
     private @Nullable Chunks last;
 
-    KeyList(KeyQuery query) {
+    KeyListRenderer(KeyQuery query) {
         this.query = query;
     }
 
@@ -53,7 +54,7 @@ final class KeyList implements Function<KeyList.Source, Document> {
         JsonText.write(target, json -> {
             json.writeStartObject();
             json.writeFieldName("node");
-            json.writeRawValue(JsonText.identity(member.identity()).encode());
+            json.writeRawValue(JsonParts.identity(member.identity()).encode());
             json.writeArrayFieldStart("keys");
             for (KeyMutation entry : found.entries()) {
                 JsonText.entry(json, entry.key(), entry.value(), entry.version(), StatusName.of(entry.status()));
