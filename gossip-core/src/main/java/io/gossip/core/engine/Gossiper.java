@@ -96,7 +96,7 @@ public final class Gossiper {
         Outgoing outgoing = new Outgoing(members, effects, counters, random);
         this.initiation = new Initiation(members);
         this.push = new Push(members, outgoing, initiation, effects, random);
-        this.receipts = new Receipts(members, outgoing, initiation, effects);
+        this.receipts = new Receipts(members, outgoing, initiation, push, effects);
         this.ownState = new OwnState(members::config, members.self, effects, counters, push);
         CatchUp catchUp = new CatchUp(members, outgoing, effects, solicited, initiation);
         this.exchange = new Exchange(

@@ -10,6 +10,7 @@ import io.gossip.core.report.Effects;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.state.NodeState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,6 +37,21 @@ final class Push {
 
     /** Versions told again: a delta that begins beyond what its receiver has is refused, and so are all that follow. */
     private static final int REACH_BACK = 2;
+
+    /** For so many rounds after a change. By then they have brought it to whoever missed the push. */
+    private static final int RECENT_ROUNDS = 3;
+
+    /**
+     * News of more members at once is a crowd. One packet per pause would carry some 500 changes a second, and who is left
+     * behind refuses all that follows. So a crowd goes in fewer and longer datagrams, which are compressed, and tells nothing again.
+     */
+    private static final int CROWD = 8;
+
+    private static final int CROWD_BYTES = 16_384;
+    private static final int CROWD_PAUSES = 3;
+
+    /** A state has been growing from a version on, the last time in this round. */
+    private record Recent(long above, long round) {}
 
     /** What others may not know yet of a state: all above a version. */
     private static final class News {
@@ -68,7 +84,12 @@ final class Push {
     private final Effects effects;
     private final RandomGenerator random;
     private final Map<NodeState, News> pending = new LinkedHashMap<>();
-    private boolean hasPushed;
+    private final Map<NodeState, Recent> recent = new HashMap<>();
+    private long round;
+
+    /** How many pauses follow the last push; 0 before the first. */
+    private int pauses;
+
     private long pushedAtNanos;
     private List<Member> ring = List.of();
     private long ringVersion = -1;
@@ -90,6 +111,10 @@ final class Push {
         if (!isOn()) {
             return;
         }
+        Recent before = recent.get(node);
+        if (before == null || before.round != round) {
+            recent.put(node, new Recent(before == null ? above : before.above, round));
+        }
         News known = pending.putIfAbsent(node, new News(node, above, source));
         if (known != null && !Objects.equals(known.source, source)) {
             known.source = null;
@@ -99,6 +124,8 @@ final class Push {
     /** What found no room so far is left to the rounds. */
     void roundBegins() {
         pending.values().removeIf(news -> news.isRest);
+        round++;
+        recent.values().removeIf(growth -> round - growth.round > RECENT_ROUNDS);
     }
 
     /** Pushes what is new, or asks to be woken when the pause is over. */
@@ -107,10 +134,10 @@ final class Push {
             return;
         }
         long pauseNanos = members.config().pushPause().toNanos();
-        long waitNanos = hasPushed ? pushedAtNanos + pauseNanos - nowNanos : 0;
+        long waitNanos = pauses > 0 ? pushedAtNanos + pauses * pauseNanos - nowNanos : 0;
         if (waitNanos <= 0) {
             push(nowNanos);
-            waitNanos = pauseNanos;
+            waitNanos = pauses * pauseNanos;
         }
         if (!pending.isEmpty()) {
             effects.wakeWithin(waitNanos);
@@ -120,18 +147,19 @@ final class Push {
     private void push(long nowNanos) {
         pending.values()
                 .removeIf(news -> news.isOver() || !news.node.equals(members.cluster.find(news.node.identity())));
-        Map<NodeState, Long> fromVersions = fromVersions();
+        boolean isCrowd = pending.size() > CROWD;
+        Map<NodeState, Long> fromVersions = fromVersions(isCrowd);
         Outgoing.News shared = null;
         Outgoing.News last = null;
         for (GossipAddress target : targets()) {
             // Nobody is told about itself: only then does a target need a datagram of its own.
             boolean isOwner = pending.values().stream().anyMatch(news -> news.isOwnedBy(target));
             last = isOwner || shared == null
-                    ? outgoing.news(initiation.version(), fromVersions, target, MOST_BYTES)
+                    ? outgoing.news(initiation.version(), fromVersions, target, isCrowd ? CROWD_BYTES : MOST_BYTES)
                     : shared;
             shared = isOwner ? shared : last;
             if (tellsSomething(last.delta())) {
-                hasPushed = true;
+                pauses = isCrowd ? CROWD_PAUSES : 1;
                 pushedAtNanos = nowNanos;
                 effects.send(
                         new Effect.Send(last.datagram(), target, Effect.Purpose.PUSH, EngineStats.DatagramType.ACK));
@@ -144,16 +172,21 @@ final class Push {
         }
     }
 
-    private Map<NodeState, Long> fromVersions() {
+    private Map<NodeState, Long> fromVersions(boolean isCrowd) {
         Map<NodeState, Long> from = new LinkedHashMap<>();
         for (News news : pending.values()) {
-            from.put(news.node, reachBack(news.above));
+            from.put(news.node, isCrowd ? news.above : reachBack(news.node, news.above));
         }
         return from;
     }
 
-    static long reachBack(long version) {
-        return Long.compareUnsigned(version, REACH_BACK) < 0 ? 0 : version - REACH_BACK;
+    /** Where a delta begins that is to tell what lies above a version. */
+    long reachBack(NodeState node, long version) {
+        Recent growth = recent.get(node);
+        if (growth == null || Long.compareUnsigned(growth.above, version) >= 0) {
+            return version;
+        }
+        return Long.compareUnsigned(version - growth.above, REACH_BACK) > 0 ? version - REACH_BACK : growth.above;
     }
 
     private boolean tellsSomething(Delta delta) {

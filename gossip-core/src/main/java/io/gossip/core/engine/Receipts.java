@@ -49,14 +49,16 @@ final class Receipts {
     private final Members members;
     private final Outgoing outgoing;
     private final Initiation initiation;
+    private final Push push;
     private final Effects effects;
     private final Map<GossipAddress, Reader> readers = new HashMap<>();
     private final List<Wait> waits = new ArrayList<>();
 
-    Receipts(Members members, Outgoing outgoing, Initiation initiation, Effects effects) {
+    Receipts(Members members, Outgoing outgoing, Initiation initiation, Push push, Effects effects) {
         this.members = members;
         this.outgoing = outgoing;
         this.initiation = initiation;
+        this.push = push;
         this.effects = effects;
     }
 
@@ -139,7 +141,7 @@ final class Receipts {
         reader.isAsked = true;
         reader.askedNanos = nowNanos;
         // Whoever lacks more says so, and gets it with the next question.
-        long from = reader.knows != 0 ? reader.knows : Push.reachBack(version - 1);
+        long from = reader.knows != 0 ? reader.knows : push.reachBack(members.self, version - 1);
         GossipAddress target = reader.member.identity().gossipAddress();
         send(outgoing.receipt(initiation.towards(target), reader.member, from, true), target);
     }

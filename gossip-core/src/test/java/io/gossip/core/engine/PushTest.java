@@ -194,6 +194,38 @@ class PushTest {
     }
 
     @Test
+    void whatTheRoundsHaveBroughtIsNotToldAgain() {
+        startAll(4, PushTest::pushing);
+        VirtualCluster.Node writer = nodes.get(1);
+        write(writer, "large", "x".repeat(1_000));
+        settle();
+
+        write(writer, "color", "red");
+        cluster.run(MOMENT);
+
+        assertThat(knowing(writer, "color", "red")).isEqualTo(4);
+        assertThat(nodes.stream().flatMap(node -> node.effects.stream()))
+                .noneMatch(effect -> effect instanceof Effect.Send send && send.datagram().length > 100);
+    }
+
+    @Test
+    void newsOfManyMembersGoesTogetherAndLessOften() {
+        startAll(40, PushTest::pushing);
+        String value = "x".repeat(200);
+
+        nodes.forEach(node -> write(node, "color", value));
+        cluster.run(PAUSE.multipliedBy(4));
+
+        // A packet has room for four such changes, and there was time for five pushes.
+        assertThat(nodes).anySatisfy(node -> {
+            assertThat(nodes)
+                    .filteredOn(owner -> value.equals(node.valueOf(owner, "color")))
+                    .hasSizeGreaterThan(20);
+            assertThat(pushes(node)).isLessThanOrEqualTo(3 * 3);
+        });
+    }
+
+    @Test
     void heartbeatsDoNotRiseByPushes() {
         startAll(4, PushTest::pushing);
         long before = heartbeat(nodes.get(2));
