@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // A cluster of hashicorp/memberlist in one process over loopback, with the settings people start with. It does the work of
-// `gossip bench cluster`, and prints one JSON line with the same names.
+// `gossip bench news`, and prints one JSON line with the same names.
 package main
 
 import (
@@ -31,21 +31,40 @@ var (
 	settle      = flag.Int("settle", 3, "seconds between joining and rest")
 	seconds     = flag.Int("seconds", 15, "of rest that are measured")
 	trials      = flag.Int("spread", 10, "broadcasts")
+	newcomers   = flag.Int("newcomers", 0, "members that come later, one by one")
+	lossy       = flag.Int("lossy", 0, "broadcasts while a tenth of the datagrams is lost")
+	patience    = flag.Int("patience", 20, "seconds for a broadcast or a newcomer")
 	kills       = flag.Int("kills", 3, "members that end without a word")
 )
 
 // sent counts all bytes of UDP, and those of TCP in both directions at the end that opened the connection.
 var sent atomic.Int64
 
+var datagrams, dropPermille atomic.Int64
+
+// passes counts a datagram, unless it is to be lost.
+func passes(b []byte) bool {
+	if rand.Int63n(1000) < dropPermille.Load() {
+		return false
+	}
+	datagrams.Add(1)
+	sent.Add(int64(len(b)))
+	return true
+}
+
 type countingTransport struct{ *memberlist.NetTransport }
 
 func (t *countingTransport) WriteTo(b []byte, address string) (time.Time, error) {
-	sent.Add(int64(len(b)))
+	if !passes(b) {
+		return time.Now(), nil
+	}
 	return t.NetTransport.WriteTo(b, address)
 }
 
 func (t *countingTransport) WriteToAddress(b []byte, address memberlist.Address) (time.Time, error) {
-	sent.Add(int64(len(b)))
+	if !passes(b) {
+		return time.Now(), nil
+	}
 	return t.NetTransport.WriteToAddress(b, address)
 }
 
@@ -115,7 +134,12 @@ func (m *member) GetBroadcasts(overhead, limit int) [][]byte {
 }
 func (m *member) LocalState(bool) []byte        { return nil }
 func (m *member) MergeRemoteState([]byte, bool) {}
-func (m *member) NotifyJoin(*memberlist.Node)   { m.live.Add(1) }
+func (m *member) NotifyJoin(other *memberlist.Node) {
+	m.live.Add(1)
+	m.mutex.Lock()
+	defer m.mutex.Unlock()
+	m.heard[other.Name] = time.Now()
+}
 func (m *member) NotifyUpdate(*memberlist.Node) {}
 func (m *member) NotifyLeave(other *memberlist.Node) {
 	m.live.Add(-1)
@@ -171,65 +195,101 @@ func main() {
 		members[i] = start(i)
 	}
 	for _, m := range members[1:] {
-		go m.list.Join([]string{fmt.Sprintf("127.0.0.1:%d", *base)})
+		go m.join()
 	}
-	joined := until(time.Duration(*joinTimeout)*time.Second, func() bool {
-		for _, m := range members {
-			if int(m.live.Load()) != *size {
-				return false
-			}
-		}
-		return true
-	})
+	joined := allSeeAll(members)
 	result := map[string]any{"bench": "memberlist-cluster", "n": *size, "join_ms": nil, "join_cpu_s": cpuSeconds() - cpuBefore}
 	if joined {
 		result["join_ms"] = millis(time.Since(began))
 	}
 	time.Sleep(time.Duration(*settle) * time.Second)
 
+	datagrams.Store(0)
 	bytes, losses, cpu, from := sent.Load(), allLosses(members), cpuSeconds(), time.Now()
 	time.Sleep(time.Duration(*seconds) * time.Second)
 	took := time.Since(from).Seconds()
 	result["cpu_pct"] = (cpuSeconds() - cpu) / took * 100
 	result["bytes_per_node_s"] = float64(sent.Load()-bytes) / took / float64(*size)
+	result["msgs_per_node_s"] = float64(datagrams.Load()) / took / float64(*size)
 	result["false_positives"] = allLosses(members) - losses
 	result["rss_mib"] = residentMebibytes()
-	result["spread"] = spread(members)
-	result["detect"] = detect(members)
+	result["write_ms"] = median(spread(members, *trials), *trials)
+	dropPermille.Store(100)
+	result["write_loss_10_ms"] = median(spread(members, *lossy), *lossy)
+	dropPermille.Store(0)
+	var times []float64
+	for trial := 0; trial < *newcomers; trial++ {
+		from := time.Now()
+		newcomer := start(len(members))
+		go newcomer.join()
+		members = append(members, newcomer)
+		if until(time.Duration(*patience)*time.Second, func() bool { return allKnow(members, newcomer) }) {
+			times = append(times, millis(time.Since(from)))
+		}
+	}
+	result["newcomer_ms"] = median(times, *newcomers)
+	// A process that is killed is silent and no more: memberlist keeps no connection open.
+	result["silent_ms"] = median(detect(members), *kills)
+	result["killed_ms"] = result["silent_ms"]
 	line, err := json.Marshal(result)
 	check(err)
 	fmt.Println(string(line))
 }
 
+func (m *member) join() {
+	m.list.Join([]string{fmt.Sprintf("127.0.0.1:%d", *base)})
+}
+
+func allSeeAll(members []*member) bool {
+	return until(time.Duration(*joinTimeout)*time.Second, func() bool {
+		for _, m := range members {
+			if int(m.live.Load()) != len(members) {
+				return false
+			}
+		}
+		return true
+	})
+}
+
+// allKnow tells whether a newcomer sees all, and all see it.
+func allKnow(members []*member, newcomer *member) bool {
+	for _, m := range members {
+		if _, known := m.when(m.heard, newcomer.name); !known {
+			return false
+		}
+	}
+	return int(newcomer.live.Load()) == len(members)
+}
+
 // spread tells how long broadcasts of members at random take to the last member.
-func spread(members []*member) any {
+func spread(members []*member, trials int) []float64 {
 	var times []float64
-	for trial := 0; trial < *trials; trial++ {
+	for trial := 0; trial < trials; trial++ {
 		time.Sleep(time.Duration(50+rand.Intn(200)) * time.Millisecond)
-		message := fmt.Sprintf("spread-%d=small value", trial)
+		message := fmt.Sprintf("spread-%d=small value", rand.Int31())
 		from := time.Now()
 		members[rand.Intn(len(members))].NotifyMsg([]byte(message))
-		times = append(times, toTheLast(members, from, 20*time.Second, func(m *member) (time.Time, bool) {
+		times = append(times, toTheLast(members, from, time.Duration(*patience)*time.Second, func(m *member) (time.Time, bool) {
 			return m.when(m.heard, message)
 		})...)
 	}
-	return summary("ms", times, *trials)
+	return times
 }
 
 // detect tells how long it takes until the last member calls one dead that ended without a word.
-func detect(members []*member) any {
+func detect(members []*member) []float64 {
 	var times []float64
 	for trial := 0; trial < *kills; trial++ {
 		victim := members[len(members)-1-trial]
 		victim.gone = true
 		from := time.Now()
 		go victim.list.Shutdown() // it says no goodbye
-		times = append(times, toTheLast(members, from, 60*time.Second, func(m *member) (time.Time, bool) {
+		times = append(times, toTheLast(members, from, 30*time.Second, func(m *member) (time.Time, bool) {
 			return m.when(m.lost, victim.name)
 		})...)
 		time.Sleep(500 * time.Millisecond)
 	}
-	return summary("all_ms", times, *kills)
+	return times
 }
 
 // toTheLast waits until all members that run have seen something; nothing if that takes too long.
@@ -265,15 +325,13 @@ func until(patience time.Duration, condition func() bool) bool {
 	return false
 }
 
-func summary(unit string, times []float64, trials int) any {
-	if len(times) == 0 {
-		return map[string]any{unit: nil, "timeouts": trials}
+// median takes what did not happen in time for longer than all else.
+func median(times []float64, trials int) any {
+	if len(times) <= trials/2 {
+		return nil
 	}
 	sort.Float64s(times)
-	return map[string]any{
-		unit:       map[string]any{"n": len(times), "median": times[len(times)/2], "max": times[len(times)-1]},
-		"timeouts": trials - len(times),
-	}
+	return times[trials/2]
 }
 
 func allLosses(members []*member) int64 {

@@ -9,8 +9,10 @@ use std::time::{Duration, Instant};
 
 use chitwire as wire;
 
+mod compact;
+
 const HELP: &str = "udp-pingpong --target IP:PORT (--file SYN | --empty-syn CLUSTER | --digest-syn CLUSTER)
-  --version 0|1        protocol version of the SYN built by --empty-syn/--digest-syn (default 0)
+  --version 0|1|2      protocol version of the SYN that is built (default 0); 2 with --digest-syn only
   --seconds S          measured time (default 10), after --warmup S (default 1)
   --warmup-replies R   warm up for as many replies as well, but at most 60 s longer (default 0)
   --outstanding K      requests in flight (default 1; lowered so that K SYNs stay below 128 KiB)
@@ -66,6 +68,7 @@ fn main() {
     let mut buf = vec![0u8; 65_536];
 
     let mut entries = Vec::new();
+    let mut roster = None;
     let mut cluster = String::new();
     let mut syn = if let Some(file) = arg(&args, "--file") {
         let bytes = std::fs::read(&file).unwrap_or_else(|e| die(&format!("{file}: {e}")));
@@ -75,7 +78,8 @@ fn main() {
         wire::syn(version, &[], &id)
     } else if let Some(id) = arg(&args, "--digest-syn") {
         cluster = id;
-        socket.send(&wire::syn(version, &[], &cluster)).unwrap();
+        let is_compact = version == compact::VERSION;
+        socket.send(&wire::syn(if is_compact { 0 } else { version }, &[], &cluster)).unwrap();
         let n = socket.recv(&mut buf).unwrap_or_else(|e| die(&format!("no answer to the empty SYN: {e}")));
         let (v, kind, mut rest) = wire::open(&buf[..n]).unwrap();
         if kind != wire::SYN_ACK {
@@ -87,7 +91,8 @@ fn main() {
             let most = entries.iter_mut().max_by_key(|e| e.max_version).unwrap();
             most.max_version = most.max_version.saturating_sub(by);
         }
-        wire::syn(version, &entries, &cluster)
+        roster = is_compact.then(|| compact::Roster::new(&entries));
+        roster.as_ref().map_or_else(|| wire::syn(version, &entries, &cluster), |roster| roster.syn(&cluster))
     } else {
         die("one of --file, --empty-syn, --digest-syn is needed")
     };
@@ -138,6 +143,9 @@ fn main() {
                         let hb = u64::from_le_bytes(syn[at..at + 8].try_into().unwrap()) + 1;
                         syn[at..at + 8].copy_from_slice(&hb.to_le_bytes());
                     }
+                } else if let Some(roster) = &mut roster {
+                    roster.bump();
+                    syn = roster.syn(&cluster);
                 } else {
                     entries.iter_mut().for_each(|e| e.heartbeat += 1);
                     syn = wire::syn(version, &entries, &cluster);
@@ -164,6 +172,9 @@ fn main() {
                 }
                 if let Some(sent) = in_flight.pop_front() {
                     latencies.push(sent.elapsed().as_nanos().min(u32::MAX as u128) as u32);
+                }
+                if roster.is_some() && !compact::is_usual(&buf[..n]) {
+                    die(&format!("after {replies} replies the server could not read the buckets: that is other work than is to be measured"));
                 }
                 replies += 1;
                 reply_bytes += n as u64;

@@ -20,6 +20,14 @@ public final class Bench {
                        --life-line 0 (1: as by default, and a killed member is known at once)
                        --newcomers 0 (that come later, one by one) --awaited 0 (writes that wait until all confirm)
               loss     cluster with --drop 250 --seconds 30 --spread 10 --kills 3
+              news     --n members with all options untouched: common start cold and warm, rest, writes, awaited writes, newcomers,
+                       SIGKILL of a process with and without life line, 10 and 25 % loss, ten writes a second by each member,
+                       and 500 awaited writes in a row among four
+                       --n 100 --base 20000 --warm-up N --settle 5 --seconds 10 --age 10 (seconds, of who is killed)
+                       --loss-seconds 15 --burst-seconds 8
+              member   one more member of such a cluster, until standard input ends: --number 1 --base 20000 --life-line 1
+              sockets  --n sockets without an engine; with an --interval each asks three others, which answer
+                       --n 100 --base 20000 --interval 0 --bytes 200 --settle 3 --seconds 15
               bulk     a newcomer fetches one member's keys
                        --keys 10000 --value-len 100 --version 0 --interval 100 --base 20000 --timeout 90 --warm-up 0 (keys)
             --event-loops and --native (1 or 0) go with each. Everything on loopback. The names and defaults are those of the Rust chitchat-bench.
@@ -42,6 +50,10 @@ public final class Bench {
             "life-line",
             "newcomers",
             "awaited");
+    private static final Set<String> NEWS =
+            Set.of("n", "base", "warm-up", "settle", "age", "loss-seconds", "burst-seconds");
+    private static final Set<String> MEMBER = Set.of("number", "base", "life-line");
+    private static final Set<String> SOCKETS = Set.of("n", "base", "interval", "bytes", "settle");
     private static final Set<String> BULK = Set.of("keys", "value-len", "interval", "base", "timeout", "warm-up");
 
     /** A hundred members tell of a hundred others: that would be measured, too. Kept, or its level would be forgotten. */
@@ -53,9 +65,8 @@ public final class Bench {
      * Runs one command.
      *
      * @param args command and options
-     * @throws Exception if the run fails
      */
-    public static void main(String[] args) throws Exception {
+    public static void main(String[] args) {
         LOGGER.setLevel(Level.WARNING);
         String command = args.length == 0 ? "" : args[0];
         try {
@@ -63,6 +74,9 @@ public final class Bench {
         } catch (IllegalArgumentException mistake) {
             System.err.println("bench: " + mistake.getMessage() + "; see: bench help");
             System.exit(2);
+        } catch (Exception failure) {
+            LOGGER.log(Level.SEVERE, "the run failed", failure);
+            System.exit(1);
         }
         System.exit(0); // Vert.x threads that a run left behind are no reason to stay
     }
@@ -72,6 +86,9 @@ public final class Bench {
             case "serve" -> ServeRun.run(options(args, SERVE));
             case "cluster" -> ClusterRun.run(options(args, CLUSTER), false);
             case "loss" -> ClusterRun.run(options(args, CLUSTER), true);
+            case "news" -> new NewsRun(options(args, NEWS)).run();
+            case "member" -> Victim.run(options(args, MEMBER));
+            case "sockets" -> SocketsRun.run(options(args, SOCKETS));
             case "bulk" -> BulkRun.run(options(args, BULK));
             case "help", "--help", "-h" -> System.out.print(HELP);
             default -> throw new IllegalArgumentException("there is no command '" + command + "'");

@@ -4,77 +4,55 @@ package io.gossip.benchmarks.sidebyside;
 import static io.gossip.benchmarks.sidebyside.BenchNodes.await;
 
 import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Members in one process that were all started at once with the first of them as seed node, each with an observer. */
 final class BenchCluster {
-    private static final long SPREAD_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
-    private static final long DETECT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final int TIMEOUT_SECONDS = 30;
 
     /** What one member sees of the others, kept on its context and read by the thread that measures. */
     private static final class Observer {
-        private final Set<NodeIdentity> live = new HashSet<>();
-        private final Set<NodeIdentity> seen = ConcurrentHashMap.newKeySet();
+        private final Set<NodeIdentity> live = ConcurrentHashMap.newKeySet();
         private final AtomicInteger losses = new AtomicInteger();
-        private volatile int liveCount;
         private volatile boolean gone;
 
         void changed(List<ClusterEvent> events) {
             for (ClusterEvent event : events) {
                 if (event instanceof ClusterEvent.MemberAlive) {
                     live.add(event.identity());
-                    seen.add(event.identity());
                 } else if (!(event instanceof ClusterEvent.KeysChanged) && live.remove(event.identity())) {
                     losses.incrementAndGet();
-                    seen.remove(event.identity());
                 }
             }
-            liveCount = live.size();
         }
     }
 
     final CountingTransport transport;
-    private final List<GossipNode> nodes = new ArrayList<>();
+    final List<GossipNode> nodes = new ArrayList<>();
     private final List<Observer> observers = new ArrayList<>();
-    private final Random random = new Random(11);
-    private final AtomicInteger arrivals = new AtomicInteger();
     private final long startedNanos = System.nanoTime();
     private final IntFunction<Future<GossipNode>> starter;
     private final int size;
-    private volatile String awaited = "";
-    private volatile long lastArrivalNanos;
 
-    BenchCluster(
-            Vertx vertx,
-            int size,
-            int base,
-            ProtocolVersion version,
-            int interval,
-            int initial,
-            CountingTransport transport)
+    /** {@code options} gives those of each member by its number; the first one listens at {@code base}. */
+    BenchCluster(Vertx vertx, int size, int base, IntFunction<GossipNodeOptions> options, CountingTransport transport)
             throws Exception {
         this.size = size;
         this.transport = transport;
-        starter = i -> GossipNode.start(
-                vertx,
-                BenchNodes.withSeed(BenchNodes.options(i, base + i, version, interval, initial), base),
-                Map.of("service", "bench"),
-                transport);
+        starter = i -> GossipNode.start(vertx, BenchNodes.withSeed(options.apply(i), base), BenchNodes.KEYS, transport);
         List<Future<GossipNode>> starting = new ArrayList<>();
         for (int i = 0; i < size; i++) {
             starting.add(start(i));
@@ -91,21 +69,15 @@ final class BenchCluster {
         return starter.apply(i).compose(node -> observe(node, observer).map(node));
     }
 
-    private Future<?> observe(GossipNode node, Observer observer) {
+    private static Future<?> observe(GossipNode node, Observer observer) {
         return node.observe(
-                        snapshot -> observer.changed(snapshot.members().stream()
-                                .filter(member -> member.state() == io.gossip.core.event.MemberState.LIVE)
-                                .filter(member -> !member.node().identity().equals(node.self()))
-                                .<ClusterEvent>map(member -> new ClusterEvent.MemberAlive(
-                                        member.node().identity()))
-                                .toList()),
-                        observer::changed)
-                .compose(observing -> node.subscribe("spread-", (key, value, owner) -> {
-                    if (key.equals(awaited)) {
-                        lastArrivalNanos = System.nanoTime();
-                        arrivals.incrementAndGet();
-                    }
-                }));
+                snapshot -> observer.changed(snapshot.members().stream()
+                        .filter(member -> member.state() == MemberState.LIVE)
+                        .filter(member -> !member.node().identity().equals(node.self()))
+                        .<ClusterEvent>map(member ->
+                                new ClusterEvent.MemberAlive(member.node().identity()))
+                        .toList()),
+                observer::changed);
     }
 
     double millisSinceStart() {
@@ -114,14 +86,12 @@ final class BenchCluster {
 
     /** Waits until every member sees all others; returns the time since the start, ms, or NaN if it takes too long. */
     double converged(int timeoutSeconds) throws InterruptedException {
-        long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
-        while (System.nanoTime() < limit) {
-            if (observers.stream().allMatch(observer -> observer.liveCount == nodes.size() - 1)) {
-                return millisSinceStart();
-            }
-            TimeUnit.MILLISECONDS.sleep(2);
-        }
-        return Double.NaN;
+        return BenchNodes.millisUntil(startedNanos, timeoutSeconds, () -> allSee(nodes.size()));
+    }
+
+    /** Whether every member sees so many live, itself included. */
+    boolean allSee(int members) {
+        return observers.stream().allMatch(observer -> observer.live.size() == members - 1);
     }
 
     int losses() {
@@ -129,98 +99,51 @@ final class BenchCluster {
     }
 
     int seenPairs() {
-        return observers.stream().mapToInt(observer -> observer.liveCount).sum();
-    }
-
-    String spread(int trials) throws Exception {
-        Samples times = new Samples();
-        int timeouts = 0;
-        for (int trial = 1; trial <= trials; trial++) {
-            TimeUnit.MILLISECONDS.sleep(50 + random.nextInt(200));
-            arrivals.set(0);
-            awaited = Integer.toString(trial);
-            GossipNode writer = nodes.get(random.nextInt(nodes.size()));
-            String key = "spread-" + trial;
-            long set = System.nanoTime();
-            await(writer.withState(access -> access.set(key, "small value")));
-            while (arrivals.get() < nodes.size() && System.nanoTime() - set < SPREAD_TIMEOUT_NANOS) {
-                TimeUnit.MILLISECONDS.sleep(2);
-            }
-            if (arrivals.get() < nodes.size()) {
-                timeouts++;
-            } else {
-                times.add((lastArrivalNanos - set) / 1e6);
-            }
-        }
-        return "{\"ms\":" + times.json() + ",\"timeouts\":" + timeouts + "}";
+        return observers.stream().mapToInt(observer -> observer.live.size()).sum();
     }
 
     /** Members that come one after the other: how long until all see all. */
-    String newcomers(int trials) throws Exception {
+    Samples newcomers(int trials) throws Exception {
         Samples times = new Samples();
         for (int trial = 0; trial < trials; trial++) {
             long from = System.nanoTime();
             nodes.add(await(start(nodes.size())));
-            converged(60);
-            times.add((System.nanoTime() - from) / 1e6);
-            TimeUnit.SECONDS.sleep(1);
+            times.add(BenchNodes.millisUntil(from, TIMEOUT_SECONDS, () -> allSee(nodes.size())));
+            TimeUnit.MILLISECONDS.sleep(500);
         }
-        return times.json();
-    }
-
-    /** Writes, each of which waits until all others have confirmed it. */
-    String awaited(int trials) throws Exception {
-        Samples times = new Samples();
-        long bytes = transport.bytes.sum();
-        int missing = 0;
-        for (int trial = 0; trial < trials; trial++) {
-            String value = Integer.toString(trial);
-            GossipNode writer = nodes.get(random.nextInt(nodes.size()));
-            long from = System.nanoTime();
-            missing += await(writer.withState(access -> access.set("awaited", value))
-                            .compose(written -> writer.awaitKnown(written.version(), Set.of(), Duration.ofSeconds(20))))
-                    .size();
-            times.add((System.nanoTime() - from) / 1e6);
-        }
-        return "{\"ms\":" + times.json() + ",\"missing\":" + missing + ",\"bytes\":" + (transport.bytes.sum() - bytes)
-                + "}";
+        return times;
     }
 
     String detect(int trials) throws Exception {
         Samples first = new Samples();
         Samples all = new Samples();
-        int timeouts = 0;
         for (int trial = 0; trial < trials; trial++) {
             int index = size - 1 - trial; // newcomers are judged by other gaps
             GossipNode victim = nodes.get(index);
             observers.get(index).gone = true;
             long killed = System.nanoTime();
             victim.abort();
-            List<Observer> others =
-                    observers.stream().filter(observer -> !observer.gone).toList();
-            long firstNanos = 0;
-            long blind = others.size();
-            while (blind > 0 && System.nanoTime() - killed < DETECT_TIMEOUT_NANOS) {
-                TimeUnit.MILLISECONDS.sleep(2);
-                blind = others.stream()
-                        .filter(observer -> observer.seen.contains(victim.self()))
-                        .count();
-                firstNanos = firstNanos == 0 && blind < others.size() ? System.nanoTime() - killed : firstNanos;
-            }
-            if (blind > 0) {
-                timeouts++;
-            } else {
-                first.add(firstNanos / 1e6);
-                all.add((System.nanoTime() - killed) / 1e6);
-            }
+            first.add(BenchNodes.millisUntil(
+                    killed,
+                    TIMEOUT_SECONDS,
+                    () -> running().anyMatch(observer -> !observer.live.contains(victim.self()))));
+            all.add(deadForAll(victim.self(), killed));
             TimeUnit.MILLISECONDS.sleep(500);
         }
-        return "{\"all_ms\":" + all.json() + ",\"first_ms\":" + first.json() + ",\"timeouts\":" + timeouts + "}";
+        return "{\"all_ms\":" + all.json() + ",\"first_ms\":" + first.json() + ",\"timeouts\":" + all.timeouts() + "}";
+    }
+
+    /** Waits until nobody takes a member for live; returns the time since it was killed, ms, or NaN. */
+    double deadForAll(NodeIdentity victim, long killedNanos) throws InterruptedException {
+        return BenchNodes.millisUntil(
+                killedNanos, TIMEOUT_SECONDS, () -> running().noneMatch(observer -> observer.live.contains(victim)));
+    }
+
+    private Stream<Observer> running() {
+        return observers.stream().filter(observer -> !observer.gone);
     }
 
     void abort() throws Exception {
-        for (GossipNode node : nodes) {
-            await(node.abort());
-        }
+        await(Future.all(nodes.stream().map(GossipNode::abort).toList()));
     }
 }

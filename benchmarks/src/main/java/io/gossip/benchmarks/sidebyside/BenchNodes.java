@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.sidebyside;
 
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
@@ -11,13 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** How the nodes of all runs are set up, as the reference's are. */
 final class BenchNodes {
     static final String CLUSTER_ID = "bench";
+    static final long FIRST_GENERATION = 1_700_000_000_000L;
+    static final Map<String, String> KEYS = Map.of("service", "bench");
 
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_";
-    private static final long FIRST_GENERATION = 1_700_000_000_000L;
     private static final long START_SECONDS = 60;
 
     private BenchNodes() {}
@@ -32,12 +35,21 @@ final class BenchNodes {
         return "node-%04d".formatted(i);
     }
 
-    static GossipNodeOptions options(int i, int port, ProtocolVersion version, int intervalMillis, int initialMillis) {
+    static GossipAddress address(int port) {
+        return GossipAddress.of(new byte[] {127, 0, 0, 1}, port);
+    }
+
+    /** Says who a member is and where, and leaves all else as people find it. */
+    static GossipNodeOptions untouched(int i, int port) {
         return new GossipNodeOptions()
                 .setNodeId(id(i))
                 .setGeneration(FIRST_GENERATION + i)
                 .setClusterId(CLUSTER_ID)
-                .setListenAddress("127.0.0.1:" + port)
+                .setListenAddress("127.0.0.1:" + port);
+    }
+
+    static GossipNodeOptions options(int i, int port, ProtocolVersion version, int intervalMillis, int initialMillis) {
+        return untouched(i, port)
                 .setProtocolVersion(version)
                 .setGossipIntervalMillis(intervalMillis)
                 .setInitialIntervalMillis(initialMillis)
@@ -63,6 +75,19 @@ final class BenchNodes {
             text.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
         }
         return text.toString();
+    }
+
+    /** Waits for a condition; {@return the time since {@code fromNanos}, ms, or NaN if it takes too long} */
+    static double millisUntil(long fromNanos, int timeoutSeconds, BooleanSupplier condition)
+            throws InterruptedException {
+        long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - limit > 0) {
+                return Double.NaN;
+            }
+            TimeUnit.MILLISECONDS.sleep(2);
+        }
+        return (System.nanoTime() - fromNanos) / 1e6;
     }
 
     static <T> T await(Future<T> future) throws Exception {

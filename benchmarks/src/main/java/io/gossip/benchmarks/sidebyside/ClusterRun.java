@@ -7,9 +7,6 @@ import java.util.concurrent.TimeUnit;
 
 /** A whole cluster in one process: how it joins, what it costs at rest, how it spreads and detects. */
 final class ClusterRun {
-    private static final int WARM_UPS = 4;
-    private static final int WARM_UP_SECONDS = 4;
-
     /** Who is younger knows the rhythm of nobody yet, and waits longer before it calls somebody dead. */
     private static final int YOUNGEST_OBSERVER_SECONDS = 10;
 
@@ -20,16 +17,23 @@ final class ClusterRun {
         int interval = options.count("interval", 100);
         boolean hasTcp = options.number("life-line", 0) == 1;
         int warmUp = options.number("warm-up", 0);
-        int faster = Math.max(10, interval / 5); // what takes a minute at rest is compiled in some seconds
-        for (int i = 0; warmUp > 0 && i < WARM_UPS; i++) {
-            int base = options.number("base", 20_000) + 5_000;
-            BenchCluster other = new BenchCluster(
-                    vertx, warmUp, base, options.version(), faster, faster, new CountingTransport(hasTcp));
-            other.converged(10);
-            TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
-            other.abort();
+        int faster = Math.max(10, interval / 5);
+        if (warmUp > 0) {
+            WarmUp.with(() -> start(vertx, options, warmUp, faster, faster, new CountingTransport(hasTcp)));
         }
         measure(vertx, options, lossy, new CountingTransport(hasTcp));
+    }
+
+    private static BenchCluster start(
+            Vertx vertx, Options options, int size, int interval, int initial, CountingTransport transport)
+            throws Exception {
+        int base = options.number("base", 20_000);
+        return new BenchCluster(
+                vertx,
+                size,
+                base,
+                i -> BenchNodes.options(i, base + i, options.version(), interval, initial),
+                transport);
     }
 
     private static void measure(Vertx vertx, Options options, boolean lossy, CountingTransport transport)
@@ -39,8 +43,7 @@ final class ClusterRun {
         int initial = options.number("initial", interval);
         long errorsBefore = Usage.receiveBufferErrors();
         double cpuBefore = Usage.cpuSeconds();
-        BenchCluster cluster = new BenchCluster(
-                vertx, n, options.number("base", 20_000), options.version(), interval, initial, transport);
+        BenchCluster cluster = start(vertx, options, n, interval, initial, transport);
         double spawned = cluster.millisSinceStart();
         double joined = cluster.converged(options.number("join-timeout", 60));
         double joinCpu = Usage.cpuSeconds() - cpuBefore;
@@ -52,25 +55,19 @@ final class ClusterRun {
 
         int drop = options.number("drop", lossy ? 250 : 0);
         transport.dropPermille = drop;
-        long messages = transport.messages.sum();
-        long bytes = transport.bytes.sum();
         int losses = cluster.losses();
         errorsBefore = Usage.receiveBufferErrors();
-        cpuBefore = Usage.cpuSeconds();
-        long from = System.nanoTime();
-        TimeUnit.SECONDS.sleep(options.number("seconds", lossy ? 30 : 15));
-        double took = (System.nanoTime() - from) / 1e9;
-        double cpu = Usage.cpuSeconds() - cpuBefore;
-        messages = transport.messages.sum() - messages;
-        bytes = transport.bytes.sum() - bytes;
+        Rest rest = Rest.measure(transport, options.number("seconds", lossy ? 30 : 15));
         losses = cluster.losses() - losses;
         long errors = Usage.receiveBufferErrors() - errorsBefore;
         long resident = Usage.residentMebibytes();
 
         boolean stands = !Double.isNaN(joined);
-        String spread = stands ? cluster.spread(options.number("spread", lossy ? 10 : 20)) : "null";
-        String newcomers = cluster.newcomers(options.number("newcomers", 0));
-        String awaited = cluster.awaited(options.number("awaited", 0));
+        Writes writes = new Writes(cluster);
+        Samples written = writes.oneByOne(stands ? options.number("spread", lossy ? 10 : 20) : 0);
+        String spread = "{\"ms\":" + written.json() + ",\"timeouts\":" + written.timeouts() + "}";
+        String newcomers = cluster.newcomers(options.number("newcomers", 0)).json();
+        String awaited = writes.awaited(options.number("awaited", 0), n).json();
         if (options.number("newcomers", 0) > 0) {
             TimeUnit.SECONDS.sleep(YOUNGEST_OBSERVER_SECONDS);
         }
@@ -96,11 +93,11 @@ final class ClusterRun {
                 joinMessages,
                 joinBytes,
                 joinErrors,
-                took,
-                cpu,
-                cpu / took * 100,
-                messages / took / n,
-                bytes / took / n,
+                rest.seconds(),
+                rest.cpuSeconds(),
+                rest.percentOfACore(),
+                rest.messages() / rest.seconds() / n,
+                rest.bytes() / rest.seconds() / n,
                 losses,
                 errors,
                 transport.failed.sum(),

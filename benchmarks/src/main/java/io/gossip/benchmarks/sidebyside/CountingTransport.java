@@ -2,6 +2,7 @@
 package io.gossip.benchmarks.sidebyside;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.wire.MessageType;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.Transport;
 import io.gossip.transport.UdpTransport;
@@ -12,8 +13,11 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** UDP that counts what is sent, and loses some of it when asked to. */
 final class CountingTransport implements Transport {
+    private static final int TYPE_AT = 3;
+
     final LongAdder messages = new LongAdder();
     final LongAdder bytes = new LongAdder();
+    final LongAdder ackBytes = new LongAdder();
     final LongAdder failed = new LongAdder();
     volatile int dropPermille;
 
@@ -47,6 +51,9 @@ final class CountingTransport implements Transport {
             }
             messages.increment();
             bytes.add(datagram.length);
+            if (datagram.length > TYPE_AT && datagram[TYPE_AT] == MessageType.ACK.code()) {
+                ackBytes.add(datagram.length);
+            }
             Future<Void> sent = super.send(datagram, target);
             if (!sent.succeeded()) {
                 sent.onFailure(failure -> failed.increment());

@@ -2,6 +2,7 @@
 package io.gossip.benchmarks.sidebyside;
 
 import io.gossip.core.wire.ProtocolVersion;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,10 @@ final class Options {
     }
 
     ProtocolVersion version() {
-        return number("version", 0) == 0 ? ProtocolVersion.V0 : ProtocolVersion.V1;
+        int code = number("version", 0);
+        return Arrays.stream(ProtocolVersion.values())
+                .filter(version -> version.code() == code)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("the protocol has no --version " + code));
     }
 }

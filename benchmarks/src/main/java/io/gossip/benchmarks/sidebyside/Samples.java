@@ -4,25 +4,40 @@ package io.gossip.benchmarks.sidebyside;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Measured times, ms, and what is told of them. */
 final class Samples {
     private final List<Double> millis = new ArrayList<>();
 
+    /** NaN for what did not happen in time: it counts as longer than all others. */
     void add(double value) {
         millis.add(value);
     }
 
-    String json() {
-        if (millis.isEmpty()) {
-            return "null";
-        }
-        Collections.sort(millis);
-        return "{\"n\":%d,\"min\":%.0f,\"median\":%.0f,\"p99\":%.0f,\"max\":%.0f}"
-                .formatted(millis.size(), millis.get(0), percentile(0.5), percentile(0.99), percentile(1));
+    long timeouts() {
+        return millis.stream().filter(value -> value.isNaN()).count();
     }
 
-    private double percentile(double part) {
+    String json() {
+        return millis.isEmpty()
+                ? "null"
+                : "{\"n\":%d,\"min\":%s,\"median\":%s,\"p99\":%s,\"max\":%s}"
+                        .formatted(
+                                millis.size(),
+                                rounded(percentile(0)),
+                                rounded(percentile(0.5)),
+                                rounded(percentile(0.99)),
+                                rounded(percentile(1)));
+    }
+
+    double percentile(double part) {
+        Collections.sort(millis);
         return millis.get((int) Math.round((millis.size() - 1) * part));
+    }
+
+    /** As JSON has it: null for NaN. */
+    static @Nullable Double rounded(double value) {
+        return Double.isNaN(value) ? null : Math.round(value * 10) / 10.0;
     }
 }

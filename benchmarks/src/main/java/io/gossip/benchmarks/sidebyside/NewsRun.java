@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sidebyside;
+
+import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+
+/** How fast news travels in a cluster whose options are all untouched. Times are until the last member knows. */
+final class NewsRun {
+    private static final int TIMEOUT_SECONDS = 30;
+    private static final int WARM_UP_INTERVAL_MILLIS = 100;
+    private static final int WRITES = 9;
+    private static final int NEWCOMERS = 3;
+    private static final int WRITES_PER_MEMBER_AND_SECOND = 10;
+    private static final int SMALL_CLUSTER = 4;
+    private static final int AWAITED_IN_A_ROW = 500;
+
+    private final Options options;
+    private final Vertx vertx;
+    private final int size;
+    private final int base;
+    private final JsonObject result = new JsonObject().put("bench", "gossip-news");
+
+    NewsRun(Options options) {
+        this.options = options;
+        this.size = options.count("n", 100);
+        this.base = options.number("base", 20_000);
+        this.vertx = BenchNodes.vertx(options);
+    }
+
+    void run() throws Exception {
+        result.put("n", size);
+        joined(size, "cold_join_ms").abort();
+        int warmUp = options.number("warm-up", size);
+        if (warmUp > 0) {
+            WarmUp.with(() -> start(warmUp, own -> own.setGossipIntervalMillis(WARM_UP_INTERVAL_MILLIS)));
+        }
+        BenchCluster cluster = joined(size, "join_ms");
+        TimeUnit.SECONDS.sleep(options.number("settle", 5));
+        result.mergeIn(
+                Rest.measure(cluster.transport, options.number("seconds", 10)).json(size));
+        result.put("false_positives", cluster.losses());
+        Writes writes = new Writes(cluster);
+        put("write_ms", writes.oneByOne(WRITES).percentile(0.5));
+        awaitedOneByOne(cluster, writes);
+        put("newcomer_ms", cluster.newcomers(NEWCOMERS).percentile(0.5));
+        kills(cluster);
+        loss(cluster, writes);
+        int burstSeconds = options.number("burst-seconds", 8);
+        if (burstSeconds > 0) {
+            burst(cluster, writes, burstSeconds);
+        }
+        cluster.abort();
+        awaitedInARow();
+        System.out.println(result.encode());
+    }
+
+    private BenchCluster start(int members, UnaryOperator<GossipNodeOptions> change) throws Exception {
+        IntFunction<GossipNodeOptions> each = i -> {
+            GossipNodeOptions own = change.apply(BenchNodes.untouched(i, base + i));
+            return options.text("version").isPresent() ? own.setProtocolVersion(options.version()) : own;
+        };
+        return new BenchCluster(vertx, members, base, each, new CountingTransport(true));
+    }
+
+    private BenchCluster joined(int members, String name) throws Exception {
+        BenchCluster cluster = start(members, UnaryOperator.identity());
+        put(name, cluster.converged(TIMEOUT_SECONDS));
+        return cluster;
+    }
+
+    /** The bytes are those of all ACKs: questions, receipts, and pushes, even those that follow the last receipt. */
+    private void awaitedOneByOne(BenchCluster cluster, Writes writes) throws Exception {
+        Samples times = new Samples();
+        long before = cluster.transport.ackBytes.sum();
+        for (int i = 0; i < WRITES; i++) {
+            times.add(confirmedMillis(writes.awaited(1, size)));
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+        put("awaited_ms", times.percentile(0.5));
+        result.put("awaited_bytes", (cluster.transport.ackBytes.sum() - before) / WRITES);
+    }
+
+    private void awaitedInARow() throws Exception {
+        BenchCluster cluster = joined(SMALL_CLUSTER, "small_join_ms");
+        Writes writes = new Writes(cluster);
+        writes.awaited(AWAITED_IN_A_ROW, 1);
+        put("awaited_in_a_row_ms", confirmedMillis(writes.awaited(AWAITED_IN_A_ROW, 1)));
+    }
+
+    private static double confirmedMillis(Writes.Awaited awaited) {
+        return awaited.missing() == 0 ? awaited.millis() : Double.NaN;
+    }
+
+    private void kills(BenchCluster cluster) throws Exception {
+        int members = cluster.nodes.size();
+        Victim withLine = Victim.start(members, base, true);
+        Victim without = Victim.start(members + 1, base, false);
+        BenchNodes.millisUntil(0, TIMEOUT_SECONDS, () -> cluster.allSee(members + 2));
+        TimeUnit.SECONDS.sleep(options.number("age", 10));
+        if (!cluster.allSee(members + 2)) {
+            throw new IllegalStateException("not all members are live for all others, so no death can be measured");
+        }
+        put("killed_ms", withLine.kill(cluster));
+        put("silent_ms", without.kill(cluster));
+    }
+
+    private void loss(BenchCluster cluster, Writes writes) throws InterruptedException {
+        int losses = cluster.losses();
+        cluster.transport.dropPermille = 100;
+        put("write_loss_10_ms", writes.oneByOne(WRITES).percentile(0.5));
+        cluster.transport.dropPermille = 250;
+        put(
+                "write_loss_25_ms",
+                writes.paced(1, options.count("loss-seconds", 15)).percentile(0.5));
+        cluster.transport.dropPermille = 0;
+        result.put("loss_false_positives", cluster.losses() - losses);
+    }
+
+    private void burst(BenchCluster cluster, Writes writes, int seconds) throws InterruptedException {
+        int losses = cluster.losses();
+        int perSecond = WRITES_PER_MEMBER_AND_SECOND * size;
+        Samples times = writes.paced(perSecond, perSecond * seconds);
+        put("burst_ms", times.percentile(0.5));
+        put("burst_worst_ms", times.percentile(1));
+        result.put("burst_false_positives", cluster.losses() - losses);
+    }
+
+    private void put(String name, double millis) {
+        result.put(name, Samples.rounded(millis));
+    }
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sidebyside;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+
+/** What a process used and sent while it was left alone. */
+record Rest(double seconds, double cpuSeconds, long messages, long bytes) {
+    static Rest measure(CountingTransport transport, int seconds) throws InterruptedException {
+        long messages = transport.messages.sum();
+        long bytes = transport.bytes.sum();
+        double cpu = Usage.cpuSeconds();
+        long from = System.nanoTime();
+        TimeUnit.SECONDS.sleep(seconds);
+        return new Rest(
+                (System.nanoTime() - from) / 1e9,
+                Usage.cpuSeconds() - cpu,
+                transport.messages.sum() - messages,
+                transport.bytes.sum() - bytes);
+    }
+
+    double percentOfACore() {
+        return cpuSeconds / seconds * 100;
+    }
+
+    /** Under the names that all sides of a comparison use. */
+    JsonObject json(int members) throws IOException {
+        long resident = Usage.residentMebibytes(); // before the classes of JSON are loaded
+        return new JsonObject()
+                .put("cpu_pct", Samples.rounded(percentOfACore()))
+                .put("msgs_per_node_s", Samples.rounded(messages / seconds / members))
+                .put("bytes_per_node_s", Math.round(bytes / seconds / members))
+                .put("rss_mib", resident);
+    }
+}

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sidebyside;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.UdpTransport;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+
+/** A member in a process of its own, which is there to be killed. */
+record Victim(NodeIdentity identity, Process process) {
+    static Victim start(int number, int base, boolean hasLifeLine) throws IOException {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Bench.class.getName(),
+                        "member",
+                        "--number",
+                        Integer.toString(number),
+                        "--base",
+                        Integer.toString(base),
+                        "--life-line",
+                        hasLifeLine ? "1" : "0")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        GossipAddress address = BenchNodes.address(base + number);
+        return new Victim(
+                new NodeIdentity(BenchNodes.id(number), BenchNodes.FIRST_GENERATION + number, address), process);
+    }
+
+    /** What that process does, until its standard input ends: so it never outlives who started it. */
+    static void run(Options options) throws Exception {
+        int number = options.count("number", 1);
+        int base = options.number("base", 20_000);
+        GossipNodeOptions own = BenchNodes.withSeed(BenchNodes.untouched(number, base + number), base)
+                .setLifeLine(options.number("life-line", 1) == 1);
+        BenchNodes.await(GossipNode.start(BenchNodes.vertx(options), own, BenchNodes.KEYS, new UdpTransport()));
+        System.in.transferTo(OutputStream.nullOutputStream());
+    }
+
+    /** Sends SIGKILL; {@return how long it took until all of a cluster knew, ms, or NaN} */
+    double kill(BenchCluster cluster) throws InterruptedException {
+        long killed = System.nanoTime();
+        process.destroyForcibly();
+        return cluster.deadForAll(identity, killed);
+    }
+}

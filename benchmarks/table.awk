@@ -1,0 +1,58 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Makes a table in Markdown of lines "row, side, unit, value" with tabs between: the median of each side, and of false deaths the
+# sum. The value "null" did not happen in time, and counts as longer than all others.
+#
+#   -v sides=A,B,C    the columns
+#   -v ratios=C/A     further columns, separated by commas
+
+function summary(list, unit,    a, n, i, j, t, sum) {
+    n = split(list, a, " ")
+    if (n == 0) return ""
+    for (i = 1; i <= n; i++) {
+        t = a[i] == "null" ? 2 * NEVER : a[i] + 0
+        sum += t
+        for (j = i - 1; j > 0 && a[j] > t; j--) a[j + 1] = a[j]
+        a[j + 1] = t
+    }
+    return unit == "false deaths" ? sum : (a[int((n + 1) / 2)] + a[int(n / 2) + 1]) / 2
+}
+
+function shown(x,    text) {
+    if (x == "") return "–"
+    if (x >= NEVER) return "not in time"
+    text = sprintf(x < 100 && x != int(x) ? "%.1f" : "%.0f", x)
+    while (match(text, /[0-9][0-9][0-9][0-9](,|$)/)) text = substr(text, 1, RSTART) "," substr(text, RSTART + 1)
+    return text
+}
+
+function quotient(x, y) {
+    return x == "" || y == "" || y == 0 || x >= NEVER || y >= NEVER ? "–" : sprintf(x / y < 0.1 ? "%.3f" : "%.2f", x / y)
+}
+
+BEGIN { FS = "\t"; NEVER = 1e15 }
+
+{
+    key = $1 FS $3
+    if (!(key in seen)) order[seen[key] = ++rows] = key
+    values[key, $2] = values[key, $2] " " $4
+}
+
+END {
+    if (rows == 0) exit
+    columns = split(sides (ratios == "" ? "" : ",") ratios, column, ",")
+    printf "\n| work | unit |"
+    for (c = 1; c <= columns; c++) { name = column[c]; sub("/", " / ", name); printf " %s |", name }
+    printf "\n| --- | --- |"
+    for (c = 1; c <= columns; c++) printf " --- |"
+    for (r = 1; r <= rows; r++) {
+        split(order[r], part, FS)
+        printf "\n| %s | %s |", part[1], part[2]
+        for (c = 1; c <= columns; c++) {
+            is_ratio = split(column[c], side, "/") == 2
+            first = summary(values[order[r], side[1]], part[2])
+            printf " %s |", is_ratio ? quotient(first, summary(values[order[r], side[2]], part[2])) : shown(first)
+        }
+    }
+    print ""
+}
