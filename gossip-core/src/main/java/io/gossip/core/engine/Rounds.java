@@ -42,6 +42,9 @@ final class Rounds {
 
     private static final int MOST_GREETED_PER_ROUND = 50;
 
+    /** So many, or one member in so many. */
+    private static final int FEW_NEWCOMERS = 10;
+
     /** The clock on which silence is measured may stand still. */
     private static final double MOST_LOOKS_PER_ROUND = 10;
 
@@ -119,7 +122,7 @@ final class Rounds {
         collectExpired(nowNanos);
         GossipAddress reader = initiation.roundBegins();
         sendSyns(targets, nowNanos);
-        if (isQuick()) {
+        if (isQuick() && isOneOfFewNewcomers()) {
             greetOlderMembers(targets.live(), nowNanos);
         }
         if (reader != null) {
@@ -234,8 +237,7 @@ final class Rounds {
         int left = MOST_GREETED_PER_ROUND;
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
-            long heartbeat = members.heartbeats.believed(member.slot());
-            boolean isOlder = Long.compareUnsigned(heartbeat, HEARTBEATS_OF_A_START) > 0;
+            boolean isOlder = isOlder(member);
             if (left > 0 && isOlder && !member.greeted && !member.unlisted && members.canBeElsewhere(address)) {
                 member.greeted = true;
                 if (!written.contains(address)) {
@@ -256,6 +258,17 @@ final class Rounds {
         solicited.asked(target, nowNanos);
         catchUp.asked(target);
         effects.send(new Effect.Send(syn, target, purpose, EngineStats.DatagramType.SYN));
+    }
+
+    /** A greeting raises a heartbeat. Where hundreds come at once, all would soon look older, and each would greet each. */
+    private boolean isOneOfFewNewcomers() {
+        List<Member> all = members.inOrder();
+        long young = all.stream().filter(member -> !isOlder(member)).count();
+        return young <= Math.max(FEW_NEWCOMERS, all.size() / FEW_NEWCOMERS);
+    }
+
+    private boolean isOlder(Member member) {
+        return Long.compareUnsigned(members.heartbeats.believed(member.slot()), HEARTBEATS_OF_A_START) > 0;
     }
 
     /** Whom to choose from; collected anew when someone came, went, lived or died. */

@@ -63,6 +63,24 @@ class QuickStartTest {
     }
 
     @Test
+    void manyNewcomersAtOnceDoNotEachGreetAll() {
+        List<VirtualCluster.Node> nodes = startAll(50);
+        cluster.run(Duration.ofSeconds(30));
+        for (int port = 51; port <= 70; port++) {
+            nodes.add(start(port, 1));
+        }
+        cluster.run(Duration.ofMillis(300));
+
+        VirtualCluster.Node last = start(71, 1);
+        cluster.run(Duration.ofMillis(350));
+
+        assertThat(last.effects)
+                .filteredOn(effect -> effect instanceof Effect.Send send && send.type() == EngineStats.DatagramType.SYN)
+                .hasSizeLessThan(30);
+        cluster.runUntil(() -> nodes.stream().allMatch(node -> node.live().size() == 71), Duration.ofSeconds(3));
+    }
+
+    @Test
     void tenRoundsComeTenTimesAsFast() {
         VirtualCluster.Node node = start(1);
 
