@@ -102,9 +102,9 @@ public final class ClusterLog {
 
     private void tell(NodeIdentity member, String what) {
         if (!beenLive.contains(member)) {
-            write(Level.DEBUG, member + " " + what);
+            write(Level.DEBUG, member, what);
         } else if (isWithinLimit() || logger.isLoggable(Level.DEBUG)) {
-            write(Level.INFO, member + " " + what);
+            write(Level.INFO, member, what);
         }
     }
 
@@ -143,6 +143,12 @@ public final class ClusterLog {
             case DELETED -> "deleted";
             case EXPIRED -> "collected";
         };
+    }
+
+    private void write(Level level, NodeIdentity member, String what) {
+        if (logger.isLoggable(level)) {
+            write(level, member + " " + what);
+        }
     }
 
     private void write(Level level, String text) {
