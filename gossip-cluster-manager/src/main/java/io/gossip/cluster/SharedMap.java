@@ -2,18 +2,15 @@
 package io.gossip.cluster;
 
 import io.gossip.transport.bus.SharedObjects;
+import io.gossip.transport.bus.TextMap;
 import io.vertx.core.Future;
-import io.vertx.core.shareddata.AsyncMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One shared map: the last writer wins. What would have to compare before it sets is refused. */
-final class SharedMap<K, V> implements AsyncMap<K, V> {
+final class SharedMap<K, V> extends TextMap<K, V> {
     private final String name;
     private final BusNode node;
 
@@ -30,18 +27,15 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<Void> put(K key, V value) {
-        return write(key, SharedObjects.write(Objects.requireNonNull(value)), Long.MAX_VALUE)
-                .mapEmpty();
+        return write(key, text(value), Long.MAX_VALUE).mapEmpty();
     }
 
     @Override
     public Future<Void> put(K key, V value, long ttlMillis) {
-        if (ttlMillis <= 0) {
-            return Future.failedFuture(
-                    new IllegalArgumentException("the time to live must be above 0 ms, was " + ttlMillis));
-        }
-        return write(key, SharedObjects.write(Objects.requireNonNull(value)), System.currentTimeMillis() + ttlMillis)
-                .mapEmpty();
+        long nowMillis = System.currentTimeMillis();
+        long expiresAtMillis = nowMillis + Math.min(ttlMillis, Long.MAX_VALUE - nowMillis);
+        return expiring(
+                ttlMillis, () -> write(key, text(value), expiresAtMillis).mapEmpty());
     }
 
     @Override
@@ -73,26 +67,12 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<Integer> size() {
-        return visible(Map::size);
+        return texts().map(Map::size);
     }
 
     @Override
-    public Future<Set<K>> keys() {
-        return entries().map(Map::keySet);
-    }
-
-    @Override
-    public Future<List<V>> values() {
-        return entries().map(entries -> List.copyOf(entries.values()));
-    }
-
-    @Override
-    public Future<Map<K, V>> entries() {
-        return visible(texts -> {
-            Map<K, V> entries = new HashMap<>();
-            texts.forEach((key, value) -> entries.put(SharedObjects.read(key), SharedObjects.read(value)));
-            return entries;
-        });
+    protected Future<Map<String, String>> texts() {
+        return node.read(maps -> maps.visible(name, System.currentTimeMillis()));
     }
 
     @Override
@@ -130,10 +110,6 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
         return Refusals.comparing("replaceIfPresent");
     }
 
-    private <T> Future<T> visible(Function<Map<String, String>, T> reader) {
-        return node.read(maps -> maps.visible(name, System.currentTimeMillis())).map(reader);
-    }
-
     private @Nullable V value(@Nullable SharedEntry entry) {
         return entry == null || !entry.isVisible(System.currentTimeMillis())
                 ? null
@@ -141,6 +117,6 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
     }
 
     private String fullKey(K key) {
-        return SharedMaps.key(name, SharedObjects.write(Objects.requireNonNull(key)));
+        return SharedMaps.key(name, text(key));
     }
 }

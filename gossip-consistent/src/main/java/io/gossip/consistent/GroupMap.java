@@ -5,19 +5,14 @@ import io.gossip.consistent.state.Answer;
 import io.gossip.consistent.state.Command;
 import io.gossip.consistent.state.Command.Verb;
 import io.gossip.transport.bus.SharedObjects;
+import io.gossip.transport.bus.TextMap;
 import io.vertx.core.Future;
-import io.vertx.core.shareddata.AsyncMap;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One map of the group. Keys and values travel as texts. */
-final class GroupMap<K, V> implements AsyncMap<K, V> {
+final class GroupMap<K, V> extends TextMap<K, V> {
     private static final long FOR_EVER = 0;
 
     private final ConsistentData data;
@@ -94,38 +89,13 @@ final class GroupMap<K, V> implements AsyncMap<K, V> {
     }
 
     @Override
-    public Future<Set<K>> keys() {
-        return entries().map(Map::keySet);
-    }
-
-    @Override
-    public Future<List<V>> values() {
-        return entries().map(entries -> List.copyOf(entries.values()));
-    }
-
-    @Override
-    public Future<Map<K, V>> entries() {
-        return data.ask(Command.entries(name), answer -> {
-            Map<K, V> entries = new HashMap<>();
-            answer.entries().forEach((key, value) -> entries.put(SharedObjects.read(key), SharedObjects.read(value)));
-            return entries;
-        });
+    protected Future<Map<String, String>> texts() {
+        return data.ask(Command.entries(name), Answer::entries);
     }
 
     private <T> Future<T> write(
             Verb verb, K key, @Nullable String expected, V value, long ttlMillis, Function<Answer, T> reader) {
         return data.ask(Command.put(verb, name, text(key), expected, text(value), ttlMillis), reader);
-    }
-
-    private static <T> Future<T> expiring(long ttlMillis, Supplier<Future<T>> write) {
-        return ttlMillis > 0
-                ? write.get()
-                : Future.failedFuture(
-                        new IllegalArgumentException("the time to live must be above 0 ms, was " + ttlMillis));
-    }
-
-    private static String text(Object object) {
-        return SharedObjects.write(Objects.requireNonNull(object));
     }
 
     private @Nullable V former(Answer answer) {
