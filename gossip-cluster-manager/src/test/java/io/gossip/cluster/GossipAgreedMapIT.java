@@ -10,6 +10,6 @@ public class GossipAgreedMapIT extends ClusteredAsyncMapTest {
 
     @Override
     protected ClusterManager getClusterManager() {
-        return managers.nextThatAgrees();
+        return managers.nextThatAgrees(2);
     }
 }

@@ -10,6 +10,6 @@ public class GossipCounterIT extends ClusteredSharedCounterTest {
 
     @Override
     protected ClusterManager getClusterManager() {
-        return managers.nextThatAgrees();
+        return managers.nextThatAgrees(2);
     }
 }

@@ -11,7 +11,7 @@ public class GossipLockIT extends ClusteredAsynchronousLockTest {
 
     @Override
     protected ClusterManager getClusterManager() {
-        return managers.nextThatAgrees();
+        return managers.nextThatAgrees(3);
     }
 
     /** Gives a waiter 10 ms, which is enough when the classes are loaded and compiled. */

@@ -17,9 +17,9 @@ final class Managers {
         return new GossipClusterManager(nextOptions());
     }
 
-    /** With consistent data: the first one founds the group. */
-    ClusterManager nextThatAgrees() {
-        return new GossipClusterManager(nextOptions().setExpectedMembers(1));
+    /** With consistent data, for a test that starts so many members. */
+    ClusterManager nextThatAgrees(int members) {
+        return new GossipClusterManager(nextOptions().setExpectedMembers(members));
     }
 
     private synchronized GossipNodeOptions nextOptions() {

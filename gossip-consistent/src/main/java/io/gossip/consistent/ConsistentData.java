@@ -3,11 +3,12 @@ package io.gossip.consistent;
 
 import io.gossip.consistent.group.GroupMember;
 import io.gossip.consistent.group.GroupSettings;
-import io.gossip.consistent.group.GroupView;
 import io.gossip.consistent.state.Answer;
 import io.gossip.consistent.state.Command;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.group.GroupPart;
+import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
@@ -40,7 +41,7 @@ import java.util.function.Supplier;
  *
  * <p><b>Threads:</b> thread-safe.
  */
-public final class ConsistentData {
+public final class ConsistentData implements GroupPart {
     private static final int VOTERS = 3;
     private static final long SESSION_MILLIS = 5_000;
 
@@ -56,12 +57,14 @@ public final class ConsistentData {
     /** Of each running node: if it took part twice, it could promise one vote to two others. */
     private static final Map<GossipNode, Future<ConsistentData>> JOINED = new ConcurrentHashMap<>();
 
+    private final NodeSurroundings surroundings;
     private final ContextInternal context;
     private final GroupMember member;
 
-    private ConsistentData(ContextInternal context, GroupMember member) {
-        this.context = context;
-        this.member = member;
+    private ConsistentData(NodeSurroundings surroundings) {
+        this.surroundings = surroundings;
+        this.context = surroundings.context();
+        this.member = surroundings.member();
     }
 
     /**
@@ -99,7 +102,9 @@ public final class ConsistentData {
             node.termination()
                     .onComplete(ended ->
                             joined.context().runOnContext(now -> joined.member().stop()));
-            return new ConsistentData(joined.context(), joined.member());
+            ConsistentData data = new ConsistentData(joined);
+            node.takePart(data);
+            return data;
         });
     }
 
@@ -119,7 +124,7 @@ public final class ConsistentData {
     /**
      * Waits for a lock.
      *
-     * @param patience how long at most
+     * @param patience how long to wait while others hold it; with zero, it is had only if it is free
      * @return the lock; fails with {@link java.util.concurrent.TimeoutException} if others held it all the time, with
      *     {@link IllegalStateException} if no majority answers
      */
@@ -129,34 +134,19 @@ public final class ConsistentData {
         return onContext(() -> member.acquire(lock, patienceMillis)).map(held -> new GroupLock(context, held));
     }
 
-    /**
-     * Frees the locks of this member, lets others vote in its place, and takes part no more. To be waited for before the node is
-     * closed; idempotent.
-     *
-     * @return completes after 1 s at most or so
-     */
+    @Override
     public Future<Void> leave() {
-        return onContext(member::leave);
+        return onContext(surroundings::leave);
     }
 
-    /**
-     * Makes a new group of this member, which all others join. For an operator, when a majority of the voters is lost for good or the
-     * cluster has two groups; never while the others may live. What was confirmed last may be missing, and all locks are free.
-     *
-     * @return whether this member voted, and so had maps and counters to go on from; else all begin empty. Fails with {@link
-     *     IllegalStateException} if it has left
-     */
+    @Override
     public Future<Boolean> restart() {
-        return onContext(() -> CompletableFuture.completedFuture(member.restart()));
+        return onContext(() -> CompletableFuture.completedFuture(surroundings.restart()));
     }
 
-    /** {@return how the group looks from here} */
+    @Override
     public Future<GroupStatus> status() {
-        return onContext(() -> {
-            GroupView view = member.view();
-            return CompletableFuture.completedFuture(new GroupStatus(
-                    view.group(), view.leader(), view.votes(), view.otherGroup() != null, view.refused()));
-        });
+        return onContext(() -> CompletableFuture.completedFuture(surroundings.status()));
     }
 
     <T> Future<T> ask(Command command, Function<Answer, T> reader) {

@@ -5,6 +5,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
@@ -68,6 +69,10 @@ final class Neighbours {
             if (event instanceof ClusterEvent.KeysChanged keys) {
                 for (KeyChange change : keys.changes()) {
                     matters |= change.kind() == KeyChange.Kind.SET && keyChanged(member, change.key(), change.value());
+                    if (change.kind() == KeyChange.Kind.DELETED && change.key().equals(ReservedKeys.GROUP)) {
+                        member.port = 0;
+                        matters = true;
+                    }
                 }
             } else {
                 matters = true;
@@ -140,6 +145,27 @@ final class Neighbours {
             }
         });
         return found;
+    }
+
+    /** {@return whether anybody who may still live has said that it belongs to a group} */
+    boolean tellOfGroup() {
+        Set<String> gone = gone();
+        return members.values().stream()
+                .anyMatch(member ->
+                        member.port != 0 && !member.text.isEmpty() && !gone.contains(member.identity.toString()));
+    }
+
+    /** {@return whether a living member gossips at an address} */
+    boolean livesAt(GossipAddress address) {
+        return members.values().stream()
+                .anyMatch(member ->
+                        member.lives && member.identity.gossipAddress().equals(address));
+    }
+
+    /** {@return the node id of a member; its whole name if gossip has forgotten it} */
+    String nodeId(String name) {
+        Member member = members.get(name);
+        return member == null ? name : member.identity.nodeId();
     }
 
     /** {@return where letters reach a member; null if it takes no part} */

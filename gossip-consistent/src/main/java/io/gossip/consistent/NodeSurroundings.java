@@ -3,11 +3,13 @@ package io.gossip.consistent;
 
 import io.gossip.consistent.group.GroupMember;
 import io.gossip.consistent.group.GroupSettings;
+import io.gossip.consistent.group.GroupView;
 import io.gossip.consistent.group.Surroundings;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.bus.GroupKey;
+import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.lifeline.Mail;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -17,6 +19,7 @@ import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +32,16 @@ final class NodeSurroundings implements Surroundings {
     private final Neighbours neighbours;
     private final GroupMember member;
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
+    private final TroubleLog troubles = new TroubleLog(System.nanoTime());
+    private final @Nullable LoneFounder founder;
     private @Nullable Mail mail;
+    private boolean isLeaving;
 
     private NodeSurroundings(GossipNode node, GroupSettings settings, ContextInternal context) {
         this.node = node;
         this.context = context;
         this.neighbours = new Neighbours(node.self());
+        this.founder = settings.expectedMembers() == 1 ? new LoneFounder(node, neighbours) : null;
         this.member = new GroupMember(node.self().toString(), settings, this);
     }
 
@@ -60,6 +67,7 @@ final class NodeSurroundings implements Surroundings {
                         .compose(observed -> node.withState(access -> {
                             made.publish("");
                             made.member.start();
+                            made.watch();
                             return made;
                         })));
     }
@@ -70,6 +78,52 @@ final class NodeSurroundings implements Surroundings {
 
     GroupMember member() {
         return member;
+    }
+
+    GroupStatus status() {
+        GroupView view = member.view();
+        String leader = view.leader();
+        return new GroupStatus(
+                view.group(),
+                leader == null ? null : neighbours.nodeId(leader),
+                view.voters().stream().map(neighbours::nodeId).toList(),
+                view.votes(),
+                view.otherGroup() != null,
+                view.refused(),
+                view.trouble());
+    }
+
+    boolean restart() {
+        boolean hadData = member.restart();
+        LOG.log(
+                Level.WARNING,
+                "consistent data is restarted here by command, " + (hadData ? "with what this member knew" : "empty"));
+        return hadData;
+    }
+
+    /** Afterwards nobody counts on this member as a voter, though its node may go on. */
+    CompletableFuture<Void> leave() {
+        isLeaving = true;
+        return member.leave()
+                .thenRun(() -> node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.empty())));
+    }
+
+    private void watch() {
+        setTimer(LoneFounder.STEP_MILLIS, () -> {
+            if (!isLeaving && !node.termination().isComplete()) {
+                GroupStatus status = status();
+                troubles.look(status, nanoTime());
+                if (founder != null) {
+                    founder.step(status.isVoter());
+                }
+                watch();
+            }
+        });
+    }
+
+    @Override
+    public boolean awaitsGroup() {
+        return founder != null && founder.listens();
     }
 
     private void look() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
@@ -14,8 +15,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members with sockets of their own, without a cluster manager. */
 class ConsistentDataIT {
@@ -100,5 +106,73 @@ class ConsistentDataIT {
 
         await(alone.leave());
         assertThatThrownBy(() -> await(alone.restart())).hasMessageContaining("has left");
+    }
+
+    @ParameterizedTest(name = "in good order and with a life line: {0}")
+    @ValueSource(booleans = {true, false})
+    void hasTheFirstMemberJoinItsGroupWhenItIsRestarted(boolean isOrderly) {
+        // Rounds are so rare that they cannot be what tells it.
+        UnaryOperator<GossipNodeOptions> lone =
+                options -> options.setExpectedMembers(1).setLifeLine(isOrderly).setGossipIntervalMillis(3_000);
+        GossipNodeOptions first = lone.apply(options());
+        await(join(first).counter("c").incrementAndGet());
+        join(lone.apply(options()));
+        ConsistentData third = join(lone.apply(options()));
+        String group = await(until(
+                        third, status -> status.isVoter() && status.voters().size() == 3))
+                .group();
+
+        await(isOrderly ? nodes.get(0).close() : nodes.get(0).abort());
+        ConsistentData again =
+                join(first.setListenAddress(nodes.get(0).listenAddress().toString()));
+
+        assertThat(await(until(again, status -> status.group() != null)).group())
+                .isEqualTo(group);
+        await(until(again, GroupStatus::isVoter));
+        assertThat(await(again.counter("c").incrementAndGet())).isEqualTo(2);
+    }
+
+    @Test
+    void handsOverWhenItsNodeIsClosed() {
+        ConsistentData first = join(options().setExpectedMembers(2));
+        ConsistentData second = join(options().setExpectedMembers(2));
+        await(until(first, status -> status.trouble() == null));
+        await(first.counter("c").incrementAndGet());
+
+        await(nodes.get(0).close());
+
+        assertThat(await(second.counter("c").incrementAndGet())).isEqualTo(2);
+    }
+
+    @Test
+    void foundsOneGroupOfMembersThatStartInTheSameMoment() {
+        for (int round = 0; round < Integer.getInteger("gossip.starts", 3); round++) {
+            nodes.clear();
+            nodes.add(await(GossipNode.start(vertx, options()))); // takes no part: its port is known before they start
+            List<Future<GossipNode>> started = Stream.generate(
+                            () -> GossipNode.start(vertx, options().setExpectedMembers(3)))
+                    .limit(3)
+                    .toList();
+            List<ConsistentData> members = await(Future.all(started.stream()
+                            .map(node -> node.compose(ConsistentData::join))
+                            .toList()))
+                    .list();
+
+            for (int i = 0; i < 3; i++) {
+                GroupStatus status = await(until(members.get(i), seen -> seen.leader() != null));
+                assertThat(status.group())
+                        .isEqualTo(await(members.get(0).status()).group());
+                assertThat(await(members.get(i).counter("c").incrementAndGet())).isEqualTo(i + 1);
+            }
+            started.forEach(node -> nodes.add(node.result()));
+            await(Future.all(nodes.stream().map(GossipNode::close).toList()));
+        }
+    }
+
+    private Future<GroupStatus> until(ConsistentData data, Predicate<GroupStatus> condition) {
+        return data.status()
+                .compose(status -> condition.test(status)
+                        ? Future.succeededFuture(status)
+                        : vertx.timer(10).compose(due -> until(data, condition)));
     }
 }

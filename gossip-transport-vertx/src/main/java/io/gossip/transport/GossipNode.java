@@ -13,6 +13,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.context.NodeContext;
+import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.lifeline.LifePort;
 import io.gossip.transport.lifeline.Mail;
 import io.gossip.transport.memory.NodeMemory;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ public final class GossipNode {
     private final @Nullable NodeMemory memory;
     private final NodeLoop loop;
     private final @Nullable LifePort port;
+    private volatile @Nullable GroupPart group;
 
     GossipNode(
             NodeContext context,
@@ -347,13 +350,30 @@ public final class GossipNode {
                 : Future.succeededFuture(port.openMail(reader)));
     }
 
+    /** For the modules of gossip: the node takes part in consistent data, and hands that over before it says goodbye. */
+    public void takePart(GroupPart part) {
+        group = part;
+    }
+
+    /** {@return its part in consistent data; empty if it takes none} */
+    public Optional<GroupPart> group() {
+        return Optional.ofNullable(group);
+    }
+
+    private Future<Void> afterHandover(Supplier<Future<Void>> goodbye) {
+        GroupPart part = group;
+        return part == null || loop.ended().isComplete()
+                ? goodbye.get()
+                : part.leave().transform(left -> goodbye.get());
+    }
+
     /**
      * Tells the others that this node is leaving, without stopping it.
      *
      * @return completes when the goodbye was sent
      */
     public Future<Void> leave() {
-        return whileRunning(() -> loop.handle(new Input.LeaveRequested()));
+        return afterHandover(() -> whileRunning(() -> loop.handle(new Input.LeaveRequested())));
     }
 
     /**
@@ -363,7 +383,7 @@ public final class GossipNode {
      *     not answer it waits 5 s; what is lost then is logged, and the store stays in use until it answers
      */
     public Future<Void> close() {
-        return end(loop::close);
+        return afterHandover(() -> end(loop::close));
     }
 
     /**

@@ -24,6 +24,7 @@ class ArchitectureTest {
             "file",
             "store",
             "bus",
+            "group",
             "context",
             "name",
             "udp",

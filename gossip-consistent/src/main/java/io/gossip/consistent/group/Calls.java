@@ -25,8 +25,7 @@ final class Calls {
     /** A leader that is silent for so long may be gone: others are asked. */
     private static final long SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private static final String NO_MAJORITY =
-            "no majority of the group's voters answers; if it was under way, it may still be done";
+    private static final String NO_MAJORITY = Reasons.NO_MAJORITY + "; if it was under way, it may still be done";
 
     /** Two members may each take the other for the leader. */
     private static final int MOST_REDIRECTIONS = 3;
@@ -101,6 +100,11 @@ final class Calls {
     /** {@return whether the group has answered lately, so that the session cannot have ended unnoticed} */
     boolean isFresh(long nanos) {
         return surroundings.nanoTime() - answeredNanos < nanos;
+    }
+
+    /** {@return whether a question is open, and none was answered while this member was awake for so long} */
+    boolean isSilentFor(long nanos) {
+        return !open.isEmpty() && TimeUnit.MILLISECONDS.toNanos(silentTicks * GroupMember.TICK_MILLIS) > nanos;
     }
 
     /** Asks; {@code patienceNanos}: {@link #FOR_EVER} for what must not be given up. */
@@ -216,7 +220,7 @@ final class Calls {
 
     /** The session has ended: what was asked in it may have been done or not. */
     void endSession(long ended) {
-        endSession(ended, "this member was cut off from the group for too long; whether it was done is not known");
+        endSession(ended, Reasons.CUT_OFF + "; whether it was done is not known");
     }
 
     /** Gives the session up after so many ticks without an answer: others may have its locks, and what it would release piles up. */
@@ -239,6 +243,11 @@ final class Calls {
         sessionEnd.run();
     }
 
+    /** {@return what to tell somebody who has had no answer} */
+    String whySilent() {
+        return group.isEmpty() ? Reasons.NO_GROUP : NO_MAJORITY;
+    }
+
     private void fail(Call call, String reason) {
         if (open.remove(call.number) != null) {
             call.answer.completeExceptionally(new IllegalStateException(reason));
@@ -249,11 +258,11 @@ final class Calls {
     void tick() {
         redirections = 0;
         isProbing = false;
-        silentTicks++;
+        silentTicks = open.isEmpty() && session == 0 ? 0 : silentTicks + 1;
         long nowNanos = surroundings.nanoTime();
         for (Call call : List.copyOf(open.values())) {
             if (call.deadlineNanos != FOR_EVER && nowNanos - call.deadlineNanos >= 0) {
-                fail(call, NO_MAJORITY);
+                fail(call, whySilent());
             } else if (!call.isDue && nowNanos - call.sentNanos > SILENCE_NANOS) {
                 call.isDue = true;
                 suspect = leader == null ? suspect : leader;
@@ -270,6 +279,6 @@ final class Calls {
     /** Fails all that is open. */
     void stop() {
         session = 0;
-        List.copyOf(open.values()).forEach(call -> fail(call, "this member has left the group"));
+        List.copyOf(open.values()).forEach(call -> fail(call, Reasons.LEFT));
     }
 }

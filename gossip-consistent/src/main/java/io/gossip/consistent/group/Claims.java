@@ -21,6 +21,9 @@ final class Claims {
     /** After a longer silence, as of a process that slept, what is read may be old: the group is asked again. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** However little patience there is, a free lock is had: the group gets so long to say whether it is free. */
+    private static final long FIRST_ANSWER_MILLIS = 2_000;
+
     private final Calls calls;
     private final Surroundings surroundings;
     private final Map<Long, Claim> claims = new HashMap<>();
@@ -37,6 +40,7 @@ final class Claims {
         final CompletableFuture<HeldLock> held = new CompletableFuture<>();
         final CompletableFuture<Void> lost = new CompletableFuture<>();
         private boolean isAnswered;
+        private boolean isOverdue;
         private long token;
         private long timeout;
         private long question;
@@ -47,9 +51,14 @@ final class Claims {
 
         void begin(long patienceMillis) {
             claims.put(number, this);
-            timeout = surroundings.setTimer(
-                    Math.max(1, patienceMillis),
-                    () -> giveUp(new TimeoutException("Timed out waiting to get lock " + lock)));
+            timeout = surroundings.setTimer(Math.max(1, patienceMillis), () -> {
+                isOverdue = true;
+                if (isAnswered || patienceMillis >= FIRST_ANSWER_MILLIS) {
+                    timeOut();
+                } else {
+                    timeout = surroundings.setTimer(FIRST_ANSWER_MILLIS - Math.max(1, patienceMillis), this::timeOut);
+                }
+            });
             calls.call(Command.acquire(lock, number), GroupMember.PATIENCE_NANOS)
                     .whenComplete((answer, failure) -> {
                         isAnswered = true;
@@ -57,10 +66,20 @@ final class Claims {
                             sendRelease();
                         } else if (failure != null) {
                             giveUp(failure);
+                        } else if (isOverdue && answer.number() <= 0) {
+                            timeOut();
                         } else {
                             granted(answer.number());
                         }
                     });
+        }
+
+        private void timeOut() {
+            String text = "Timed out waiting to get lock " + lock;
+            giveUp(
+                    isAnswered
+                            ? new TimeoutException(text)
+                            : new IllegalStateException(text + ": " + calls.whySilent()));
         }
 
         private void ask() {

@@ -42,6 +42,11 @@ final class Founding {
         this.sender = sender;
     }
 
+    /** {@return whether few attempts were made} The first often comes before the others know where to answer. */
+    boolean isYoung() {
+        return Math.max(promised.round(), own.round()) < 2;
+    }
+
     /** Begins anew, if enough members are there; {@code group} is a name that nobody else can have chosen. */
     void attempt(Set<String> members, String group) {
         if (members.size() < majority) {

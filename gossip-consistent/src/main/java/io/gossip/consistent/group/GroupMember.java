@@ -11,11 +11,11 @@ import io.gossip.consistent.state.Fact;
 import io.gossip.transport.bus.GroupKey;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a sign of life that is lost is followed by another
 public final class GroupMember {
-    private static final long TICK_MILLIS = 100;
+    static final long TICK_MILLIS = 100;
     /** So many ticks between two signs of life, and between two attempts to found a group. */
     private static final int TICKS = 4;
 
@@ -34,8 +34,6 @@ public final class GroupMember {
 
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int LATER = 16;
-    private static final long LEAVING_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final String LEFT = "this member has left the group";
 
     private final String self;
     private final GroupSettings settings;
@@ -43,8 +41,7 @@ public final class GroupMember {
     private final Founding founding;
     private final Calls calls;
     private final Claims claims;
-    private Map<String, String> live = Map.of();
-    private Set<String> gone = Set.of();
+    private Census others = new Census(Map.of(), Set.of());
     private @Nullable String group;
     private @Nullable String otherGroup;
     private @Nullable VoterNode voter;
@@ -52,8 +49,7 @@ public final class GroupMember {
     private String published = "";
     private int ticks;
     private long timer;
-    private @Nullable CompletableFuture<Void> departure;
-    private long departureNanos;
+    private @Nullable Departure departure;
     private boolean isStopped;
     private long refused;
 
@@ -68,7 +64,7 @@ public final class GroupMember {
     }
 
     private void sessionEnded() {
-        claims.sessionEnded(hasLeft() ? LEFT : "this member was cut off from the group for too long");
+        claims.sessionEnded(hasLeft() ? Reasons.LEFT : Reasons.CUT_OFF);
     }
 
     private boolean hasLeft() {
@@ -89,19 +85,9 @@ public final class GroupMember {
      * @param departed members that are certainly gone, and not only silent
      */
     public void look(Map<String, String> members, Set<String> departed) {
-        live = members;
-        gone = departed;
-        otherGroup = null;
-        List<String> groups = members.values().stream()
-                .map(GroupKey::groupOf)
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .toList();
-        groups.forEach(this::belong);
-        for (String name : groups) {
-            boolean isOlder = GroupName.restarts(name) < GroupName.restarts(Objects.requireNonNull(group));
-            otherGroup = name.equals(group) || isOlder ? otherGroup : name;
-        }
+        others = new Census(members, departed);
+        others.groups().forEach(this::belong);
+        otherGroup = group == null ? null : others.rivalOf(group);
         tellCalls();
         String leader = calls.leader();
         if (leader != null && !leader.equals(self) && !members.containsKey(leader)) {
@@ -112,12 +98,7 @@ public final class GroupMember {
     private void tellCalls() {
         String name = group;
         if (name != null) {
-            TreeSet<String> voters = new TreeSet<>();
-            live.forEach((member, text) -> {
-                if (text.startsWith(name + " ")) {
-                    voters.add(member);
-                }
-            });
+            TreeSet<String> voters = new TreeSet<>(others.voters(name));
             if (voter != null) {
                 voters.add(self);
             }
@@ -191,6 +172,7 @@ public final class GroupMember {
             calls.endSession(calls.session());
             calls.leaderLost();
             group = name;
+            otherGroup = others.rivalOf(name);
             publish();
         }
     }
@@ -200,19 +182,18 @@ public final class GroupMember {
      * Maps and counters are as this member knows them, if it votes, else empty; all locks are free.
      *
      * @return whether it had maps and counters to go on from
-     * @throws IllegalStateException if it has left: nobody would vote in the new group
+     * @throws IllegalStateException if it has left, or that would only do harm
      */
     public boolean restart() {
         if (hasLeft()) {
-            throw new IllegalStateException(LEFT);
+            throw new IllegalStateException(Reasons.LEFT);
         }
+        view().requireRestartable();
         VoterNode former = voter;
         List<List<Fact>> legacy = former == null ? List.of() : former.legacy();
-        int restarts = live.values().stream()
-                .mapToInt(text -> GroupName.restarts(GroupKey.groupOf(text)))
-                .reduce(group == null ? 0 : GroupName.restarts(group), Math::max);
+        int restarts = group == null ? 0 : GroupName.restarts(group); // it belongs to the latest that it has heard of
         vote(new Founders(GroupName.create(restarts + 1, surroundings.random()), List.of(self)), 0, legacy);
-        return former != null;
+        return legacy.stream().flatMap(List::stream).anyMatch(fact -> fact.kind() != Fact.Kind.TIME);
     }
 
     private void vote(Founders founders, long admission, List<List<Fact>> legacy) {
@@ -239,7 +220,8 @@ public final class GroupMember {
 
     private void publish() {
         VoterNode node = voter;
-        String role = node == null ? "" : self.equals(node.leader()) ? GroupKey.LEADER : GroupKey.VOTER;
+        String role =
+                node == null || !node.votes() ? "" : self.equals(node.leader()) ? GroupKey.LEADER : GroupKey.VOTER;
         String text = group == null ? "" : group + role;
         if (!text.equals(published)) {
             published = text;
@@ -256,19 +238,24 @@ public final class GroupMember {
         }
         timer = surroundings.setTimer(TICK_MILLIS, this::tick);
         boolean isTurn = ticks++ % TICKS == 0;
-        TreeSet<String> members = new TreeSet<>(live.keySet());
+        TreeSet<String> members = new TreeSet<>(others.live().keySet());
         members.add(self);
         // One begins, so that attempts do not meet; the others only in case that it cannot reach enough of them.
         boolean isFirst = settings.expectedMembers() == 1
                 || members.first().equals(self)
                 || surroundings.random().nextInt(LATER) == 0;
         boolean isEarly = ticks < EARLY_TICKS && members.size() < settings.expectedMembers();
-        if (group == null && isTurn && settings.mayFound() && isFirst && !isEarly) {
+        if (group == null
+                && (isTurn || founding.isYoung())
+                && settings.mayFound()
+                && isFirst
+                && !isEarly
+                && !surroundings.awaitsGroup()) {
             founding.attempt(members, GroupName.create(0, surroundings.random()));
         }
         VoterNode node = voter;
         if (node != null) {
-            node.review(members, gone);
+            node.review(members, others.gone());
             if (node.isOver()) {
                 stopVoting();
             }
@@ -284,8 +271,8 @@ public final class GroupMember {
     }
 
     private void stopWhenOut() {
-        boolean isOut = (voter == null || live.isEmpty()) && calls.session() == 0;
-        if (departure != null && (isOut || surroundings.nanoTime() - departureNanos > LEAVING_NANOS)) {
+        boolean isOut = (voter == null || others.live().isEmpty()) && calls.session() == 0;
+        if (departure != null && (isOut || departure.isOverdue(surroundings.nanoTime(), calls))) {
             stop();
         }
     }
@@ -320,57 +307,53 @@ public final class GroupMember {
 
     /** {@return the answer of the group; fails with a sentence that says why there is none} */
     public CompletableFuture<Answer> call(Command command) {
-        String reason = refusal();
-        return counted(
-                reason == null
-                        ? calls.call(command, PATIENCE_NANOS)
-                        : CompletableFuture.failedFuture(new IllegalStateException(reason)));
+        return unlessRefused(() -> calls.call(command, PATIENCE_NANOS));
     }
 
     /** {@return the lock, when it is this member's turn; fails after {@code patienceMillis}} */
     public CompletableFuture<HeldLock> acquire(String lock, long patienceMillis) {
-        String reason = refusal();
-        return counted(
-                reason == null
-                        ? claims.acquire(lock, patienceMillis)
-                        : CompletableFuture.failedFuture(new IllegalStateException(reason)));
+        return unlessRefused(() -> claims.acquire(lock, patienceMillis));
     }
 
-    private <T> CompletableFuture<T> counted(CompletableFuture<T> answer) {
+    private <T> CompletableFuture<T> unlessRefused(Supplier<CompletableFuture<T>> operation) {
+        String reason = refusal();
+        CompletableFuture<T> answer =
+                reason == null ? operation.get() : CompletableFuture.failedFuture(new IllegalStateException(reason));
         return answer.whenComplete((given, failure) -> refused += failure instanceof IllegalStateException ? 1 : 0);
     }
 
     private @Nullable String refusal() {
         if (hasLeft()) {
-            return LEFT;
+            return Reasons.LEFT;
         }
-        return otherGroup == null
-                ? null
-                : "the cluster has two groups, " + group + " and " + otherGroup
-                        + ": expectedMembers was lower than the number of members at the first start";
+        return group == null || otherGroup == null ? null : Reasons.twoGroups(group, otherGroup);
     }
 
     /** {@return how the group looks from here} */
     public GroupView view() {
-        VoterNode node = voter;
-        String leader = node == null || node.leader() == null ? calls.leader() : node.leader();
-        return new GroupView(
-                group, leader, node == null ? List.of() : node.voters(), node != null, otherGroup, refused);
+        VoterNode node = voter != null && voter.votes() ? voter : null;
+        String leader = node == null ? others.leader(group) : node.leader();
+        String trouble = refusal();
+        if (trouble == null && (leader == null || calls.isSilentFor(PATIENCE_NANOS))) {
+            trouble = group == null ? Reasons.NO_GROUP : Reasons.NO_MAJORITY;
+        }
+        List<String> voters = node == null ? others.voters(group) : node.voters();
+        return new GroupView(group, leader, voters, node != null, otherGroup, refused, trouble);
     }
 
-    /** Frees its locks, hands over to others if it votes, and stops; {@return completes when it has, after 1 s at most or so} */
+    /** Frees its locks, hands over to others if it votes, and stops; {@return completes when it has} */
     public CompletableFuture<Void> leave() {
-        CompletableFuture<Void> left = departure;
+        Departure left = departure;
         if (left == null && isStopped) {
             return CompletableFuture.completedFuture(null);
         }
         if (left == null) {
-            left = new CompletableFuture<>();
+            left = new Departure(surroundings.nanoTime());
             departure = left;
-            departureNanos = surroundings.nanoTime();
+
             long session = calls.session();
             if (session != 0) {
-                calls.call(Command.end(session), LEAVING_NANOS).thenAccept(ended -> {
+                calls.call(Command.end(session), Departure.MOST_NANOS).thenAccept(ended -> {
                     calls.endSession(session);
                     stopWhenOut();
                 });
@@ -380,7 +363,7 @@ public final class GroupMember {
             }
             stopWhenOut();
         }
-        return left;
+        return left.done;
     }
 
     /** Stops at once, as a process that ends does. */
@@ -393,7 +376,7 @@ public final class GroupMember {
             sessionEnded();
         }
         if (departure != null) {
-            departure.complete(null);
+            departure.done.complete(null);
         }
     }
 }

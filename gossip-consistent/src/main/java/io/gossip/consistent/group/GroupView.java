@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param group its name; null if the member has found none yet
  * @param leader who leads; null if that is not known now
- * @param voters who votes; empty if this member does not
+ * @param voters who votes; by what gossip says if this member does not
  * @param votes whether this member does
  * @param otherGroup another group in the same cluster, which must not be; null if there is none
  * @param refused how many operations had no answer
+ * @param trouble why operations cannot succeed now; null if they can
  */
 public record GroupView(
         @Nullable String group,
@@ -20,4 +21,17 @@ public record GroupView(
         List<String> voters,
         boolean votes,
         @Nullable String otherGroup,
-        long refused) {}
+        long refused,
+        @Nullable String trouble) {
+    /** Throws {@link IllegalStateException} where a new group would only lose what the present one has. */
+    void requireRestartable() {
+        if (trouble == null) {
+            throw new IllegalStateException("the group works, " + leader + " leads it: there is nothing to restart");
+        }
+        if (!votes && !voters.isEmpty()) {
+            throw new IllegalStateException(
+                    "this member does not vote, so all data would be lost: restart the group at "
+                            + String.join(" or ", voters));
+        }
+    }
+}

@@ -12,6 +12,11 @@ public interface Surroundings extends Timers {
     /** Has all members know a text of this one, sooner or later, in place of the one before. */
     void publish(String text);
 
+    /** {@return whether a group that is there already may not have been heard of yet, so that none is to be founded} */
+    default boolean awaitsGroup() {
+        return false;
+    }
+
     /** {@return monotonic time} */
     long nanoTime();
 

@@ -13,7 +13,6 @@ import io.gossip.consistent.state.Entry;
 import io.gossip.consistent.state.Fact;
 import io.gossip.consistent.state.Request;
 import io.gossip.consistent.state.SharedState;
-import io.microraft.MembershipChangeMode;
 import io.microraft.Ordered;
 import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
@@ -50,7 +49,6 @@ import org.jspecify.annotations.Nullable;
 final class VoterNode implements StateMachine, Transport {
     private static final int MOST_PENDING = 5_000;
     private static final int MOST_ENTRIES_SENT = 200;
-    private static final long LEARNING_MILLIS = 20;
     private static final long MOST_BEHIND = 200;
 
     private final Founders founders;
@@ -62,14 +60,13 @@ final class VoterNode implements StateMachine, Transport {
     private final RaftTasks tasks;
     private final SharedState state;
     private final RaftNode raft;
+    private final VoterChanges changes;
 
     private final SignsOfLife signsOfLife;
     private final Set<String> leaving = new HashSet<>();
     private Set<String> live = Set.of();
     private Set<String> gone = Set.of();
     private boolean leads;
-    private boolean isChanging;
-    private boolean isReviewDue;
 
     VoterNode(
             Founders founders,
@@ -109,6 +106,7 @@ final class VoterNode implements StateMachine, Transport {
                 .setClock(clock)
                 .setRaftNodeReportListener(this::changed)
                 .build();
+        this.changes = new VoterChanges(raft, surroundings, () -> review(live, gone));
     }
 
     /** {@code legacy}: what another group had; only for one who founds a group alone. */
@@ -128,6 +126,11 @@ final class VoterNode implements StateMachine, Transport {
 
     Voter self() {
         return self;
+    }
+
+    /** {@return false while it only learns: it may lack the state, and hears of a leader that has long lost its majority} */
+    boolean votes() {
+        return raft.getEffectiveMembers().getVotingMembers().contains(self);
     }
 
     /** {@return whether it was removed, and knows it} */
@@ -343,7 +346,7 @@ final class VoterNode implements StateMachine, Transport {
 
     private void keepVoters(RaftNodeReport report, List<Standing> group) {
         long index = report.getCommittedMembers().getLogIndex();
-        if (isChanging || index != report.getEffectiveMembers().getLogIndex()) {
+        if (index != report.getEffectiveMembers().getLogIndex()) {
             return;
         }
         leaving.removeIf(member -> !live.contains(member)
@@ -355,36 +358,11 @@ final class VoterNode implements StateMachine, Transport {
         lost.addAll(leaving);
         // Greater than that of any earlier admission, for each one moves the index.
         Change change = VoterRules.next(self, settings.voters(), group, staying, lost, index + 1);
-        Voter voter = change.voter();
-        if (voter == null) {
-            return;
-        }
-        switch (change.step()) {
-            case ADMIT -> change(voter, MembershipChangeMode.ADD_LEARNER, index);
-            case PROMOTE -> change(voter, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER, index);
-            case REMOVE -> change(voter, MembershipChangeMode.REMOVE_MEMBER, index);
-            case TEACH -> reviewAfter(LEARNING_MILLIS);
-            case NOTHING -> {}
-        }
-    }
-
-    private void change(Voter voter, MembershipChangeMode mode, long index) {
-        isChanging = true;
-        raft.changeMembership(voter, mode, index).whenComplete((done, failure) -> {
-            isChanging = false;
-            if (failure == null) {
-                reviewAfter(1);
-            }
-        });
-    }
-
-    private void reviewAfter(long millis) {
-        if (!isReviewDue) {
-            isReviewDue = true;
-            surroundings.setTimer(millis, () -> {
-                isReviewDue = false;
-                review(live, gone);
-            });
-        }
+        List<Voter> heirs = group.stream()
+                .filter(one -> one.votes() && one.answers() && one.hasCaughtUp())
+                .map(Standing::voter)
+                .filter(voter -> staying.contains(voter.member()))
+                .toList();
+        changes.begin(change, index, heirs);
     }
 }

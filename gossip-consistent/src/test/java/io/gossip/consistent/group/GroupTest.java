@@ -9,6 +9,7 @@ import io.gossip.consistent.state.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -281,6 +282,84 @@ class GroupTest {
         machines.get(1).member.restart();
         world.run(2_000);
         assertThat(count(machines.get(0))).isEqualTo(1);
+        assertThat(count(machines.get(1))).isEqualTo(2);
+    }
+
+    @Test
+    void isNotRestartedWhereThatOnlyLosesData() {
+        List<Machine> machines = start(4);
+        world.run(3_000);
+        assertThatThrownBy(machines.get(0).member::restart).hasMessageContaining("the group works");
+        List<Machine> voters = machines.stream()
+                .filter(machine -> machine.member.view().votes())
+                .toList();
+        machines.removeAll(voters);
+        GroupMember client = machines.get(0).member;
+        assertThat(client.view().leader()).as("known without having asked").isNotNull();
+
+        world.kill(voters.get(0));
+        world.kill(voters.get(1));
+        world.run(3_000);
+        assertThat(client.view().trouble()).contains("no majority");
+        assertThatThrownBy(client::restart).hasMessageEndingWith("restart the group at " + voters.get(2).name);
+
+        world.kill(voters.get(2));
+        world.run(1_000);
+        assertThat(client.restart()).isFalse();
+        assertThat(count(machines.get(0))).isOne();
+    }
+
+    @Test
+    void givesAFreeLockToWhoWillNotWait() {
+        List<Machine> machines = start(3);
+        world.run(3_000);
+        assertThat(get(machines.get(0).member.acquire("lock", 0)).token()).isPositive();
+
+        CompletableFuture<HeldLock> second = machines.get(1).member.acquire("lock", 0);
+        world.run(200);
+        assertThatThrownBy(() -> second.getNow(null)).hasCauseInstanceOf(TimeoutException.class);
+    }
+
+    @Test
+    void tellsWhoIsAloneWhatIsMissing() {
+        Machine alone = world.start("m0");
+        refuses(alone, "there is no group yet");
+        assertThatThrownBy(() -> get(alone.member.acquire("lock", 100))).hasMessageContaining("expectedMembers");
+        assertThat(alone.member.view().refused()).isEqualTo(2);
+    }
+
+    @Test
+    void servesWithoutAnElectionTimeoutWhileItsLeaderLeaves() {
+        for (int seed = 0; seed < 20; seed++) {
+            world = world(seed, 3);
+            List<Machine> machines = start(3 + seed % 2);
+            world.run(3_000);
+            Machine leader = machines.stream()
+                    .filter(machine -> machine.name.equals(machine.member.view().leader()))
+                    .findFirst()
+                    .orElseThrow();
+            machines.remove(leader);
+            CompletableFuture<Void> left = leader.member.leave().thenRun(() -> world.kill(leader));
+            for (int i = 0; i < 5; i++) {
+                CompletableFuture<?> answer = machines.get(0).member.call(Command.add("counter", 1));
+                world.run(700); // a leader is missed after 1 s
+                assertThat(answer).as("random seed %d", seed).isCompleted();
+            }
+            assertThat(left).isCompleted();
+        }
+    }
+
+    @Test
+    void keepsAVoterThatLeavesUntilASlowSuccessorHasLearned() {
+        world = world(1, 2);
+        List<Machine> machines = start(2);
+        count(machines.get(0));
+        world.slow(world.start("m2"), 700);
+        world.run(100);
+
+        get(machines.get(0).member.leave());
+        world.kill(machines.get(0));
+
         assertThat(count(machines.get(1))).isEqualTo(2);
     }
 }

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent;
+
+import io.gossip.transport.group.GroupStatus;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the log when operations cannot succeed, and when they can again. Confined. */
+final class TroubleLog {
+    private static final Logger LOG = System.getLogger(ConsistentData.class.getName());
+
+    /** A founding or an election is over sooner, and is no news. */
+    private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private long wellNanos;
+    private @Nullable String told;
+
+    TroubleLog(long nowNanos) {
+        wellNanos = nowNanos;
+    }
+
+    void look(GroupStatus status, long nowNanos) {
+        String trouble = status.trouble();
+        if (trouble == null) {
+            if (told != null) {
+                LOG.log(Level.INFO, "consistent data works, in group " + status.group());
+            }
+            wellNanos = nowNanos;
+            told = null;
+        } else if (!trouble.equals(told) && (status.isSplit() || nowNanos - wellNanos > LASTING_NANOS)) {
+            told = trouble;
+            LOG.log(
+                    status.isSplit() ? Level.ERROR : Level.WARNING,
+                    "locks, counters and consistent maps fail: " + trouble);
+        }
+    }
+}

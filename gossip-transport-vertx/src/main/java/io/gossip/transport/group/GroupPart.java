@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.group;
+
+import io.vertx.core.Future;
+
+/** A node's part in the group that keeps consistent data. <b>Threads:</b> thread-safe. */
+public interface GroupPart {
+    /** {@return how the group looks from here} */
+    Future<GroupStatus> status();
+
+    /**
+     * Makes a new group of this member, which all others join. For an operator, when a majority of the voters is lost for good or the
+     * cluster has two groups; never while the lost ones may live. What was confirmed last may be missing, and all locks are free.
+     *
+     * @return whether this member had maps and counters to go on from; else all begin empty. Fails with {@link
+     *     IllegalStateException} if the group works, if this member has no data while a living one has, or if it has left
+     */
+    Future<Boolean> restart();
+
+    /**
+     * Frees the locks of this member, lets another vote in its place, and takes part no more. Closing the node does that too.
+     * Idempotent.
+     *
+     * @return completes when the group has let it go, has been silent for 3 s, or after 10 s
+     */
+    Future<Void> leave();
+}
