@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
+      <artifactId>gossip-consistent</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
       <artifactId>gossip-eventbus</artifactId>
     </dependency>
     <dependency>
@@ -139,6 +143,7 @@
                     <include>io.gossip:gossip-core</include>
                     <include>io.gossip:gossip-transport-vertx</include>
                     <include>io.gossip:gossip-cluster-manager</include>
+                    <include>io.gossip:gossip-consistent</include>
                     <include>io.gossip:gossip-eventbus</include>
                     <include>io.gossip:gossip-web</include>
                     <include>io.gossip:gossip-messaging</include>

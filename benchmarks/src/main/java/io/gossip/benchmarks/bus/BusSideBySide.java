@@ -6,10 +6,8 @@ import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -24,7 +22,7 @@ import java.util.jar.JarFile;
 public final class BusSideBySide {
     private static final long MOST_MILLIS = 60_000;
 
-    private final Map<String, Map<Kind, String>> table = new LinkedHashMap<>();
+    private final Table table = new Table();
     private final Network network;
 
     private BusSideBySide(Network network) {
@@ -43,7 +41,7 @@ public final class BusSideBySide {
             run.measure(kind);
         }
         run.sizes();
-        run.print();
+        run.table.print();
     }
 
     private void measure(Kind kind) {
@@ -68,16 +66,15 @@ public final class BusSideBySide {
     }
 
     private void put(String row, Kind kind, Object value) {
-        table.computeIfAbsent(row, same -> new LinkedHashMap<>()).put(kind, value.toString());
-        System.err.println(kind + ": " + row + ": " + value);
+        table.put(row, kind, value);
     }
 
-    private static long median(List<Long> values) {
+    static long median(List<Long> values) {
         Collections.sort(values);
         return values.get(values.size() / 2);
     }
 
-    private static String seconds(long millis) {
+    static String seconds(long millis) {
         return String.format(Locale.ROOT, millis < 1_000 ? "%.2f s" : "%.1f s", millis / 1e3);
     }
 
@@ -151,7 +148,7 @@ public final class BusSideBySide {
         put(row, Kind.HAZELCAST, size(name -> name.contains("hazelcast") && !name.startsWith("io/gossip")));
     }
 
-    private static String size(Predicate<String> belongs) throws IOException {
+    static String size(Predicate<String> belongs) throws IOException {
         String jar = System.getProperty("java.class.path").split(File.pathSeparator, -1)[0];
         try (JarFile file = new JarFile(jar)) {
             long bytes = file.stream()
@@ -160,11 +157,5 @@ public final class BusSideBySide {
                     .sum();
             return String.format(Locale.ROOT, "%.1f MB", bytes / 1e6);
         }
-    }
-
-    private void print() {
-        System.out.println("| | gossip | Hazelcast |\n| --- | --- | --- |");
-        table.forEach((row, values) -> System.out.println("| " + row + " | " + values.getOrDefault(Kind.GOSSIP, "–")
-                + " | " + values.getOrDefault(Kind.HAZELCAST, "–") + " |"));
     }
 }

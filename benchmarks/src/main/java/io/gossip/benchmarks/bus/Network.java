@@ -10,7 +10,7 @@ import java.util.List;
  * documentation, so that its cable can be cut and can lose datagrams; otherwise it is an address of the loopback. Needs root, Linux and
  * iproute2 for the former, and nft to lose something.
  */
-final class Network {
+final class Network implements Hosts {
     private static final String PREFIX = "bus-" + ProcessHandle.current().pid() + "-";
     private static final String SWITCH = PREFIX + "switch";
 
@@ -51,13 +51,13 @@ final class Network {
         return hasCables;
     }
 
-    /** {@return the address of a host} */
-    String host(int i) {
+    @Override
+    public String host(int i) {
         return hasCables ? "192.0.2." + (i + 1) : "127.0.0." + (i + 1);
     }
 
-    /** {@return a command that runs at a host} */
-    List<String> at(int i, List<String> command) {
+    @Override
+    public List<String> at(int i, List<String> command) {
         List<String> whole = new ArrayList<>();
         if (hasCables) {
             whole.addAll(List.of("ip", "netns", "exec", PREFIX + i));
@@ -67,11 +67,13 @@ final class Network {
     }
 
     /** Takes a cable out of the switch; the host does not see that. */
-    boolean cut(int i) {
+    @Override
+    public boolean cut(int i) {
         return ip("-n " + SWITCH + " link set to-" + i + " nomaster");
     }
 
-    boolean mend(int i) {
+    @Override
+    public boolean mend(int i) {
         return ip("-n " + SWITCH + " link set to-" + i + " master switch");
     }
 
@@ -86,7 +88,7 @@ final class Network {
         return loses;
     }
 
-    private static boolean ip(String arguments) {
+    static boolean ip(String arguments) {
         try {
             return new ProcessBuilder(("ip " + arguments).split(" ", -1))
                             .redirectErrorStream(true)

@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.bus;
+
+import io.gossip.cluster.GossipClusterManager;
+import io.gossip.transport.GossipNode;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.spi.cluster.ClusterManager;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * One member that uses Vert.x's shared data as it is told, and answers each command with a number. Under load it prints of each
+ * operation when it began and how many milliseconds it took. It ends with its input.
+ */
+public final class DataMember {
+    /** The answer to a command that failed. */
+    static final long FAILED = -1;
+
+    static final List<String> OPERATIONS = List.of("incrementAndGet", "putIfAbsent", "get", "getLock");
+
+    private static final long PAUSE_MILLIS = 20;
+    private static final long PATIENCE_MILLIS = 100_000;
+    private static final long MEASURED_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final int IN_FLIGHT = 200;
+
+    private final Vertx vertx;
+    private final ClusterManager manager;
+    private final Context context;
+    private final Counter counter;
+    private final AsyncMap<String, String> map;
+    private final String own = ProcessHandle.current().pid() + "-";
+    private final AtomicLong keys = new AtomicLong();
+    private final AtomicLong open = new AtomicLong();
+    private volatile boolean isLoaded;
+
+    private DataMember(Vertx vertx, ClusterManager manager) {
+        this.vertx = vertx;
+        this.manager = manager;
+        this.context = vertx.getOrCreateContext();
+        this.counter = vertx.sharedData().getCounter("counter").await();
+        this.map = vertx.sharedData().<String, String>getAsyncMap("map").await();
+    }
+
+    /**
+     * Runs a member.
+     *
+     * @param args what clusters it; its host; that of another member
+     * @throws IOException if commands cannot be read
+     */
+    public static void main(String[] args) throws IOException {
+        System.setProperty("gossip.expected-members", "3");
+        System.setProperty("hazelcast.socket.bind.any", "false");
+        // Else it looks for the other side of a cut after five minutes.
+        System.setProperty("hazelcast.merge.first.run.delay.seconds", "10");
+        System.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
+        ClusterManager manager = Kind.valueOf(args[0]).manager(args[1], args[2]);
+        VertxOptions options = new VertxOptions().setEventBusOptions(new EventBusOptions().setHost(args[1]));
+        DataMember member = new DataMember(
+                Vertx.builder()
+                        .with(options)
+                        .withClusterManager(manager)
+                        .buildClustered()
+                        .await(),
+                manager);
+        System.out.println(BusMember.DONE + 0);
+        BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = commands.readLine(); line != null; line = commands.readLine()) {
+            System.out.println(BusMember.DONE + member.obey(line.split(" ", -1)));
+        }
+        Runtime.getRuntime().halt(0);
+    }
+
+    private long obey(String[] command) {
+        return switch (command[0]) {
+            case "members" -> manager.getNodes().size();
+            case "leads" -> leads() ? 1 : 0;
+            case "add" -> outcome(counter.addAndGet(Long.parseLong(command[1])));
+            case "lock" -> outcome(vertx.sharedData().getLock("door").map(1L));
+            case "win" -> outcome(map.putIfAbsent("gold", manager.getNodeId()).map(former -> former == null ? 1L : 0L));
+            case "latency" -> BusSideBySide.median(measure(command[1], 1));
+            case "throughput" -> {
+                long begin = System.nanoTime();
+                yield measure(command[1], IN_FLIGHT).size() * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - begin);
+            }
+            case "clear" -> outcome(map.clear().map(0L));
+            case "load" -> {
+                isLoaded = true;
+                OPERATIONS.forEach(operation -> {
+                    open.incrementAndGet();
+                    load(operation);
+                });
+                yield 0;
+            }
+            case "rest" -> {
+                isLoaded = false;
+                Trio.await(() -> open.get() == 0, 2 * PATIENCE_MILLIS);
+                yield 0;
+            }
+            case "heap" -> {
+                System.gc();
+                yield ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
+            }
+            case "threads" -> ManagementFactory.getThreadMXBean().getThreadCount();
+            case "leave" -> vertx.close().map(0L).await();
+            default -> throw new IllegalArgumentException("there is no command " + command[0]);
+        };
+    }
+
+    /** In Hazelcast the oldest member does. */
+    private boolean leads() {
+        if (manager instanceof GossipClusterManager gossip) {
+            GossipNode node = Objects.requireNonNull(gossip.node());
+            return node.self()
+                    .nodeId()
+                    .equals(node.group().orElseThrow().status().await().leader());
+        }
+        return manager.getNodes().get(0).equals(manager.getNodeId());
+    }
+
+    private static long outcome(Future<Long> operation) {
+        return operation
+                .timeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .otherwise(FAILED)
+                .await();
+    }
+
+    /** Nobody else wants the same lock or key. */
+    private Future<?> perform(String operation) {
+        long number = keys.incrementAndGet();
+        return switch (operation) {
+            case "incrementAndGet" -> counter.incrementAndGet();
+            case "putIfAbsent" -> map.putIfAbsent(own + number, "value");
+            case "get" -> map.get(own + number);
+            default ->
+                vertx.sharedData().getLock(own + number % 1_000).andThen((lock, failure) -> {
+                    if (failure == null) {
+                        lock.release();
+                    }
+                });
+        };
+    }
+
+    /** {@return how many nanoseconds each operation took that succeeded} */
+    private List<Long> measure(String operation, int inFlight) {
+        List<Long> nanos = Collections.synchronizedList(new ArrayList<>());
+        long endNanos = System.nanoTime() + MEASURED_NANOS;
+        List<Promise<Void>> chains =
+                Stream.generate(Promise::<Void>promise).limit(inFlight).toList();
+        context.runOnContext(now -> chains.forEach(chain -> repeat(operation, endNanos, nanos, chain)));
+        chains.forEach(chain -> chain.future().await());
+        return nanos;
+    }
+
+    private void repeat(String operation, long endNanos, List<Long> nanos, Promise<Void> chain) {
+        long begin = System.nanoTime();
+        if (begin - endNanos > 0) {
+            chain.complete();
+            return;
+        }
+        perform(operation).onComplete(done -> {
+            if (done.succeeded()) {
+                nanos.add(System.nanoTime() - begin);
+            }
+            context.runOnContext(now -> repeat(operation, endNanos, nanos, chain));
+        });
+    }
+
+    private void load(String operation) {
+        if (!isLoaded) {
+            open.decrementAndGet();
+            return;
+        }
+        long begin = System.currentTimeMillis();
+        perform(operation).timeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).onComplete(done -> {
+            System.out.println(begin + " "
+                    + (done.succeeded() ? Long.toString(System.currentTimeMillis() - begin) : BusMember.NOBODY));
+            vertx.setTimer(PAUSE_MILLIS, timer -> load(operation));
+        });
+    }
+}

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.bus;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Hosts that are addresses of the loopback, in a network namespace of its own, so that nothing can leave it. Needs root, Linux and
+ * iproute2.
+ */
+final class Loopback implements Hosts {
+    private static final String NAME = "loopback-" + ProcessHandle.current().pid();
+
+    /** Makes it; it goes with this process. */
+    Loopback() {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> Network.ip("netns del " + NAME)));
+        // The rule that delivers to local addresses has to come after those that cut.
+        boolean built = Network.ip("netns add " + NAME)
+                && ip("link set lo up")
+                && ip("rule add pref 100 lookup local")
+                && ip("rule del pref 0");
+        for (int i = 0; i < 3 && built; i++) {
+            built = ip("address add " + host(i) + "/32 dev lo");
+        }
+        if (!built) {
+            throw new IllegalStateException("cannot make a network namespace: that needs root, Linux and iproute2");
+        }
+    }
+
+    @Override
+    public String host(int i) {
+        return "127.0.0." + (i + 2);
+    }
+
+    @Override
+    public List<String> at(int i, List<String> command) {
+        return Stream.concat(Stream.of("ip", "netns", "exec", NAME), command.stream())
+                .toList();
+    }
+
+    /** Whole only for programs that bind their outgoing connections to their host's address. */
+    @Override
+    public boolean cut(int i) {
+        return rules("add", i);
+    }
+
+    @Override
+    public boolean mend(int i) {
+        return rules("del", i);
+    }
+
+    private boolean rules(String verb, int i) {
+        return ip("rule " + verb + " pref 10 from " + host(i) + " blackhole")
+                && ip("rule " + verb + " pref 11 to " + host(i) + " blackhole");
+    }
+
+    private static boolean ip(String arguments) {
+        return Network.ip("-n " + NAME + " " + arguments);
+    }
+}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.bus;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Results of gossip and Hazelcast, in the order in which they came. */
+final class Table {
+    private final Map<String, Map<Kind, String>> rows = new LinkedHashMap<>();
+
+    /** Also tells it at once, on standard error. */
+    void put(String row, Kind kind, Object value) {
+        rows.computeIfAbsent(row, same -> new LinkedHashMap<>()).put(kind, value.toString());
+        System.err.println(kind + ": " + row + ": " + value);
+    }
+
+    /** Prints it as Markdown. */
+    void print() {
+        System.out.println("| | gossip | Hazelcast |\n| --- | --- | --- |");
+        rows.forEach((row, values) -> System.out.println("| " + row + " | " + values.getOrDefault(Kind.GOSSIP, "–")
+                + " | " + values.getOrDefault(Kind.HAZELCAST, "–") + " |"));
+    }
+}
