@@ -45,6 +45,11 @@
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
+      <artifactId>gossip-consistent</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
       <artifactId>gossip-simulator</artifactId>
     </dependency>
     <dependency>
@@ -214,6 +219,7 @@
                     <include>io.gossip:gossip-persistence</include>
                     <include>io.gossip:gossip-eventbus</include>
                     <include>io.gossip:gossip-web</include>
+                    <include>io.gossip:gossip-consistent:*:jar:test</include>
                     <include>io.gossip:gossip-simulator</include>
                   </includes>
                 </bannedDependencies>

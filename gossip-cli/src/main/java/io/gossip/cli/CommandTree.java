@@ -13,6 +13,7 @@ import io.gossip.cli.operator.DeleteCommand;
 import io.gossip.cli.operator.DoctorCommand;
 import io.gossip.cli.operator.EventsCommand;
 import io.gossip.cli.operator.GetCommand;
+import io.gossip.cli.operator.GroupCommand;
 import io.gossip.cli.operator.KeysCommand;
 import io.gossip.cli.operator.LeaveCommand;
 import io.gossip.cli.operator.MembersCommand;
@@ -68,6 +69,7 @@ public final class CommandTree {
                         new RemoveCommand(streams),
                         new ReloadCommand(streams),
                         new CommandLine(new SecretCommand(streams)).addSubcommand(new SecretStatusCommand(streams)),
+                        GroupCommand.create(streams),
                         new DoctorCommand(streams),
                         new GenerateCompletion(),
                         new HelpCommand())

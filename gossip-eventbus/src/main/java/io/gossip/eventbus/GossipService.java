@@ -4,10 +4,14 @@ package io.gossip.eventbus;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.service.CallingService;
+import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +52,21 @@ public interface GossipService {
     /** {@return who is on the clustered event bus and listens to what, if gossip is Vert.x's cluster manager; else nobody} */
     default Future<BusPicture> bus() {
         return Future.succeededFuture(new BusPicture(List.of(), new TreeMap<>()));
+    }
+
+    /** {@return how the group that keeps consistent data looks to this member; empty if it takes no part} */
+    default Future<Optional<GroupStatus>> group() {
+        return Future.succeededFuture(Optional.empty());
+    }
+
+    /**
+     * Makes a new group of this member: see {@link io.gossip.transport.group.GroupPart#restart} for when, and what is lost.
+     *
+     * @return whether it had maps or counters to go on from; fails with 422 if it takes no part, or refuses
+     */
+    default Future<Boolean> restartGroup() {
+        return Future.failedFuture(new ReplyException(
+                ReplyFailure.RECIPIENT_FAILURE, 422, "this member takes no part in consistent data"));
     }
 
     /**

@@ -4,8 +4,10 @@ package io.gossip.web;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
+import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.api.BusResource;
 import io.gossip.web.api.ClusterRoutes;
+import io.gossip.web.api.GroupResources;
 import io.gossip.web.api.KeyResources;
 import io.gossip.web.api.LeaveResource;
 import io.gossip.web.api.MemberRemoval;
@@ -129,6 +131,9 @@ final class WebApi implements ClusterFollower {
         new PeerViews(vertx, cluster, options.isCompareMembers()).addTo(resources);
         new DashboardPage().addTo(resources);
         health.addTo(resources);
+        RecentAnswer<Optional<GroupStatus>> groups = new RecentAnswer<>(service::group, STATUS_KEPT, System::nanoTime);
+        health.addGroupTo(resources, groups);
+        new GroupResources(service, groups).addTo(resources);
         new MetricsResource(vertx, registry).addTo(resources);
         describe();
     }

@@ -11,6 +11,7 @@ import io.gossip.core.wire.DecodeError;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.bus.GroupKey;
+import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.store.StoreHealth;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -48,6 +49,8 @@ public final class NodeMeters {
     private final Tags tags;
     private final List<Meter> meters = new ArrayList<>();
     private volatile Sample sample;
+    private volatile long refusedOperations;
+    private volatile boolean groupWorks;
 
     /**
      * What the meters show, as it was at one moment.
@@ -94,8 +97,10 @@ public final class NodeMeters {
         return node.withState(sampler).map(first -> {
             NodeMeters meters = new NodeMeters(registry, node, first);
             meters.register();
-            long timer = vertx.setPeriodic(
-                    PERIOD_MILLIS, tick -> node.withState(sampler).onSuccess(latest -> meters.sample = latest));
+            long timer = vertx.setPeriodic(PERIOD_MILLIS, tick -> {
+                node.withState(sampler).onSuccess(latest -> meters.sample = latest);
+                node.group().ifPresent(part -> part.status().onSuccess(meters::note));
+            });
             return () -> {
                 vertx.cancelTimer(timer);
                 meters.close();
@@ -160,7 +165,22 @@ public final class NodeMeters {
         gauge("gossip.ready", "1 if the node is ready, else 0", null, it -> it.sample.ready() ? 1 : 0);
     }
 
+    private void note(GroupStatus status) {
+        refusedOperations = status.refused();
+        groupWorks = status.trouble() == null;
+    }
+
     private void group() {
+        gauge(
+                "gossip.consistent.available",
+                "1 if operations on consistent data can succeed here, else 0",
+                null,
+                it -> it.groupWorks ? 1 : 0);
+        function(
+                "gossip.consistent.refused",
+                "Operations on consistent data that were refused or had no answer",
+                null,
+                it -> it.refusedOperations);
         gauge(
                 "gossip.consistent.voters",
                 "Live members that vote on consistent data",

@@ -31,6 +31,7 @@ import io.gossip.eventbus.member.RunningOptions;
 import io.gossip.eventbus.table.KeyTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
+import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -110,6 +111,24 @@ public final class NodeService implements GossipService {
     public Future<BusPicture> bus() {
         return call(ClusterAccess::snapshot)
                 .compose(snapshot -> vertx.executeBlocking(() -> BusPicture.of(snapshot), false));
+    }
+
+    @Override
+    public Future<Optional<GroupStatus>> group() {
+        return call(access -> node.group())
+                .compose(part -> part.isEmpty()
+                        ? GossipService.super.group()
+                        : part.get().status().map(Optional::of));
+    }
+
+    @Override
+    public Future<Boolean> restartGroup() {
+        return call(access -> node.group())
+                .compose(part -> part.isEmpty()
+                        ? GossipService.super.restartGroup()
+                        : part.get()
+                                .restart()
+                                .recover(refusal -> refused(Refusal.of(422, Refusal.messageOf(refusal)))));
     }
 
     /** What the meters show, at this moment; also of a node that has left. */

@@ -3,14 +3,17 @@ package io.gossip.web.operation;
 
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
+import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.cluster.RecentAnswer;
 import io.gossip.web.document.JsonAnswer;
 import io.gossip.web.request.Access;
 import io.gossip.web.request.Resource;
 import io.gossip.web.request.Resources;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -60,19 +63,43 @@ public final class HealthResources {
         resources.add(Resource.at("/health/ready").readBy(needed, this::ready));
     }
 
+    /** {@code GET /health/group}. No part of readiness: members that wait for one another to be ready would never found a group. */
+    public void addGroupTo(Resources resources, RecentAnswer<Optional<GroupStatus>> groups) {
+        resources.add(Resource.at("/health/group")
+                .readBy(
+                        needed,
+                        context ->
+                                answer(context, groups.get().map(HealthResources::verdict), HealthResources::absent)));
+    }
+
+    private static Readiness verdict(Optional<GroupStatus> group) {
+        if (group.isEmpty()) {
+            return new Readiness(true, "this member takes no part in consistent data");
+        }
+        GroupStatus status = group.get();
+        String trouble = status.trouble();
+        return trouble != null
+                ? new Readiness(false, trouble)
+                : new Readiness(
+                        true,
+                        "group %s has a leader and %s voters; %s operations were refused here"
+                                .formatted(status.group(), status.voters().size(), status.refused()));
+    }
+
+    private static Readiness absent(Throwable failure) {
+        return new Readiness(false, String.valueOf(failure.getMessage()));
+    }
+
     private void live(RoutingContext context) {
-        answer(context, this::liveness, absent -> ALIVE);
+        answer(context, statuses.get().map(this::liveness), absent -> ALIVE);
     }
 
     private void ready(RoutingContext context) {
-        answer(context, NodeStatus::readiness, absent -> new Readiness(false, String.valueOf(absent.getMessage())));
+        answer(context, statuses.get().map(NodeStatus::readiness), HealthResources::absent);
     }
 
-    private void answer(
-            RoutingContext context, Function<NodeStatus, Readiness> heard, Function<Throwable, Readiness> absent) {
-        statuses.get()
-                .timeout(ANSWER_SECONDS, TimeUnit.SECONDS)
-                .map(heard)
+    private static void answer(RoutingContext context, Future<Readiness> heard, Function<Throwable, Readiness> absent) {
+        heard.timeout(ANSWER_SECONDS, TimeUnit.SECONDS)
                 .otherwise(failure -> failure instanceof TimeoutException ? SILENT : absent.apply(failure))
                 .onSuccess(verdict -> answer(context, verdict));
     }

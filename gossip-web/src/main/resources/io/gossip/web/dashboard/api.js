@@ -65,6 +65,8 @@ export const api = {
   node: () => json('node'),
   members: () => json('members?state=all'),
   vitals: () => json('vitals'),
+  /** The group that keeps consistent data, as this member sees it. */
+  group: () => json('group'),
   /** The clustered event bus, with the first thousand addresses that begin with a prefix. */
   bus: (prefix) => json(`bus?${new URLSearchParams({ prefix })}`),
   /** One page of a member's keys, those that begin with a prefix, in order, after another key. */

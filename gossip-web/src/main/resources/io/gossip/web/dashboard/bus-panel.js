@@ -33,16 +33,17 @@ export class BusPanel {
   async #load() {
     const asked = (this.#asked += 1);
     try {
-      const bus = await api.bus(byId('bus-prefix').value);
-      if (asked === this.#asked) this.#draw(bus);
+      const [bus, group] = await Promise.all([api.bus(byId('bus-prefix').value), api.group()]);
+      if (asked === this.#asked) this.#draw(bus, group);
     } catch (failure) {
       if (!(failure instanceof ApiError)) throw failure; // the stream of events tells of a lost connection
     }
   }
 
-  #draw({ members, voters, addresses, more }) {
-    byId('bus').hidden = byId('bus-link').hidden = members.length === 0 && voters.length === 0;
-    setText(byId('bus-voters'), consistentData(voters));
+  #draw({ members, voters, addresses, more }, group) {
+    byId('bus').hidden = byId('bus-link').hidden = members.length === 0 && voters.length === 0 && !group.takes_part;
+    setText(byId('bus-voters'), group.takes_part ? ownGroup(group) : consistentData(voters));
+    byId('bus-voters').classList.toggle('trouble', Boolean(group.trouble));
     setText(byId('bus-tally'), `${plural(members.length, 'member')}, ${more ? 'first ' : ''}${plural(addresses.length, 'address', 'addresses')}`);
     byId('bus-empty').hidden = addresses.length > 0;
     this.#table.show(addresses);
@@ -55,6 +56,13 @@ export class BusPanel {
   }
 }
 
+function ownGroup({ group, leader, voters, refused, trouble }) {
+  const state = trouble ? `Consistent data fails: ${trouble}.` : `Consistent data works: ${leader} leads.`;
+  const kept = group ? ` Group ${group}, voters: ${voters.join(', ') || 'none'}.` : '';
+  return `${state}${kept} ${plural(refused, 'operation')} refused at this member.`;
+}
+
+/** What gossip tells a member that takes no part. */
 function consistentData(voters) {
   if (voters.length === 0) return '';
   const groups = new Set(voters.map((voter) => voter.group)).size;

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.api;
+
+import io.gossip.eventbus.GossipService;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.web.cluster.RecentAnswer;
+import io.gossip.web.document.JsonAnswer;
+import io.gossip.web.request.Parameters;
+import io.gossip.web.request.ProblemException;
+import io.gossip.web.request.Resource;
+import io.gossip.web.request.Resources;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+
+/**
+ * {@code GET /api/v1/group} and {@code POST /api/v1/group/restart?node_id=ID}: the group that keeps consistent data.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class GroupResources {
+    private final GossipService service;
+    private final RecentAnswer<Optional<GroupStatus>> statuses;
+
+    public GroupResources(GossipService service, RecentAnswer<Optional<GroupStatus>> statuses) {
+        this.service = service;
+        this.statuses = statuses;
+    }
+
+    public void addTo(Resources resources) {
+        resources.add(Resource.json("/api/v1/group").read(this::show));
+        resources.add(Resource.json("/api/v1/group/restart").write(HttpMethod.POST, this::restart));
+    }
+
+    private void show(RoutingContext context) {
+        Parameters.of(context);
+        statuses.get()
+                .map(status -> status.map(GroupResources::json).orElseGet(() -> JsonObject.of("takes_part", false)))
+                .onComplete(body -> JsonAnswer.send(context, body), context::fail);
+    }
+
+    private static JsonObject json(GroupStatus status) {
+        return JsonObject.of("takes_part", true)
+                .put("group", status.group())
+                .put("leader", status.leader())
+                .put("voters", new JsonArray(status.voters()))
+                .put("votes", status.isVoter())
+                .put("split", status.isSplit())
+                .put("refused", status.refused())
+                .put("trouble", status.trouble());
+    }
+
+    // Whose data stay is the operator's choice, not that of a load balancer.
+    private void restart(RoutingContext context) {
+        String meant = Parameters.of(context, "node_id").required("node_id");
+        service.status()
+                .compose(status -> {
+                    String self = status.self().nodeId();
+                    if (!self.equals(meant)) {
+                        throw new ProblemException(
+                                409, "this member is " + self + ", the group is to be restarted at another one");
+                    }
+                    return service.restartGroup();
+                })
+                .onComplete(kept -> JsonAnswer.send(context, JsonObject.of("data_kept", kept)), context::fail);
+    }
+}
