@@ -21,6 +21,8 @@
     <gossip.seconds>60</gossip.seconds>
     <!-- How long processes are killed and frozen. -->
     <gossip.killSeconds>15</gossip.killSeconds>
+    <gossip.cuts>false</gossip.cuts>
+    <gossip.starts>3</gossip.starts>
   </properties>
 
   <dependencies>
@@ -67,6 +69,8 @@
         <configuration>
           <systemPropertyVariables>
             <gossip.killSeconds>${gossip.killSeconds}</gossip.killSeconds>
+            <gossip.cuts>${gossip.cuts}</gossip.cuts>
+            <gossip.starts>${gossip.starts}</gossip.starts>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -124,6 +128,8 @@
         <gossip.runs>200</gossip.runs>
         <gossip.seconds>600</gossip.seconds>
         <gossip.killSeconds>1800</gossip.killSeconds>
+        <gossip.cuts>true</gossip.cuts>
+        <gossip.starts>50</gossip.starts>
       </properties>
     </profile>
 

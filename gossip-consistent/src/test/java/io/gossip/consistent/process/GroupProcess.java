@@ -11,15 +11,16 @@ import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
- * One member that counts, reads, races for keys and locks without a pause, and writes each result on a line: what it was, when by the
+ * One member that counts, reads, races for keys and locks several times a second, and writes each result on a line: what it was, when by the
  * clock that all processes of a machine share, and what came of it. It ends with the process that reads them.
  */
 public final class GroupProcess {
-    private static final long RACE_NANOS = 50_000_000;
+    private static final long RACE_NANOS = 200_000_000;
 
     private final Vertx vertx;
     private final ConsistentData data;
@@ -32,15 +33,15 @@ public final class GroupProcess {
     /**
      * Runs a member.
      *
-     * @param args its node id, a seed node, and how many members are expected
+     * @param args its node id, where it listens, how many members are expected, and its seed nodes
      * @throws IOException if the process that started it cannot be followed
      */
     public static void main(String[] args) throws IOException {
         Vertx vertx = Vertx.vertx();
         GossipNodeOptions options = new GossipNodeOptions()
                 .setNodeId(args[0])
-                .setListenAddress("127.0.0.1:0")
-                .addSeedNode(args[1])
+                .setListenAddress(args[1])
+                .setSeedNodes(List.of(args).subList(3, args.length))
                 .setGossipIntervalMillis(200)
                 .setInitialIntervalMillis(400)
                 .setExpectedMembers(Integer.parseInt(args[2]));
@@ -48,7 +49,13 @@ public final class GroupProcess {
                 GossipNode.start(vertx, options).compose(ConsistentData::join).await();
         GroupProcess member = new GroupProcess(vertx, data);
         Counter counter = data.counter("counter");
-        member.repeat(() -> counter.incrementAndGet().onSuccess(count -> say("count", System.nanoTime(), count)));
+        member.repeat(() -> {
+            say("try", System.nanoTime(), 1);
+            return counter.incrementAndGet().onSuccess(count -> say("count", System.nanoTime(), count));
+        });
+        member.repeat(() -> data.status()
+                .onSuccess(status ->
+                        say("voters", 0, status.trouble() == null ? String.join(",", status.voters()) : "-")));
         member.repeat(() -> {
             long begin = System.nanoTime();
             return counter.get().onSuccess(count -> say("read", begin, count));
@@ -72,7 +79,7 @@ public final class GroupProcess {
 
     private Future<?> hold(GossipLock lock) {
         say("lock", System.nanoTime(), lock.token());
-        return vertx.timer(ThreadLocalRandom.current().nextLong(1, 30)).onSuccess(due -> {
+        return vertx.timer(ThreadLocalRandom.current().nextLong(1, 100)).onSuccess(due -> {
             say("free", System.nanoTime(), lock.token());
             lock.release();
         });
@@ -80,7 +87,8 @@ public final class GroupProcess {
 
     private void repeat(Supplier<Future<?>> task) {
         task.get()
-                .onComplete(done -> vertx.setTimer(ThreadLocalRandom.current().nextLong(5, 40), timer -> repeat(task)));
+                .onComplete(
+                        done -> vertx.setTimer(ThreadLocalRandom.current().nextLong(20, 200), timer -> repeat(task)));
     }
 
     private static void say(String what, long when, Object result) {
