@@ -35,6 +35,11 @@
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
+      <artifactId>gossip-consistent</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
       <artifactId>gossip-eventbus</artifactId>
       <scope>test</scope>
     </dependency>
@@ -94,6 +99,7 @@
                   <includes>
                     <include>io.gossip:gossip-core</include>
                     <include>io.gossip:gossip-transport-vertx</include>
+                    <include>io.gossip:gossip-consistent</include>
                     <include>io.gossip:gossip-eventbus</include>
                     <include>io.gossip:gossip-web</include>
                   </includes>

@@ -5,9 +5,15 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.browser.Cluster.Member;
+import io.gossip.consistent.ConsistentData;
+import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.UdpTransport;
 import io.gossip.web.AccessToken;
+import io.gossip.web.GossipServer;
+import io.gossip.web.GossipServerOptions;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.gossip.web.TokenRole;
@@ -76,6 +82,26 @@ class DashboardIT {
         browser.await("the key", () -> browser.text("#key-view").contains("deploy/version"));
         browser.await("the event", () -> browser.text("#event-view").contains("deploy/version = 1.4.2"));
         System.out.println("key shown " + millisSince(at) + " ms after its publication");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void showsWhetherConsistentDataWorks() {
+        GossipNodeOptions node = new GossipNodeOptions()
+                .setNodeId("alone")
+                .setListenAddress("127.0.0.1:0")
+                .setExpectedMembers(3);
+        GossipServerOptions options =
+                new GossipServerOptions(new GossipOptions().setNode(node), new GossipWebOptions().setPort(0));
+        GossipServer server = Cluster.await(GossipServer.start(cluster.vertx(), options, new UdpTransport()));
+        ConsistentData data = Cluster.await(ConsistentData.join(server.node()));
+
+        browser.openDashboard(server.httpPort());
+        browser.awaitText("#bus-voters", "Consistent data fails: there is no group yet");
+        Cluster.await(data.restart());
+
+        browser.awaitText("#bus-voters", "Consistent data works: alone leads.");
+        assertThat(browser.text("#bus-voters")).contains("voters: alone. 0 operations refused");
         assertThat(browser.complaints()).isEmpty();
     }
 
