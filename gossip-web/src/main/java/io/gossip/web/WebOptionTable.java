@@ -99,7 +99,7 @@ public final class WebOptionTable {
                 return (Boolean) json;
             },
             false,
-            "whether /health/live and /health/ready need a token, too");
+            "whether the checks below /health need a token, too");
     static final Option<List<String>> ALLOWED_HOSTS = SECURITY_OPTIONS.live(
             "allowedHosts",
             Form.texts(WebOptionTable::checkHost),
