@@ -36,13 +36,14 @@ class ArchitectureTest {
             "trust",
             "detection",
             "life",
+            "compact",
             "outgoing",
             "signed",
             "engine");
 
     /** They speak in the engine's settings, effects and totals, which stand beside the engine for those who embed it. */
     private static final Set<String> ROOMS_OF_THE_ENGINE =
-            Set.of("report", "member", "trust", "life", "outgoing", "signed");
+            Set.of("report", "member", "trust", "life", "compact", "outgoing", "signed");
 
     /** Addresses are values; everything else in java.net opens something. */
     private static final Set<String> NETWORK_VALUES = Set.of(

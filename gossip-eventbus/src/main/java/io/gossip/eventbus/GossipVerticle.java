@@ -1,11 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.engine.ReservedKeys;
-import io.gossip.core.engine.WriteResult;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.eventbus.local.LocalDelivery;
 import io.gossip.eventbus.local.LocalMember;
 import io.gossip.eventbus.member.JsonPublications;
@@ -30,7 +26,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -38,7 +33,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -279,7 +273,7 @@ public class GossipVerticle extends VerticleBase {
                         keys.forEach(access::set);
                     }
                     host.configured(access, options.getService());
-                    return tellVersions(access);
+                    return true;
                 }))
                 .compose(told -> node.observe(
                         snapshot -> {
@@ -315,13 +309,6 @@ public class GossipVerticle extends VerticleBase {
                             stop.run();
                             return Future.succeededFuture();
                         }));
-    }
-
-    private static WriteResult tellVersions(ClusterAccess access) {
-        String versions = Arrays.stream(ProtocolVersion.values())
-                .map(version -> Integer.toString(version.code()))
-                .collect(Collectors.joining(","));
-        return access.setReserved(ReservedKeys.PROTOCOL, Optional.of(versions));
     }
 
     private static Map<String, String> configuredKeys(NodeIdentity self, GossipOptions options, ServiceTypes types) {

@@ -43,7 +43,7 @@ class GossipVerticleTest {
         assertThat(self.entry("service").orElseThrow().version()).isEqualTo(3);
         KeyMutation protocol = self.entry("gossip:protocol").orElseThrow();
         assertThat(protocol.version()).isEqualTo(5);
-        assertThat(protocol.value()).isEqualTo("0,1");
+        assertThat(protocol.value()).isEqualTo("0,1,2");
         assertThat(self.service()).contains(new ServiceInfo("searcher", true, 1, "127.0.0.1:7001"));
     }
 

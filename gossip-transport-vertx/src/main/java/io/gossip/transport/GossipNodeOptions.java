@@ -114,7 +114,7 @@ public class GossipNodeOptions extends NodeSettings {
         return setProtocolVersion(ProtocolChoice.always(value));
     }
 
-    /** Sets how that version is chosen; in JSON {@code v0}, {@code v1} or {@code auto}. */
+    /** Sets how that version is chosen; in JSON {@code v0}, {@code v1}, {@code v2} or {@code auto}. */
     public GossipNodeOptions setProtocolVersion(ProtocolChoice value) {
         return set(PROTOCOL_VERSION, value);
     }

@@ -10,6 +10,7 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.context.NodeContext;
 import io.gossip.transport.context.PendingTimers;
 import io.gossip.transport.context.RoundClock;
@@ -112,6 +113,7 @@ final class NodeLoop {
     void begin() {
         log.started(options.getClusterId());
         tell(ReservedKeys.CAN, engine.config().abilities());
+        tell(ReservedKeys.PROTOCOL, ProtocolVersion.codes());
         if (lifeLine != null) {
             lifeLine.begin();
         }

@@ -83,7 +83,7 @@ public final class NodeOptionTable {
             "protocolVersion",
             Form.word(ProtocolChoice.values(), ProtocolChoice::word),
             DEFAULT_PROTOCOL_VERSION,
-            "version used to initiate; auto: v1 while every live member reads it, else v0; replies echo the peer's");
+            "version used to initiate; auto: the best that each peer reads; v2: v0 for those that do not read it; replies echo the peer's");
     static final Option<Profile> PROFILE = OPTIONS.fixed(
             "profile",
             Form.word(Profile.values(), profile -> profile.name().toLowerCase(Locale.ROOT)),

@@ -20,7 +20,7 @@ abstract class NodeSettings {
     /** Where to listen unless told otherwise: {@code 127.0.0.1:10000}. */
     public static final String DEFAULT_LISTEN_ADDRESS = "127.0.0.1:10000";
     /** Version in which handshakes are opened unless told otherwise. */
-    public static final ProtocolChoice DEFAULT_PROTOCOL_VERSION = ProtocolChoice.V0;
+    public static final ProtocolChoice DEFAULT_PROTOCOL_VERSION = ProtocolChoice.AUTO;
     /** Which peers the cluster may hold unless told otherwise. */
     public static final Profile DEFAULT_PROFILE = Profile.INTEROP;
     /** Default: the cluster to be in; members with another id are refused. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.core.engine.ProtocolChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -150,7 +151,7 @@ class GossipNodeOptionsTest {
         assertThat(options.getMaxDatagramBytes()).isEqualTo(engine.maxDatagramBytes());
         assertThat(options.getReplyLimitBytes()).isEqualTo(engine.replyLimitBytes());
         assertThat(options.isSolicitedAnswersOnly()).isEqualTo(engine.solicitedAnswersOnly());
-        assertThat(options.getProtocolVersion()).isEqualTo(engine.protocolVersion());
+        assertThat(options.getProtocolVersion()).isEqualTo(ProtocolChoice.AUTO); // an engine by itself announces nothing
         assertThat(options.getProfile()).isEqualTo(engine.profile());
         assertThat(options.getClusterId()).isEqualTo("default-cluster");
         assertThat(options.getListenAddress()).isEqualTo("127.0.0.1:10000");

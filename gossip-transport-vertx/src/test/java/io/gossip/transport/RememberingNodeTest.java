@@ -196,7 +196,7 @@ class RememberingNodeTest {
         GossipNode second = Waiting.get(start(options().setMaxEntryBytes(50), NOW, Map.of()));
 
         List<KeyMutation> keys = Waiting.get(second.withState(state -> state.keys(second.self(), "")));
-        assertThat(keys).extracting(KeyMutation::key).containsExactly(ReservedKeys.CAN, "small");
+        assertThat(keys).extracting(KeyMutation::key).containsExactly(ReservedKeys.CAN, ReservedKeys.PROTOCOL, "small");
     }
 
     @ParameterizedTest

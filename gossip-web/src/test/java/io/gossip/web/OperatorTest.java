@@ -290,7 +290,7 @@ class OperatorTest {
                 () -> get(one, "/api/v1/members/two").getString("http") != null);
         JsonObject other = get(one, "/api/v1/members/two");
         assertThat(other.getString("http")).isEqualTo("127.0.0.1:" + two.port());
-        assertThat(other.getJsonArray("protocol_versions")).containsExactly("v0", "v1");
+        assertThat(other.getJsonArray("protocol_versions")).containsExactly("v0", "v1", "v2");
     }
 
     private record Member(String deployment, int port, ApiContract contract) {}

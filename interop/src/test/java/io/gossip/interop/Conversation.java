@@ -149,7 +149,8 @@ final class Conversation {
 
     private void say(NodeIdentity speaker, Message message) {
         note(speaker.nodeId() + " says " + message);
-        ProtocolVersion spoken = random.nextInt(4) > 0 ? version : pick(List.of(ProtocolVersion.values()));
+        ProtocolVersion spoken =
+                random.nextInt(4) > 0 ? version : pick(List.of(ProtocolVersion.V0, ProtocolVersion.V1));
         Letter letter = Letter.of(speaker.gossipAddress(), twins.identity().gossipAddress(), spoken, message);
         if (message instanceof Message.SynAck synAck) {
             foresee(synAck.delta());

@@ -14,7 +14,7 @@ class ProtocolAutoTest {
     private static final int ROUNDS = 30;
 
     @Test
-    void opensInV0BesideAnOldMemberAndInV1WithoutIt(Cluster cluster) {
+    void opensInV0BesideAnOldMemberInV1BesideARecentOneAndInV2AmongOurs(Cluster cluster) {
         OldProgram program = new OldProgram();
         cluster.atTheEnd(program::close);
         RustPeer old = cluster.rust(options("old").advertise(program.address()));
@@ -42,8 +42,8 @@ class ProtocolAutoTest {
 
         old.kill();
         Await.until(() -> {
-            assertThat(one.initiates()).isEqualTo(ProtocolVersion.V1);
-            assertThat(two.initiates()).isEqualTo(ProtocolVersion.V1);
+            assertThat(one.initiates()).isEqualTo(ProtocolVersion.V2);
+            assertThat(two.initiates()).isEqualTo(ProtocolVersion.V2);
         });
 
         // It opens in V0, and reads V1 like every program of its version.

@@ -11,6 +11,7 @@ import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -35,20 +36,23 @@ record View(Set<NodeIdentity> live, Set<NodeIdentity> dead, Map<NodeIdentity, Kn
     }
 
     /**
-     * What is known of one member; all numbers unsigned. A member of ours begins with a key that tells what it can. It is left
-     * out here, with its version, so that the versions of both kinds compare.
+     * What is known of one member; all numbers unsigned. A member of ours begins with keys that tell what it can. They are left
+     * out here, with their versions, so that the versions of both kinds compare.
      */
     record Known(long heartbeat, long maxVersion, long lastGcVersion, Map<String, KeyMutation> entries) {
         Known {
-            KeyMutation abilities = entries.get(ReservedKeys.CAN);
-            if (abilities != null) {
-                long own = abilities.version();
+            for (String reserved : List.of(ReservedKeys.CAN, ReservedKeys.PROTOCOL)) {
+                KeyMutation told = entries.get(reserved);
+                if (told == null) {
+                    continue;
+                }
+                long own = told.version();
                 maxVersion = without(own, maxVersion);
                 lastGcVersion = without(own, lastGcVersion);
                 Map<String, KeyMutation> others = new HashMap<>();
                 entries.forEach((key, entry) -> others.put(
                         key, new KeyMutation(key, entry.value(), without(own, entry.version()), entry.status())));
-                others.remove(ReservedKeys.CAN);
+                others.remove(reserved);
                 entries = others;
             }
         }

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.reconcile.Bucket;
+import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
@@ -13,6 +15,7 @@ import io.gossip.core.wire.DatagramDissector;
 import io.gossip.core.wire.Dissection;
 import io.gossip.core.wire.Malformed;
 import io.gossip.core.wire.MessageType;
+import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.eventbus.StatusName;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -68,7 +71,7 @@ public final class DatagramJson {
         json.put("typeCode", anatomy.type().code());
         json.put("type", name(anatomy.type()));
         if (anatomy.digest() != null) {
-            json.set("digest", digest(anatomy.digest()));
+            json.set("digest", digest(anatomy.digest(), anatomy.version()));
         }
         if (anatomy.clusterId() != null) {
             json.put("clusterId", anatomy.clusterId());
@@ -79,10 +82,11 @@ public final class DatagramJson {
         return json;
     }
 
-    private static ObjectNode digest(Dissection.DigestPart digest) {
+    private static ObjectNode digest(Dissection.DigestPart digest, ProtocolVersion version) {
         ObjectNode json = JSON.objectNode();
         if (digest.stream() == null) {
-            json.put("encoding", "plain").put("count", digest.entries().size());
+            json.put("encoding", version == ProtocolVersion.V2 ? "compact" : "plain")
+                    .put("count", digest.entries().size());
         } else {
             json.put("encoding", "blocks").set("stream", stream(digest.stream()));
         }
@@ -90,14 +94,65 @@ public final class DatagramJson {
         for (int i = 0; i < digest.entries().size(); i++) {
             entries.add(entry(digest.entries().entry(i)));
         }
+        Buckets buckets = digest.entries().buckets();
+        if (buckets != null) {
+            ArrayNode inOrder = json.put("asksBack", buckets.asksBack()).putArray("buckets");
+            buckets.inOrder().forEach(bucket -> inOrder.add(bucket(bucket)));
+        }
         return json.put("distinctNodes", digest.distinctNodes());
     }
 
+    /** Who is meant only a member can tell. */
+    private static ObjectNode bucket(Bucket bucket) {
+        ObjectNode json = JSON.objectNode()
+                .put("bits", bucket.range().bits())
+                .put("prefix", bucket.range().prefix());
+        if (bucket instanceof Bucket.Brief brief) {
+            form(json, "brief", brief.heartbeats().length, brief.check())
+                    .put("versionCheck", HEX.toHexDigits(brief.versionCheck()));
+            ArrayNode lowBits = json.putArray("heartbeatsLow");
+            for (int heartbeat : brief.heartbeats()) {
+                lowBits.add(heartbeat);
+            }
+        } else if (bucket instanceof Bucket.News news) {
+            ArrayNode lowBits = form(json, "news", news.members(), news.check()).putArray("heartbeatsLow");
+            int next = 0;
+            for (int i = 0; i < news.members(); i++) {
+                if ((news.told() >>> i & 1) == 0) {
+                    lowBits.addNull();
+                } else {
+                    lowBits.add((int) news.heartbeats()[next++]);
+                }
+            }
+        } else if (bucket instanceof Bucket.Numbers spelt) {
+            ArrayNode rows =
+                    form(json, "numbers", spelt.members(), spelt.check()).putArray("numbers");
+            long[] all = spelt.numbers();
+            for (int i = 0; i < all.length; i += 3) {
+                numbers(rows.addObject(), all[i], all[i + 1], all[i + 2]);
+            }
+        } else {
+            json.put("form", "names");
+        }
+        return json;
+    }
+
+    private static ObjectNode form(ObjectNode json, String form, int members, int check) {
+        return json.put("form", form).put("members", members).put("check", HEX.toHexDigits(check));
+    }
+
     private static ObjectNode entry(NodeDigest entry) {
-        return identity(JSON.objectNode(), entry.identity())
-                .put("heartbeat", Long.toUnsignedString(entry.heartbeat()))
-                .put("lastGcVersion", Long.toUnsignedString(entry.lastGcVersion()))
-                .put("maxVersion", Long.toUnsignedString(entry.maxVersion()));
+        return numbers(
+                identity(JSON.objectNode(), entry.identity()),
+                entry.heartbeat(),
+                entry.lastGcVersion(),
+                entry.maxVersion());
+    }
+
+    private static ObjectNode numbers(ObjectNode json, long heartbeat, long lastGcVersion, long maxVersion) {
+        return json.put("heartbeat", Long.toUnsignedString(heartbeat))
+                .put("lastGcVersion", Long.toUnsignedString(lastGcVersion))
+                .put("maxVersion", Long.toUnsignedString(maxVersion));
     }
 
     private static ObjectNode identity(ObjectNode json, NodeIdentity identity) {

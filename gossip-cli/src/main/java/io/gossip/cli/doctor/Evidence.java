@@ -31,7 +31,7 @@ public record Evidence(
      * @param self who it is
      * @param clusterId the cluster it is in
      * @param clock how its clock stands to that of the doctor
-     * @param protocolVersion in which it opens handshakes, {@code v0} or {@code v1}
+     * @param protocolVersion in which it opens handshakes, {@code v0} to {@code v2}
      * @param seedNodes their addresses
      * @param digest how long its digest is
      * @param condition how it is

@@ -133,9 +133,7 @@ final class NodeChecks {
     static void digest(Evidence evidence, Examination found) {
         DigestFill digest = evidence.node().digest();
         String advice = "use a shorter --dead-node-grace-period, shorter node ids"
-                + (evidence.node().protocolVersion().equals("v0")
-                        ? ", and --protocol v1 once all members read it"
-                        : "");
+                + (evidence.node().protocolVersion().equals("v0") ? ", and --protocol auto on all members" : "");
         if (digest.partial() > 0) {
             found.problem(
                     "the digest does not fit a datagram, " + digest.partial() + " messages had only a part of it",

@@ -163,7 +163,7 @@ public final class SimulateCommand implements Callable<Integer> {
         List<DetectionRow> rows = new ArrayList<>();
         long start = System.nanoTime();
         streams.out().print(DetectionReport.header());
-        new DetectionStudy(plan).run(study.event, row -> {
+        new DetectionStudy(plan, study.protocols().get(0)).run(study.event, row -> {
             rows.add(row);
             streams.out().print(DetectionReport.line(row));
             streams.out().flush();
@@ -187,7 +187,7 @@ public final class SimulateCommand implements Callable<Integer> {
         streams.out().print(ScaleRow.HEAD);
         for (int size : members) {
             for (int idBytes : study.nodeIdBytes) {
-                for (ProtocolVersion protocol : ProtocolVersion.values()) {
+                for (ProtocolVersion protocol : study.protocols()) {
                     ScaleRow row = measuring.measure(size, idBytes, protocol);
                     streams.out().print(row.markdown());
                     streams.out().flush();

@@ -2,6 +2,7 @@
 package io.gossip.cli.simulate;
 
 import io.gossip.core.detection.DetectorRule;
+import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.study.DetectionPlan;
 import io.gossip.simulator.study.Event;
 import io.gossip.transport.option.DurationText;
@@ -30,6 +31,13 @@ final class StudyOptions {
             description = "study: members (default: 10,30,100, for --scale-study 300 as well)")
     @Nullable
     List<Integer> members;
+
+    @Option(
+            names = "--protocol",
+            paramLabel = "VERSION",
+            description = "study: v0, v1 or v2 (default: v0, for --scale-study all in turn)")
+    @Nullable
+    ProtocolVersion protocol;
 
     @Option(
             names = "--node-id-bytes",
@@ -120,5 +128,9 @@ final class StudyOptions {
             }
             throw new TypeConversionException("expected crash, pause:DURATION or deaf:PERCENT, got '" + text + "'");
         }
+    }
+
+    List<ProtocolVersion> protocols() {
+        return protocol == null ? List.of(ProtocolVersion.values()) : List.of(protocol);
     }
 }

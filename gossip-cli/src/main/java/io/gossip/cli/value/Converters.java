@@ -2,12 +2,14 @@
 package io.gossip.cli.value;
 
 import io.gossip.core.detection.DetectorRule;
+import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.option.DurationText;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.TypedNumber;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
@@ -22,6 +24,7 @@ public final class Converters {
                 .registerConverter(HostPort.class, text -> convert(text, Converters::hostPort))
                 .registerConverter(Duration.class, text -> convert(text, DurationText::parse))
                 .registerConverter(DetectorRule.class, text -> convert(text, DetectorRule::of))
+                .registerConverter(ProtocolVersion.class, text -> convert(text, Converters::version))
                 .registerConverter(InitialKey.class, text -> convert(text, InitialKey::parse))
                 // Not Converters::truth: with two equal lambdas for an interface as old as picocli's, JDK 17 dies when
                 // it archives the loaded classes.
@@ -40,6 +43,13 @@ public final class Converters {
     /** {@return the text of an option as JSON holds it, not yet checked for bounds: all that is wrong is told at once} */
     public static Object json(Form<?> form, String text) {
         return convert(text, form::typed);
+    }
+
+    private static ProtocolVersion version(String text) {
+        return Arrays.stream(ProtocolVersion.values())
+                .filter(version -> version.name().equalsIgnoreCase(text))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException("expected v0, v1 or v2, got '" + text + "'"));
     }
 
     private static Boolean truth(String text) {

@@ -10,7 +10,10 @@ import io.gossip.core.reconcile.Digest;
 import io.gossip.core.report.Effects;
 import io.gossip.core.trust.Solicited;
 import io.gossip.core.trust.SourceTrust;
+import io.gossip.core.wire.ProtocolVersion;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -34,20 +37,24 @@ final class CatchUp {
     private final Outgoing outgoing;
     private final Effects effects;
     private final Solicited solicited;
-    private final Initiation initiation;
+
     private final Set<GossipAddress> unanswered = new LinkedHashSet<>();
+
+    /** What peers showed in this round whose delta comes in the ACK that ends a handshake of version 2. */
+    private final Map<GossipAddress, Digest> shown = new HashMap<>();
+
     private int leftThisRound;
 
-    CatchUp(Members members, Outgoing outgoing, Effects effects, Solicited solicited, Initiation initiation) {
+    CatchUp(Members members, Outgoing outgoing, Effects effects, Solicited solicited) {
         this.members = members;
         this.outgoing = outgoing;
         this.effects = effects;
         this.solicited = solicited;
-        this.initiation = initiation;
     }
 
     void roundBegins() {
         leftThisRound = MOST_PER_ROUND;
+        shown.clear();
     }
 
     /** Takes note of a SYN that we sent. */
@@ -60,7 +67,7 @@ final class CatchUp {
     }
 
     /** Takes note of a SYN-ACK and of whether it brought entries that were new; asks again if there is more. */
-    void answered(GossipAddress source, Digest digest, boolean broughtNews, long nowNanos) {
+    void answered(GossipAddress source, ProtocolVersion version, Digest digest, boolean broughtNews, long nowNanos) {
         boolean ours = unanswered.remove(source);
         if (!ours || !broughtNews || leftThisRound == 0 || members.trust.of(source) != SourceTrust.Level.VOUCHES) {
             return;
@@ -69,8 +76,22 @@ final class CatchUp {
             leftThisRound--;
             asked(source);
             solicited.asked(source, nowNanos);
-            effects.send(new Effect.Send(
-                    outgoing.syn(initiation.towards(source)), source, Effect.Purpose.LIVE, DatagramType.SYN));
+            effects.send(new Effect.Send(outgoing.syn(version), source, Effect.Purpose.LIVE, DatagramType.SYN));
+        }
+    }
+
+    /** Takes note of a SYN-ACK that we answered with one of our own; the digest is kept. */
+    void answeredBack(GossipAddress source, Digest digest) {
+        if (unanswered.contains(source) && shown.size() < MOST_PER_ROUND) {
+            shown.put(source, digest);
+        }
+    }
+
+    /** Takes note of an ACK in version 2, and of whether it brought entries that were new; asks again if there is more. */
+    void ended(GossipAddress source, boolean broughtNews, long nowNanos) {
+        Digest digest = shown.remove(source);
+        if (digest != null) {
+            answered(source, ProtocolVersion.V2, digest, broughtNews, nowNanos);
         }
     }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
+import io.gossip.core.compact.Reading;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.life.Members;
@@ -30,6 +31,7 @@ final class DigestIntake {
     private record Speaker(
             GossipAddress address,
             Digest digest,
+            @Nullable Reading reading,
             SourceTrust.Level level,
             long nowNanos,
             long listenedNanos,
@@ -56,8 +58,8 @@ final class DigestIntake {
         return (int) Math.max(1, Math.min(1_000_000, (1 + 3 * config.fanout()) * roundsPerSecond));
     }
 
-    /** Reads the entries from last to first, because the last of two about one identity counts. */
-    void take(Digest digest, GossipAddress source, long nowNanos) {
+    /** Takes in a digest; {@code reading} is what its buckets tell beside it, null before version 2. */
+    void take(Digest digest, @Nullable Reading reading, GossipAddress source, long nowNanos) {
         members.index.digestBegins();
         SourceTrust.Level level = members.trust.of(source);
         if (level == SourceTrust.Level.VOUCHES) {
@@ -66,10 +68,31 @@ final class DigestIntake {
         var speaker = new Speaker(
                 source,
                 digest,
+                reading,
                 level,
                 nowNanos,
                 members.hearing.listenedNanos(nowNanos),
                 usualPerSecond(members.config()));
+        if (reading != null) {
+            takeBuckets(reading, speaker); // first: whom an entry introduces may get the slot of a stranger
+        }
+        takeEntries(digest, speaker);
+    }
+
+    private void takeBuckets(Reading reading, Speaker speaker) {
+        for (int i = 0; i < reading.heard(); i++) {
+            hear(reading.slot(i), reading.heartbeat(i), speaker);
+        }
+        if (speaker.level() == SourceTrust.Level.VOUCHES) {
+            if (reading.showsOwnVersion()) {
+                receipts.heard(speaker.address(), members.self.maxVersion());
+            }
+            ownState.heardOfSelf(reading.ownHeartbeat(), 0, 0, speaker.nowNanos());
+        }
+    }
+
+    /** From last to first, because the last of two about one identity counts. */
+    private void takeEntries(Digest digest, Speaker speaker) {
         NodeIdentity self = members.self.identity();
         boolean selfSeen = false;
         for (int i = digest.size() - 1; i >= 0; i--) {
@@ -79,10 +102,11 @@ final class DigestIntake {
                 hear(slot, digest.heartbeat(i), speaker);
             } else if (!identity.equals(self)) {
                 meet(identity, digest.heartbeat(i), speaker);
-            } else if (level == SourceTrust.Level.VOUCHES && !selfSeen) {
+            } else if (speaker.level() == SourceTrust.Level.VOUCHES && !selfSeen) {
                 selfSeen = true;
-                receipts.heard(source, digest.maxVersion(i));
-                ownState.heardOfSelf(digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i), nowNanos);
+                receipts.heard(speaker.address(), digest.maxVersion(i));
+                ownState.heardOfSelf(
+                        digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i), speaker.nowNanos());
             }
         }
     }
@@ -194,14 +218,24 @@ final class DigestIntake {
     private boolean isVoiceOf(Member gone, Speaker speaker) {
         Digest digest = speaker.digest();
         for (int i = 0; i < digest.size(); i++) {
-            NodeIdentity named = digest.identity(i);
-            if (named.gossipAddress().equals(speaker.address())
-                    && !named.equals(gone.identity())
-                    && !endedBefore(gone, members.find(named))) {
+            if (isSuccessor(digest.identity(i), gone)) {
                 return false;
             }
         }
-        return gone.identity().gossipAddress().equals(speaker.address());
+        Reading reading = speaker.reading();
+        for (int i = 0; reading != null && i < reading.heard(); i++) {
+            if (isSuccessor(reading.identity(i), gone)) {
+                return false;
+            }
+        }
+        return (reading == null || reading.includesSender())
+                && gone.identity().gossipAddress().equals(speaker.address());
+    }
+
+    private boolean isSuccessor(NodeIdentity named, Member gone) {
+        return named.gossipAddress().equals(gone.identity().gossipAddress())
+                && !named.equals(gone.identity())
+                && !endedBefore(gone, members.find(named));
     }
 
     private static boolean endedBefore(Member gone, @Nullable Member other) {

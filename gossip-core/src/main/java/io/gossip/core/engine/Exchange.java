@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
+import io.gossip.core.compact.Reading;
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.life.Members;
 import io.gossip.core.message.Message;
 import io.gossip.core.outgoing.Outgoing;
+import io.gossip.core.reconcile.Delta;
+import io.gossip.core.reconcile.Digest;
 import io.gossip.core.report.Counters;
 import io.gossip.core.report.Effects;
 import io.gossip.core.report.RecentAddresses;
@@ -13,6 +16,7 @@ import io.gossip.core.trust.ReplyLimit;
 import io.gossip.core.trust.Solicited;
 import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.ProtocolVersion;
+import org.jspecify.annotations.Nullable;
 
 /** The handshake: what a message does here, and the answer to it. */
 final class Exchange {
@@ -66,7 +70,10 @@ final class Exchange {
         } else if (message instanceof Message.Ack ack) {
             counters.received(DatagramType.ACK, requestBytes);
             if (solicited.permits(source, nowNanos)) {
-                deltas.take(ack.delta(), source, nowNanos);
+                boolean broughtNews = take(ack.delta(), source, nowNanos);
+                if (envelope.version() == ProtocolVersion.V2) {
+                    catchUp.ended(source, broughtNews, nowNanos);
+                }
             }
         } else if (message instanceof Message.BadCluster) {
             counters.received(DatagramType.BAD_CLUSTER, requestBytes);
@@ -91,9 +98,11 @@ final class Exchange {
         }
         counters.answered = true;
         initiation.heard(version, source);
-        digests.take(syn.digest(), source, nowNanos);
+        Reading reading = take(syn.digest(), version, source, nowNanos);
         int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
-        byte[] answer = outgoing.synAck(version, syn.digest(), source, most);
+        byte[] answer = reading == null
+                ? outgoing.synAck(version, syn.digest(), source, most)
+                : outgoing.compactSynAck(reading, source, most);
         if (answer == null) {
             counters.repliesLimited++;
             return;
@@ -132,17 +141,42 @@ final class Exchange {
         }
         counters.answered = true;
         initiation.heard(version, source);
-        digests.take(synAck.digest(), source, nowNanos);
-        long appliedBefore = counters.deltaEntriesApplied;
-        deltas.take(synAck.delta(), source, nowNanos);
+        Reading reading = take(synAck.digest(), version, source, nowNanos);
+        boolean broughtNews = take(synAck.delta(), source, nowNanos);
+        Digest shown = reading == null ? synAck.digest() : reading.numbered();
         int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
-        byte[] answer = outgoing.ack(version, synAck.digest(), source, most);
+        byte[] back = reading != null && reading.asksBack() ? outgoing.compactSynAckBack(reading, source, most) : null;
+        if (back != null) {
+            charge(back.length, requestBytes, most, source, nowNanos);
+            reply(back, DatagramType.SYN_ACK, source, nowNanos);
+            catchUp.answeredBack(source, shown);
+            return;
+        }
+        byte[] answer = reading == null
+                ? outgoing.ack(version, shown, source, most)
+                : outgoing.compactAck(reading, source, most);
         charge(answer.length, requestBytes, most, source, nowNanos);
         // Nobody waits for an empty one, and a third of all datagrams would be such.
         if (!outgoing.toldNothing() || members.config().pushPause().isZero()) {
             reply(answer, DatagramType.ACK, source, nowNanos);
         }
-        catchUp.answered(source, synAck.digest(), counters.deltaEntriesApplied > appliedBefore, nowNanos);
+        catchUp.answered(source, version, shown, broughtNews, nowNanos);
+    }
+
+    /** Returns how it was read if it is of version 2. */
+    private @Nullable Reading take(Digest digest, ProtocolVersion version, GossipAddress source, long nowNanos) {
+        Reading reading = version == ProtocolVersion.V2 ? outgoing.read(digest) : null;
+        digests.take(reading == null ? digest : reading.numbered(), reading, source, nowNanos);
+        return reading;
+    }
+
+    /** Returns whether it brought entries that were new. */
+    private boolean take(Delta delta, GossipAddress source, long nowNanos) {
+        long appliedBefore = counters.deltaEntriesApplied;
+        if (!delta.isEmpty()) {
+            deltas.take(delta, source, nowNanos);
+        }
+        return counters.deltaEntriesApplied > appliedBefore;
     }
 
     private void charge(int answerBytes, int requestBytes, int most, GossipAddress source, long nowNanos) {

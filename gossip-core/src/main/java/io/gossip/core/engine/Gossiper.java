@@ -18,6 +18,7 @@ import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.Malformed;
 import io.gossip.core.wire.MessageCodec;
+import io.gossip.core.wire.ProtocolVersion;
 import java.security.KeyPair;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +99,7 @@ public final class Gossiper {
         this.push = new Push(members, outgoing, initiation, effects, random);
         this.receipts = new Receipts(members, outgoing, initiation, push, effects);
         this.ownState = new OwnState(members::config, members.self, effects, counters, push);
-        CatchUp catchUp = new CatchUp(members, outgoing, effects, solicited, initiation);
+        CatchUp catchUp = new CatchUp(members, outgoing, effects, solicited);
         this.exchange = new Exchange(
                 members,
                 new DigestIntake(members, admission, ownState, counters, effects, receipts),
@@ -126,6 +127,7 @@ public final class Gossiper {
         this.signature = new OwnSignature(members, effects, identityKey, ownState::written);
         this.beliefs = new Beliefs(members, effects);
         initialKeyValues.forEach((key, value) -> ownState.set(key, value, nowNanos));
+        announceVersions(nowNanos);
         signature.renew(nowNanos);
         ownState.beat();
         effects.drain(); // nobody could have read what these changes replace
@@ -240,8 +242,16 @@ public final class Gossiper {
         }
         members.reconfigure(wanted, nowNanos);
         beliefs.reconfigured(nowNanos);
+        announceVersions(nowNanos);
         if (members.self.get(ReservedKeys.CAN) != null) {
             ownState.setReserved(ReservedKeys.CAN, Optional.of(wanted.abilities()), nowNanos);
+        }
+    }
+
+    // With any other choice it is left to the shell, and an engine by itself writes no key.
+    private void announceVersions(long nowNanos) {
+        if (config().protocolVersion() == ProtocolChoice.V2) {
+            ownState.setReserved(ReservedKeys.PROTOCOL, Optional.of(ProtocolVersion.codes()), nowNanos);
         }
     }
 

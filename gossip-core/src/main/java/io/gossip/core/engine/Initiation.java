@@ -4,28 +4,26 @@ package io.gossip.core.engine;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.life.Members;
 import io.gossip.core.member.Member;
-import io.gossip.core.state.VersionedValue;
+import io.gossip.core.state.NodeState;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * In which version handshakes are opened ({@link ProtocolChoice}).
  *
- * <p>Answers come in the version of the question, so who answers a SYN in V1, or sends one, reads V1. Members of this
- * project also say so themselves in {@link ReservedKeys#PROTOCOL}. About the others we ask: now and then one live member
- * gets a SYN in V1 <i>besides</i> those of the round, which stay in V0, so nothing is lost by a question that is not
- * understood. Each unanswered one doubles the time to the next to the same member.
- *
- * <p>What was heard lapses unless it is heard again, as it is from everyone who reads V1 once all SYNs are in V1: a
+ * <p>Members of this project announce what they read in {@link ReservedKeys#PROTOCOL}. Whether the others read V1 we ask: now and
+ * then one of them gets a SYN in V1 <i>besides</i> those of the round, so nothing is lost by a question that is not understood.
+ * Each unanswered one doubles the time to the next to the same member. What was heard lapses unless it is heard again: a
  * datagram in V1 with a forged source does not keep us from a member that reads V0 only for ever.
  *
- * <p>What is known belongs to an identity: another generation at the same address may be another program. Whoever is not
- * live, or not known at all, gets V0, for that is how they can come back.
+ * <p>What is known belongs to an identity: where nobody is live, any program may be. Such an address is asked in V2 and V0 by
+ * turns. Everybody reads V0, but its digest has no room for a large cluster.
  */
 final class Initiation {
     private static final int FIRST_PAUSE_ROUNDS = 2;
@@ -36,10 +34,25 @@ final class Initiation {
 
     private static final int BELIEF_ROUNDS_PER_MEMBER = 4;
 
+    /** Until then most of those that announce nothing are members whose keys have not arrived. */
+    private static final int JOINING_ROUNDS = 10;
+
     private final Members members;
-    private final Map<GossipAddress, List<Member>> live = new HashMap<>();
+
+    /** A live member if there is one at the address. */
+    private final Map<GossipAddress, Member> byAddress = new HashMap<>();
+
+    /** The live members that announce nothing: only they are looked at in each round. */
+    private final List<Member> unannounced = new ArrayList<>();
+
+    /** Where nobody is live, and the last SYN was one in V2 that has not been answered. */
+    private final Set<GossipAddress> askedInV2 = new HashSet<>();
+
     private long peersVersion = -1;
-    private boolean everyoneReadsV1;
+    private boolean announcesV2;
+    private boolean isAlone = true;
+    private ProtocolVersion leastAnnounced = ProtocolVersion.V2;
+    private ProtocolVersion readByAll = ProtocolVersion.V2;
     private long round;
 
     Initiation(Members members) {
@@ -50,50 +63,82 @@ final class Initiation {
         return members.config().protocolVersion();
     }
 
-    /** The version for the SYNs to live members. */
+    /** The version that was chosen; where each peer gets its own, the lowest that a live member gets. */
     ProtocolVersion version() {
+        return forReaderOf(isAlone && choice() != ProtocolChoice.V2 ? ProtocolVersion.V0 : readByAll);
+    }
+
+    /** The version for a message that is sent once, and has to be understood by whoever is at the address. */
+    ProtocolVersion towards(GossipAddress target) {
+        Member member = byAddress.get(target);
+        return forReaderOf(
+                member != null && (member.isLive() || !member.everLive) ? readBy(member) : ProtocolVersion.V0);
+    }
+
+    /** The version for a SYN of a round, which more will follow. */
+    ProtocolVersion inTurn(GossipAddress target) {
+        Member member = byAddress.get(target);
+        if (member != null && member.isLive()) {
+            return forReaderOf(readBy(member));
+        }
+        boolean mayReadV2 = member == null || member.node.maxVersion() == 0 || readBy(member) == ProtocolVersion.V2;
+        if (!mayReadV2 || forReaderOf(ProtocolVersion.V2) != ProtocolVersion.V2 || askedInV2.remove(target)) {
+            return forReaderOf(ProtocolVersion.V0);
+        }
+        askedInV2.add(target);
+        return ProtocolVersion.V2;
+    }
+
+    private ProtocolVersion forReaderOf(ProtocolVersion best) {
         return switch (choice()) {
             case V0 -> ProtocolVersion.V0;
             case V1 -> ProtocolVersion.V1;
-            case AUTO -> everyoneReadsV1 ? ProtocolVersion.V1 : ProtocolVersion.V0;
+            case V2 -> best == ProtocolVersion.V2 ? best : ProtocolVersion.V0;
+            case AUTO -> announcesV2 ? best : lower(best, ProtocolVersion.V1);
         };
-    }
-
-    /** The version for a SYN to an address, whoever is there. */
-    ProtocolVersion towards(GossipAddress target) {
-        return choice() == ProtocolChoice.AUTO && !live.containsKey(target) ? ProtocolVersion.V0 : version();
     }
 
     /** Takes note of the version in which somebody spoke to us. */
     void heard(ProtocolVersion version, GossipAddress source) {
-        if (choice() == ProtocolChoice.AUTO && version == ProtocolVersion.V1) {
-            long until = round + Math.max(SHORTEST_BELIEF_ROUNDS, BELIEF_ROUNDS_PER_MEMBER * (long) live.size());
-            live.getOrDefault(source, List.of()).forEach(member -> member.readsV1UntilRound = until);
+        if (version == ProtocolVersion.V2 && !askedInV2.isEmpty()) {
+            askedInV2.remove(source);
+        }
+        Member member = version == ProtocolVersion.V1 ? byAddress.get(source) : null;
+        if (member != null && member.isLive()) {
+            member.readsV1UntilRound =
+                    round + Math.max(SHORTEST_BELIEF_ROUNDS, BELIEF_ROUNDS_PER_MEMBER * (long) byAddress.size());
         }
     }
 
     /** Decides for this round; whom to ask in V1 besides, null for nobody. */
     @Nullable
     GossipAddress roundBegins() {
-        if (choice() != ProtocolChoice.AUTO) {
+        if (choice() == ProtocolChoice.V0 || choice() == ProtocolChoice.V1) {
             return null;
         }
         round++;
+        announcesV2 = announcesV2 || announcedIn(members.self) == ProtocolVersion.V2;
         if (peersVersion != members.peersVersion()) {
             peersVersion = members.peersVersion();
-            collectLive();
+            collect();
         }
-        everyoneReadsV1 = !live.isEmpty();
+        if (askedInV2.size() > byAddress.size() + members.config().maxMembers()) {
+            askedInV2.clear(); // mostly addresses that nobody writes to any more
+        }
+        unannounced.removeIf(this::announces);
+        readByAll = leastAnnounced;
         Member due = null;
-        for (List<Member> there : live.values()) {
-            for (Member member : there) {
-                if (!readsV1(member)) {
-                    everyoneReadsV1 = false;
-                    due = isDue(member) && (due == null || isBefore(member, due)) ? member : due;
-                }
+        for (Member member : unannounced) {
+            ProtocolVersion best = readBy(member);
+            readByAll = lower(readByAll, best);
+            if (best == ProtocolVersion.V0
+                    && member.askAgainInRound <= round
+                    && (due == null || member.askAgainInRound < due.askAgainInRound)) {
+                due = member;
             }
         }
-        return due == null ? null : ask(due);
+        boolean asks = choice() == ProtocolChoice.AUTO && (!announcesV2 || round > JOINING_ROUNDS);
+        return asks && due != null ? ask(due) : null;
     }
 
     private GossipAddress ask(Member member) {
@@ -102,38 +147,59 @@ final class Initiation {
         return member.identity().gossipAddress();
     }
 
-    private boolean isDue(Member member) {
-        return member.askAgainInRound <= round;
-    }
-
-    // Who has waited longest; of those, an order that does not change from run to run.
-    private static boolean isBefore(Member left, Member right) {
-        return left.askAgainInRound != right.askAgainInRound
-                ? left.askAgainInRound < right.askAgainInRound
-                : left.identity().compareTo(right.identity()) < 0;
-    }
-
-    private boolean readsV1(Member member) {
-        return member.readsV1UntilRound > round || saysSo(member);
-    }
-
-    private static boolean saysSo(Member member) {
-        VersionedValue value = member.node.get(ReservedKeys.PROTOCOL);
-        String said = value == null || value.isDeleted() ? "" : value.value();
-        if (!said.equals(member.protocolRead)) {
-            member.protocolRead = said;
-            member.saysV1 = Arrays.asList(said.split(",", -1)).contains(Integer.toString(ProtocolVersion.V1.code()));
+    /** Whether a live member has announced its versions by now; takes them into account if so. */
+    private boolean announces(Member member) {
+        ProtocolVersion best = readBy(member);
+        if (member.announced == null) {
+            return false;
         }
-        return member.saysV1;
+        leastAnnounced = lower(leastAnnounced, best);
+        return true;
     }
 
-    private void collectLive() {
-        live.clear();
+    // What a program reads does not change while it runs, so its key is read once.
+    private ProtocolVersion readBy(Member member) {
+        if (member.announced == null) {
+            member.announced = announcedIn(member.node);
+        }
+        if (member.announced != null) {
+            return member.announced;
+        }
+        return member.readsV1UntilRound > round ? ProtocolVersion.V1 : ProtocolVersion.V0;
+    }
+
+    /** The best version beyond V0 that a state names; null for none. */
+    private static @Nullable ProtocolVersion announcedIn(NodeState node) {
+        List<String> codes =
+                List.of(node.value(ReservedKeys.PROTOCOL).orElse("").split(",", -1));
+        return codes.contains("2") ? ProtocolVersion.V2 : codes.contains("1") ? ProtocolVersion.V1 : null;
+    }
+
+    private static ProtocolVersion lower(ProtocolVersion left, ProtocolVersion right) {
+        return left.code() < right.code() ? left : right;
+    }
+
+    private void collect() {
+        byAddress.clear();
+        unannounced.clear();
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
-            if (member.isLive() && !member.unlisted && members.canBeElsewhere(address)) {
-                live.computeIfAbsent(address, there -> new ArrayList<>(1)).add(member);
+            if (!member.unlisted && members.canBeElsewhere(address)) {
+                byAddress.merge(address, member, this::decisive);
+                if (member.isLive()) {
+                    unannounced.add(member);
+                }
             }
         }
+        isAlone = unannounced.isEmpty();
+        leastAnnounced = ProtocolVersion.V2;
+    }
+
+    /** Of two at one address the live one; else the one that reads less. */
+    private Member decisive(Member one, Member other) {
+        if (one.isLive() != other.isLive()) {
+            return one.isLive() ? one : other;
+        }
+        return readBy(one).code() < readBy(other).code() ? one : other;
     }
 }

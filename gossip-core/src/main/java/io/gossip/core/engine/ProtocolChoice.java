@@ -12,19 +12,22 @@ public enum ProtocolChoice {
     /** Always in V1. */
     V1,
 
-    /** In V1 while every live member is known to read it, else in V0. */
-    AUTO;
+    /** With each peer in the best version that it reads; V2 if both announce it in {@link ReservedKeys#PROTOCOL}. */
+    AUTO,
+    /** In V2 with each peer that announces it, in V0 with the others. */
+    V2;
 
-    /** {@return the choice's name in options and files: {@code v0}, {@code v1}, {@code auto}} */
+    /** {@return the choice's name in options and files: {@code v0}, {@code v1}, {@code v2}, {@code auto}} */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The choice that is always one version. */
+    /** The choice that is named after a version. */
     public static ProtocolChoice always(ProtocolVersion version) {
         return switch (version) {
             case V0 -> V0;
             case V1 -> V1;
+            case V2 -> V2;
         };
     }
 }

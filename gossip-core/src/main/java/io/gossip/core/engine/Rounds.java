@@ -20,8 +20,10 @@ import io.gossip.core.trust.Solicited;
 import io.gossip.core.trust.StateBounds;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -66,6 +68,9 @@ final class Rounds {
     private final CatchUp catchUp;
     private final RandomGenerator random;
     private final PeerSelector selector = new PeerSelector();
+    /** Nothing changes between the SYNs of one round. */
+    private final Map<ProtocolVersion, byte[]> syns = new EnumMap<>(ProtocolVersion.class);
+
     private Set<GossipAddress> seedNodes = Set.of();
     private @Nullable Peers peers;
     private long peersVersion;
@@ -121,12 +126,13 @@ final class Rounds {
         ownState.beat();
         collectExpired(nowNanos);
         GossipAddress reader = initiation.roundBegins();
+        syns.clear();
         sendSyns(targets, nowNanos);
         if (isQuick() && isOneOfFewNewcomers()) {
             greetOlderMembers(targets.live(), nowNanos);
         }
         if (reader != null) {
-            send(outgoing.syn(ProtocolVersion.V1), reader, Effect.Purpose.LIVE, nowNanos);
+            send(syn(ProtocolVersion.V1), reader, Effect.Purpose.LIVE, nowNanos);
         }
         judge(nowNanos);
         admission.sweep(nowNanos);
@@ -173,9 +179,9 @@ final class Rounds {
     /** Says goodbye to as many members as a round would reach. */
     void farewell(long nowNanos) {
         PeerSelection targets = selector.select(peers(), members.config().fanout(), random);
-        byte[] syn = outgoing.syn(initiation.version());
+        syns.clear();
         for (GossipAddress target : targets.live()) {
-            send(syn, target, Effect.Purpose.FAREWELL, nowNanos);
+            send(syn(initiation.towards(target)), target, Effect.Purpose.FAREWELL, nowNanos);
         }
     }
 
@@ -206,25 +212,22 @@ final class Rounds {
     }
 
     private void sendSyns(PeerSelection targets, long nowNanos) {
-        if (targets.live().isEmpty() && targets.dead() == null && targets.seed() == null) {
-            return;
-        }
-        byte[] syn = outgoing.syn(initiation.version()); // nothing changes between the SYNs of one round
+
         for (GossipAddress target : targets.live()) {
-            send(syn, target, Effect.Purpose.LIVE, nowNanos);
+            sendInTurn(target, Effect.Purpose.LIVE, nowNanos);
         }
         for (Member suspect : suspects.toAsk()) {
             GossipAddress target = suspect.identity().gossipAddress();
             boolean reachable = suspect.isLive() && members.canBeElsewhere(target);
             if (reachable && !targets.live().contains(target)) {
-                send(syn, target, Effect.Purpose.LIVE, nowNanos);
+                sendInTurn(target, Effect.Purpose.LIVE, nowNanos);
             }
         }
         if (targets.dead() != null) {
-            send(synFor(targets.dead(), syn), targets.dead(), Effect.Purpose.DEAD, nowNanos);
+            sendInTurn(targets.dead(), Effect.Purpose.DEAD, nowNanos);
         }
         if (targets.seed() != null) {
-            send(synFor(targets.seed(), syn), targets.seed(), Effect.Purpose.SEED, nowNanos);
+            sendInTurn(targets.seed(), Effect.Purpose.SEED, nowNanos);
         }
     }
 
@@ -233,7 +236,7 @@ final class Rounds {
      * started with us are met in the rounds, so that a whole cluster may start at once.
      */
     private void greetOlderMembers(List<GossipAddress> written, long nowNanos) {
-        byte[] syn = null;
+
         int left = MOST_GREETED_PER_ROUND;
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
@@ -242,16 +245,18 @@ final class Rounds {
                 member.greeted = true;
                 if (!written.contains(address)) {
                     left--;
-                    syn = syn == null ? outgoing.syn(initiation.version()) : syn;
-                    send(synFor(address, syn), address, Effect.Purpose.LIVE, nowNanos);
+                    send(syn(initiation.towards(address)), address, Effect.Purpose.LIVE, nowNanos);
                 }
             }
         }
     }
 
-    private byte[] synFor(GossipAddress target, byte[] ofTheRound) {
-        ProtocolVersion version = initiation.towards(target);
-        return version == initiation.version() ? ofTheRound : outgoing.syn(version);
+    private void sendInTurn(GossipAddress target, Effect.Purpose purpose, long nowNanos) {
+        send(syn(initiation.inTurn(target)), target, purpose, nowNanos);
+    }
+
+    private byte[] syn(ProtocolVersion version) {
+        return syns.computeIfAbsent(version, outgoing::syn);
     }
 
     private void send(byte[] syn, GossipAddress target, Effect.Purpose purpose, long nowNanos) {

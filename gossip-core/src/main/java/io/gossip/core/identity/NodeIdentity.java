@@ -22,6 +22,7 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
     private final GossipAddress gossipAddress;
     private final byte[] wireForm;
     private final int hash;
+    private final long fingerprint;
 
     /**
      * An identity from its parts.
@@ -40,6 +41,7 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
         this.gossipAddress = gossipAddress;
         this.wireForm = IdentityWireForm.write(nodeId, generation, gossipAddress, MAX_NODE_ID_BYTES);
         this.hash = IdentityWireForm.hash(wireForm, 0, wireForm.length);
+        this.fingerprint = Fingerprints.of(wireForm);
     }
 
     /** {@return the name of the member; may be empty} */
@@ -55,6 +57,11 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
     /** {@return the address other members use to reach this one} */
     public GossipAddress gossipAddress() {
         return gossipAddress;
+    }
+
+    /** {@return a hash of the wire form that is the same on every machine; it stands for the identity in protocol version 2} */
+    public long fingerprint() {
+        return fingerprint;
     }
 
     /** {@return the length of the wire form in bytes} */

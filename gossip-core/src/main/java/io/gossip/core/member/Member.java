@@ -5,6 +5,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeState;
+import io.gossip.core.wire.ProtocolVersion;
 import org.jspecify.annotations.Nullable;
 
 /** What the engine keeps of another member beside its node state: is it alive, how do we know it, may we pass it on. */
@@ -64,10 +65,9 @@ public final class Member {
     /** Up to when it counts as a reader of protocol V1 because it was heard to speak it; see {@code Initiation}. */
     public long readsV1UntilRound;
 
-    /** What {@link ReservedKeys#PROTOCOL} said when it was read last, and whether V1 is in it. */
-    public String protocolRead = "";
+    /** The best version that it announces in {@link ReservedKeys#PROTOCOL}; null as long as none is known. */
+    public @Nullable ProtocolVersion announced;
 
-    public boolean saysV1;
     private String abilitiesRead = "";
     private Abilities abilities = Abilities.NONE;
     /** The round from which on it may be asked again whether it does, and how long that was put off. */

@@ -127,6 +127,18 @@ public final class MemberIndex {
         return inOrder;
     }
 
+    /** The states of those whom our digest tells of, ourselves among them, in identity order; a new list. */
+    public List<NodeState> inDigest() {
+        List<NodeState> included = new ArrayList<>(size() + 1);
+        for (NodeState node : cluster.inOrder()) {
+            Member member = node.slot() < bySlot.length ? bySlot[node.slot()] : null;
+            if (member == null || member.isInDigest()) {
+                included.add(node);
+            }
+        }
+        return included;
+    }
+
     private List<Member> sorted() {
         List<Member> sorted = new ArrayList<>(byIdentity.size());
         List<NodeIdentity> all = cluster.inOrder().identities();

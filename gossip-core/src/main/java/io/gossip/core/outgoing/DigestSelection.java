@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.outgoing;
 
+import io.gossip.core.identity.Fingerprints;
 import io.gossip.core.life.Members;
 import io.gossip.core.member.Member;
 import io.gossip.core.state.NodeStates;
@@ -70,7 +71,7 @@ public final class DigestSelection {
                 selfAt = at;
                 continue;
             }
-            long lot = mix(salt + at);
+            long lot = Fingerprints.mix(salt + at); // one random number serves all positions
             boolean drawn = (lot >>> 48) < drawnBelow;
             long rank = drawn ? DRAWN << CLASS_SHIFT : classAndAge(member, answering, nowNanos);
             ranks[size++] = rank | (lot & ((1 << LOT_BITS) - 1)) << POSITION_BITS | at;
@@ -98,13 +99,6 @@ public final class DigestSelection {
 
     private static long age(long nanos) {
         return Math.min(MOST_AGE, Math.max(0, nanos) >>> AGE_UNIT_BITS);
-    }
-
-    // The finisher of SplitMix64: one random number serves all positions.
-    private static long mix(long value) {
-        long mixed = (value ^ value >>> 30) * 0xbf58476d1ce4e5b9L;
-        mixed = (mixed ^ mixed >>> 27) * 0x94d049bb133111ebL;
-        return mixed ^ mixed >>> 31;
     }
 
     /** How many there are beside ourselves. */

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.outgoing;
 
+import io.gossip.core.bytes.WireNumbers;
+import io.gossip.core.compact.CompactDigests;
+import io.gossip.core.compact.Reading;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.life.Members;
@@ -32,6 +35,7 @@ public final class Outgoing {
     private final RandomGenerator random;
     private final DatagramWriter writer;
     private final OwnDigest digest;
+    private final CompactDigests compact;
     private final DeltaBuilder deltas = new DeltaBuilder();
     private final DeltaStanding standing;
     private boolean partialDigest;
@@ -43,13 +47,20 @@ public final class Outgoing {
         this.random = random;
         this.writer = new DatagramWriter(members.config().maxDatagramBytes());
         this.digest = new OwnDigest(members, effects, counters, random);
+        this.compact = new CompactDigests(members, effects, counters, random);
         this.standing = new DeltaStanding(members, counters);
     }
 
     public byte[] syn(ProtocolVersion version) {
         int clusterIdBytes = 2 + Utf8.length(members.config().clusterId());
         writer.begin(version, MessageType.SYN);
-        digest.write(writer, version, members.config().maxDatagramBytes(), clusterIdBytes, false, List.of());
+        if (version == ProtocolVersion.V2) {
+            writer.compactDigest(
+                    compact.question(members.config().maxDatagramBytes() - writer.length() - clusterIdBytes));
+            counters.digestBytes = writer.digestBytes();
+        } else {
+            digest.write(writer, version, members.config().maxDatagramBytes(), clusterIdBytes, false, List.of());
+        }
         writer.clusterId(members.config().clusterId());
         return writer.finish();
     }
@@ -73,12 +84,56 @@ public final class Outgoing {
         return writer.finish();
     }
 
+    /** Reads a digest of version 2 with what our own is made from. */
+    public Reading read(Digest peer) {
+        return compact.read(peer);
+    }
+
+    /** Answers a SYN of version 2 in at most {@code maxBytes}; null if not even our own digest entry fits. */
+    public byte @Nullable [] compactSynAck(Reading syn, GossipAddress target, int maxBytes) {
+        Digest own = compact.answer(syn, target, digestRoom(maxBytes));
+        return own == null ? null : compactAnswer(own, syn, target, maxBytes);
+    }
+
+    /** Answers a SYN-ACK of version 2 that asked back with another one; null if an ACK will do. */
+    public byte @Nullable [] compactSynAckBack(Reading synAck, GossipAddress target, int maxBytes) {
+        Digest own = compact.answerBack(synAck, target, digestRoom(maxBytes));
+        return own == null ? null : compactAnswer(own, synAck, target, maxBytes);
+    }
+
+    public byte[] compactAck(Reading synAck, GossipAddress target, int maxBytes) {
+        return compactAnswer(null, synAck, target, maxBytes);
+    }
+
+    private static int digestRoom(int maxBytes) {
+        return maxBytes - WireNumbers.HEADER_BYTES - EMPTY_DELTA_BYTES;
+    }
+
+    private byte[] compactAnswer(@Nullable Digest own, Reading peer, GossipAddress target, int maxBytes) {
+        writer.begin(ProtocolVersion.V2, own == null ? MessageType.ACK : MessageType.SYN_ACK);
+        if (own != null) {
+            writer.compactDigest(own);
+        }
+        partialDigest = own != null && compact.wasCut();
+        endDelta(deltas.build(
+                compact.stale(peer),
+                writer.beginDelta(maxBytes - writer.length()),
+                standing.towards(target, false),
+                random));
+        return writer.finish();
+    }
+
+    /** An ACK is the same in all versions. One in version 2 ends a handshake; what comes unasked everybody can read. */
+    private void beginUnasked(ProtocolVersion version) {
+        writer.begin(version == ProtocolVersion.V2 ? ProtocolVersion.V0 : version, MessageType.ACK);
+    }
+
     /** A push: the datagram, what is in it, and whether that is less than it was to tell. */
     public record News(byte[] datagram, Delta delta, boolean isCut) {}
 
     /** Tells of some states what happened after a version, in an ACK of at most {@code maxBytes}. */
     public News news(ProtocolVersion version, Map<NodeState, Long> fromVersions, GossipAddress target, int maxBytes) {
-        writer.begin(version, MessageType.ACK);
+        beginUnasked(version);
         Delta delta = deltas.build(
                 fromVersions, writer.beginDelta(maxBytes - writer.length()), standing.towards(target, false));
         writer.endDelta();
@@ -92,7 +147,7 @@ public final class Outgoing {
      */
     public byte[] receipt(ProtocolVersion version, Member member, long ownFromVersion, boolean asks) {
         GossipAddress target = member.identity().gossipAddress();
-        writer.begin(version, MessageType.ACK);
+        beginUnasked(version);
         ByteBudget budget = writer.beginDelta(members.config().maxDatagramBytes() - writer.length());
         long known = member.node.maxVersion();
         budget.addNodeWithMaxVersion(new NodeHead(member.identity(), 0, known), known);
@@ -125,6 +180,10 @@ public final class Outgoing {
                 writer.beginDelta(maxBytes - writer.length()),
                 standing.towards(target, isPart(peer, version)),
                 random);
+        endDelta(delta);
+    }
+
+    private void endDelta(Delta delta) {
         writer.endDelta();
         toldNothing = delta.isEmpty();
         count(delta);

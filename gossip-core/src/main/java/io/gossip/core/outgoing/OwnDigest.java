@@ -141,21 +141,10 @@ public final class OwnDigest {
 
     private void layOut() {
         if (laidOutVersion != members.digestVersion()) {
-            laidOut = NodeStates.copyOf(included());
+            laidOut = NodeStates.copyOf(members.index.inDigest());
             image.layout(laidOut.identities());
             laidOutVersion = members.digestVersion();
         }
-    }
-
-    private List<NodeState> included() {
-        List<NodeState> included = new ArrayList<>();
-        for (NodeState node : members.cluster.inOrder()) {
-            Member member = members.find(node.identity());
-            if (member == null || member.isInDigest()) {
-                included.add(node);
-            }
-        }
-        return included;
     }
 
     /** Tries with fewer and fewer members until it fits; returns how many it named, -1 if not even ourselves fit. */
@@ -220,7 +209,7 @@ public final class OwnDigest {
             effects.notice(
                     Effect.Notice.Kind.DIGEST_SIZE,
                     "the digest of " + laidOut.size() + " members takes " + percent
-                            + " % of a datagram; beyond 100 % it is sent in part. Use protocol v1, shorter node ids, or a"
+                            + " % of a datagram; beyond 100 % it is sent in part. Use protocol auto, shorter node ids, or a"
                             + " shorter dead node grace period");
         } else if (warned && percent < CALM_PERCENT) {
             warned = false;

@@ -40,11 +40,27 @@ public final class DeltaBuilder {
     public Delta build(
             ClusterState cluster, Digest peer, ByteBudget budget, DeltaPolicy policy, RandomGenerator random) {
         collect(cluster.inOrder(), peer, policy, random);
-        try {
-            return fill(budget, policy);
-        } finally {
-            staleNodes.clear();
-        }
+        return fill(budget, policy);
+    }
+
+    /**
+     * Builds the delta for a peer of which it is known already what it lacks: most urgent members first.
+     *
+     * @param stale the states that the peer knows less of, and how much it knows
+     * @param budget room in the message, used up as far as the delta needs it
+     * @param policy which members and keys may be sent
+     * @param random decides the order among equally urgent members
+     * @return the delta; empty if there is nothing to tell or no room
+     */
+    public Delta build(
+            Map<NodeState, NodeDigest> stale, ByteBudget budget, DeltaPolicy policy, RandomGenerator random) {
+        staleNodes.clear();
+        stale.forEach((node, known) -> offer(
+                node,
+                PeerKnowledge.fromVersion(node.lastGcVersion(), known.lastGcVersion(), known.maxVersion()),
+                policy,
+                random));
+        return fill(budget, policy);
     }
 
     /**
@@ -79,13 +95,16 @@ public final class DeltaBuilder {
         knowledge.read(nodes, peer);
         for (int at = 0; at < nodes.size(); at++) {
             if (knowledge.lacksSomething(at, nodes)) {
-                NodeState node = nodes.get(at);
-                switch (policy.standingOf(node)) {
-                    case NORMAL -> staleNodes.offer(node, knowledge.fromVersion(at, nodes), false, random);
-                    case LAST -> staleNodes.offer(node, knowledge.fromVersion(at, nodes), true, random);
-                    case EXCLUDED -> {}
-                }
+                offer(nodes.get(at), knowledge.fromVersion(at, nodes), policy, random);
             }
+        }
+    }
+
+    private void offer(NodeState node, long fromVersion, DeltaPolicy policy, RandomGenerator random) {
+        switch (policy.standingOf(node)) {
+            case NORMAL -> staleNodes.offer(node, fromVersion, false, random);
+            case LAST -> staleNodes.offer(node, fromVersion, true, random);
+            case EXCLUDED -> {}
         }
     }
 
@@ -96,6 +115,7 @@ public final class DeltaBuilder {
                 break;
             }
         }
+        staleNodes.clear();
         return end();
     }
 

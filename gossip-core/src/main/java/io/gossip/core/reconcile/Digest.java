@@ -6,7 +6,9 @@ import io.gossip.core.state.ClusterState;
 import io.gossip.core.state.NodeState;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * "This is how much I know of each node": one entry per member, in the order it was written or received.
@@ -20,11 +22,13 @@ public final class Digest {
     private final NodeIdentity[] identities;
     private final long[] numbers; // heartbeat, last GC version, max version of entry i at 3 * i
     private final int size;
+    private final @Nullable Buckets buckets;
 
-    private Digest(NodeIdentity[] identities, long[] numbers, int size) {
+    private Digest(NodeIdentity[] identities, long[] numbers, int size, @Nullable Buckets buckets) {
         this.identities = identities;
         this.numbers = numbers;
         this.size = size;
+        this.buckets = buckets;
     }
 
     /**
@@ -54,6 +58,16 @@ public final class Digest {
             }
         }
         return builder.build();
+    }
+
+    /** {@return a digest of the same entries that has buckets beside them, which only version 2 can carry} */
+    public Digest with(Buckets beside) {
+        return new Digest(identities, numbers, size, beside);
+    }
+
+    /** {@return what it says beside its entries; null if they are all that its sender lists} */
+    public @Nullable Buckets buckets() {
+        return buckets;
     }
 
     /** {@return the number of entries, duplicates included} */
@@ -114,6 +128,7 @@ public final class Digest {
     public boolean equals(Object other) {
         return other instanceof Digest that
                 && size == that.size
+                && Objects.equals(buckets, that.buckets)
                 && Arrays.equals(identities, 0, size, that.identities, 0, size)
                 && Arrays.equals(numbers, 0, 3 * size, that.numbers, 0, 3 * size);
     }
@@ -185,7 +200,7 @@ public final class Digest {
 
         /** {@return the digest} */
         public Digest build() {
-            return new Digest(identities, numbers, size);
+            return new Digest(identities, numbers, size, null);
         }
     }
 }

@@ -67,9 +67,12 @@ final class PeerKnowledge {
      * here.
      */
     long fromVersion(int at, NodeStates nodes) {
-        long gc = nodes.lastGcVersion(at);
-        boolean mayHaveMissedDeletions =
-                Long.compareUnsigned(lastGcVersions[at], gc) < 0 && Long.compareUnsigned(maxVersions[at], gc) < 0;
-        return mayHaveMissedDeletions ? 0 : maxVersions[at];
+        return fromVersion(nodes.lastGcVersion(at), lastGcVersions[at], maxVersions[at]);
+    }
+
+    static long fromVersion(long ownGcVersion, long peerGcVersion, long peerMaxVersion) {
+        boolean mayHaveMissedDeletions = Long.compareUnsigned(peerGcVersion, ownGcVersion) < 0
+                && Long.compareUnsigned(peerMaxVersion, ownGcVersion) < 0;
+        return mayHaveMissedDeletions ? 0 : peerMaxVersion;
     }
 }

@@ -61,6 +61,37 @@ final class ByteCursor {
         return value;
     }
 
+    char[] u16s(int count, String field) throws MalformedException {
+        require(count * Short.BYTES, field);
+        char[] values = new char[count];
+        for (int i = 0; i < count; i++) {
+            values[i] = (char) WireNumbers.u16(bytes, position + i * Short.BYTES);
+        }
+        position += count * Short.BYTES;
+        return values;
+    }
+
+    int i32(String field) throws MalformedException {
+        require(Integer.BYTES, field);
+        int value = WireNumbers.i32(bytes, position);
+        position += Integer.BYTES;
+        return value;
+    }
+
+    long varint(String field) throws MalformedException {
+        long value = 0;
+        for (int shift = 0; ; shift += 7) {
+            int next = u8(field);
+            if (shift == Long.SIZE - 1 && next > 1) {
+                throw malformed(DecodeError.BAD_DIGEST, position - 1, field + " has more than 64 bits");
+            }
+            value |= (long) (next & 0x7f) << shift;
+            if (next < 0x80) {
+                return value;
+            }
+        }
+    }
+
     long u64(String field) throws MalformedException {
         require(Long.BYTES, field);
         long value = WireNumbers.u64(bytes, position);

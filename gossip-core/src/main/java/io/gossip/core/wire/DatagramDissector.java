@@ -65,7 +65,7 @@ public final class DatagramDissector {
 
     private static Dissection.DigestPart digest(ProtocolVersion version, Digest entries, DissectionNotes notes) {
         Dissection.@Nullable Stream stream = switch (version) {
-            case V0 -> null;
+            case V0, V2 -> null;
             case V1 -> notes.nextStream();
         };
         Set<NodeIdentity> distinct = new HashSet<>();

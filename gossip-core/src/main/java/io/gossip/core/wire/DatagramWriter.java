@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
+import io.gossip.core.bytes.CompactDigestWriter;
 import io.gossip.core.bytes.WireNumbers;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.Delta;
+import io.gossip.core.reconcile.Digest;
 import java.util.Arrays;
 
 /**
@@ -56,7 +58,7 @@ public final class DatagramWriter {
     }
 
     /**
-     * Appends a digest, if it leaves enough room for what must follow.
+     * Appends a digest that names its members, if it leaves enough room for what must follow.
      *
      * @param reserveBytes room to be left, bytes
      * @return whether it was written; if not, the writer is as before
@@ -66,7 +68,22 @@ public final class DatagramWriter {
         int end = switch (version) {
             case V0 -> plainDigest(image, limit);
             case V1 -> streams.writeDigest(image.bytes(), image.plainBytes(), buffer, length, limit);
+            case V2 -> limit < length ? -1 : new CompactDigestWriter(buffer).write(image.toDigest(), length, limit);
         };
+        return digestEnds(end);
+    }
+
+    /**
+     * Appends a digest to a message of version 2.
+     *
+     * @param digest not checked
+     * @return whether it fits; if not, the writer is as before
+     */
+    public boolean compactDigest(Digest digest) {
+        return digestEnds(new CompactDigestWriter(buffer).write(digest, length, maxDatagramBytes));
+    }
+
+    private boolean digestEnds(int end) {
         if (end < 0) return false;
         digestBytes = end - length;
         length = end;

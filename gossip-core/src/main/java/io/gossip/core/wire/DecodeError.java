@@ -7,7 +7,7 @@ public enum DecodeError {
     SHORT_HEADER,
     /** The first two bytes are not the magic number. */
     BAD_MAGIC,
-    /** A protocol version above 1. */
+    /** A protocol version above 2. */
     BAD_VERSION,
     /** A message type above 3. */
     BAD_TYPE,
@@ -36,5 +36,7 @@ public enum DecodeError {
     /** Bytes behind the message. */
     TRAILING_BYTES,
     /** A stream whose content exceeds the configured limit. */
-    STREAM_TOO_LARGE
+    STREAM_TOO_LARGE,
+    /** A digest of version 2 with a kind, number or bucket that there cannot be. */
+    BAD_DIGEST
 }

@@ -3,6 +3,7 @@ package io.gossip.core.wire;
 
 import io.gossip.core.bytes.WireNumbers;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.reconcile.Digest;
 import java.util.Arrays;
 import java.util.List;
 
@@ -89,5 +90,21 @@ public final class DigestImage {
         if (bytes.length < needed) {
             bytes = new byte[(int) (needed + needed / 4)];
         }
+    }
+
+    /** The entries as values, for version 2, which writes numbers in another way. */
+    Digest toDigest() {
+        ByteCursor in = new ByteCursor(position -> position);
+        in.reset(bytes(), 0, plainBytes());
+        IdentityTable none = new IdentityTable();
+        Digest.Builder entries = new Digest.Builder(size());
+        try {
+            while (in.remaining() > 0) {
+                MessageReader.addEntry(in, none, entries);
+            }
+        } catch (MalformedException e) {
+            throw new AssertionError("an image is well-formed", e);
+        }
+        return entries.build();
     }
 }

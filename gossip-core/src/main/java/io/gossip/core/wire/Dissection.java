@@ -32,7 +32,7 @@ public sealed interface Dissection permits Dissection.Anatomy, Malformed {
      *
      * @param entries in the order of the wire, repeated identities included
      * @param distinctNodes number of different identities
-     * @param stream the stream around the entries of a V1 digest; null for V0, which has a count instead
+     * @param stream the stream around the entries of a V1 digest; null for V0 and V2, which have a count instead
      */
     record DigestPart(
             Digest entries, int distinctNodes, @Nullable Stream stream) {}

@@ -4,12 +4,14 @@ package io.gossip.core.wire;
 import io.gossip.core.bytes.WireNumbers;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
+import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -88,10 +90,10 @@ public final class MessageCodec {
         Message message = envelope.message();
         writer.begin(envelope.version(), typeOf(message));
         if (message instanceof Message.Syn syn) {
-            digest(syn.digest(), writer);
+            digest(syn.digest(), envelope.version(), writer);
             writer.clusterId(syn.clusterId());
         } else if (message instanceof Message.SynAck synAck) {
-            digest(synAck.digest(), writer);
+            digest(synAck.digest(), envelope.version(), writer);
             delta(synAck.delta(), writer);
         } else if (message instanceof Message.Ack ack) {
             delta(ack.delta(), writer);
@@ -106,20 +108,35 @@ public final class MessageCodec {
         throw new AssertionError("unhandled message: " + message);
     }
 
-    private static void digest(Digest digest, DatagramWriter writer) {
-        Map<NodeIdentity, Integer> lastEntries = new TreeMap<>();
+    private static void digest(Digest digest, ProtocolVersion version, DatagramWriter writer) {
+        Buckets buckets = digest.buckets();
+        if (buckets != null && version != ProtocolVersion.V2) {
+            throw new IllegalArgumentException("a digest of " + version + " has no buckets");
+        }
+        Map<NodeIdentity, NodeDigest> lastEntries = new TreeMap<>();
         for (int i = 0; i < digest.size(); i++) {
-            lastEntries.put(digest.identity(i), i);
+            lastEntries.put(digest.identity(i), digest.entry(i));
         }
+        List<NodeDigest> entries = List.copyOf(lastEntries.values());
+        boolean fits = version == ProtocolVersion.V2
+                ? writer.compactDigest(
+                        buckets == null
+                                ? Digest.of(entries)
+                                : Digest.of(entries).with(buckets))
+                : writer.digest(imageOf(entries), 0);
+        if (!fits) {
+            throw new IllegalArgumentException("a digest of " + entries.size() + " entries does not fit a datagram");
+        }
+    }
+
+    private static DigestImage imageOf(List<NodeDigest> entries) {
         DigestImage image = new DigestImage();
-        image.layout(new ArrayList<>(lastEntries.keySet()));
+        image.layout(entries.stream().map(NodeDigest::identity).toList());
         int index = 0;
-        for (int entry : lastEntries.values()) {
-            image.set(index++, digest.heartbeat(entry), digest.lastGcVersion(entry), digest.maxVersion(entry));
+        for (NodeDigest entry : entries) {
+            image.set(index++, entry.heartbeat(), entry.lastGcVersion(), entry.maxVersion());
         }
-        if (!writer.digest(image, 0)) {
-            throw new IllegalArgumentException("a digest of " + image.size() + " entries does not fit a datagram");
-        }
+        return image;
     }
 
     private static void delta(Delta delta, DatagramWriter writer) {

@@ -62,8 +62,9 @@ final class MessageReader {
         return switch (code) {
             case 0 -> ProtocolVersion.V0;
             case 1 -> ProtocolVersion.V1;
+            case 2 -> ProtocolVersion.V2;
             default ->
-                throw datagram.malformed(DecodeError.BAD_VERSION, 2, "protocol version must be 0 or 1, was " + code);
+                throw datagram.malformed(DecodeError.BAD_VERSION, 2, "protocol version must be 0 to 2, was " + code);
         };
     }
 
@@ -95,6 +96,7 @@ final class MessageReader {
         return switch (version) {
             case V0 -> countedDigest();
             case V1 -> streamedDigest(streams.read(datagram, observer));
+            case V2 -> new CompactDigestReader(datagram, known).read(builder(0));
         };
     }
 
@@ -106,7 +108,7 @@ final class MessageReader {
         }
         Digest.Builder entries = builder(count);
         for (int i = 0; i < count; i++) {
-            addEntry(datagram, entries);
+            addEntry(datagram, known, entries);
         }
         return entries.build();
     }
@@ -114,7 +116,7 @@ final class MessageReader {
     private Digest streamedDigest(ByteCursor content) throws MalformedException {
         Digest.Builder entries = builder(content.remaining() / USUAL_ENTRY_BYTES);
         while (content.remaining() > 0) {
-            addEntry(content, entries);
+            addEntry(content, known, entries);
         }
         return entries.build();
     }
@@ -127,7 +129,7 @@ final class MessageReader {
         return reused;
     }
 
-    private void addEntry(ByteCursor source, Digest.Builder entries) throws MalformedException {
+    static void addEntry(ByteCursor source, IdentityTable known, Digest.Builder entries) throws MalformedException {
         NodeIdentity identity = source.identity(known);
         long heartbeat = source.u64("heartbeat");
         long lastGcVersion = source.u64("last gc version");

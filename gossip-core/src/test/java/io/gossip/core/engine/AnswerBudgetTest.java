@@ -60,7 +60,7 @@ class AnswerBudgetTest {
                 .mapToInt(d -> d.mutations().size())
                 .sum();
         assertThat(asker.inbox.get(0).length).isLessThanOrEqualTo(65_507);
-        assertThat(values).isEqualTo(version == ProtocolVersion.V0 ? 1 : 2);
+        assertThat(values).isEqualTo(version == ProtocolVersion.V1 ? 2 : 1); // it alone compresses names
     }
 
     @ParameterizedTest

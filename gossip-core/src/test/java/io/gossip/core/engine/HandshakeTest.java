@@ -76,8 +76,7 @@ class HandshakeTest {
         assertThat(node.effects)
                 .filteredOn(e -> e instanceof Effect.Send send && send.target().equals(peer.address))
                 .isNotEmpty()
-                .allSatisfy(e -> assertThat(((Effect.Send) e).datagram()[2])
-                        .isEqualTo((byte) (asked == ProtocolVersion.V0 ? 0 : 1)));
+                .allSatisfy(e -> assertThat(((Effect.Send) e).datagram()[2]).isEqualTo((byte) asked.code()));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,7 @@ final class HostileRun {
     private final MessageCodec strict = new MessageCodec(1 << 24, new IdentityTable());
     private final Map<String, String> ownKeys = new HashMap<>();
     private final EventReplica replica;
+    private final List<byte[]> sent = new ArrayList<>();
     private boolean isLeaving;
     private long nowNanos;
 
@@ -62,6 +64,9 @@ final class HostileRun {
                 .build();
         engine = new Gossiper(config, Map.of("a", "1"), new Random(feed.octet()), nowNanos);
         ownKeys.put("a", "1");
+        if (config.protocolVersion() == ProtocolChoice.V2) {
+            ownKeys.put(ReservedKeys.PROTOCOL, "0,1,2");
+        }
         replica = new EventReplica(with(ClusterAccess::snapshot));
     }
 
@@ -74,7 +79,9 @@ final class HostileRun {
 
     private void act() {
         int choice = feed.octet();
-        if (choice < 170) {
+        if (choice < 40 && !sent.isEmpty()) {
+            handle(new Input.Received(echo(), world.source()));
+        } else if (choice < 170) {
             handle(new Input.Received(world.datagram(), world.source()));
         } else if (choice < 215) {
             nowNanos += 100_000_000;
@@ -100,6 +107,16 @@ final class HostileRun {
             isLeaving = true;
             handle(new Input.LeaveRequested());
         }
+    }
+
+    /** What the engine said lately, as it was or with one byte changed: nobody hits the checks of version 2 by chance. */
+    private byte[] echo() {
+        byte[] datagram =
+                sent.get(sent.size() - 1 - feed.below(Math.min(8, sent.size()))).clone();
+        if (feed.below(2) == 0) {
+            datagram[feed.octet() % datagram.length] = (byte) feed.octet();
+        }
+        return datagram;
     }
 
     private void writeOwnKey() {
@@ -146,6 +163,7 @@ final class HostileRun {
             if (effect instanceof Effect.Changed changed) {
                 replica.apply(changed.event());
             } else if (effect instanceof Effect.Send send) {
+                sent.add(send.datagram());
                 assertThat(send.datagram().length).isLessThanOrEqualTo(config.maxDatagramBytes());
                 assertThat(send.target()).isNotEqualTo(config.self().gossipAddress());
                 assertThat(strict.decode(send.datagram())).isInstanceOf(Envelope.class);

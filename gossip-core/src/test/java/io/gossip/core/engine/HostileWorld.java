@@ -88,7 +88,7 @@ final class HostileWorld {
     /** A datagram; also carries numbers forward, so that heartbeats and versions tend to rise. */
     byte[] datagram() {
         base += feed.below(3);
-        ProtocolVersion version = feed.below(2) == 0 ? ProtocolVersion.V0 : ProtocolVersion.V1;
+        ProtocolVersion version = feed.oneOf(List.of(ProtocolVersion.values()));
         switch (feed.below(8)) {
             case 0, 1, 2, 3 -> {
                 writer.begin(version, MessageType.SYN);

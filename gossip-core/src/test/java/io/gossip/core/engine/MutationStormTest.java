@@ -108,7 +108,7 @@ class MutationStormTest {
 
     private static List<byte[]> vectors() throws IOException, URISyntaxException {
         Pattern hex = Pattern.compile("\"hex\":\\s*\"([0-9a-f]*)\"");
-        List<byte[]> vectors = new ArrayList<>();
+        List<byte[]> vectors = new ArrayList<>(CompactVectorsTest.all());
         for (String folder : List.of("/vectors/valid", "/vectors/malformed")) {
             Path path = Path.of(Objects.requireNonNull(MutationStormTest.class.getResource(folder))
                     .toURI());

@@ -102,7 +102,7 @@ class QuickStartTest {
         VirtualCluster.Node peer = cluster.start("b", 1, 2, Map.of(), s -> s.protocolVersion(version), 1);
         peer.stop();
 
-        peer.handle(new Input.GossipRequested(node.address));
+        peer.handle(new Input.RoundDue());
         peer.handle(new Input.GossipRequested(node.address));
         cluster.run(Duration.ofMillis(5));
 

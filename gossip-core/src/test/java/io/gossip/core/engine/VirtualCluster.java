@@ -75,6 +75,13 @@ final class VirtualCluster {
                     change.apply(engine.config().toBuilder()).build()));
         }
 
+        List<Effect.Send> sent() {
+            return effects.stream()
+                    .filter(Effect.Send.class::isInstance)
+                    .map(Effect.Send.class::cast)
+                    .toList();
+        }
+
         ClusterSnapshot snapshot() {
             return with(ClusterAccess::snapshot);
         }

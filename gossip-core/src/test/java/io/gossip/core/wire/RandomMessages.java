@@ -35,7 +35,7 @@ final class RandomMessages {
     }
 
     Envelope envelope() {
-        ProtocolVersion version = random.nextBoolean() ? ProtocolVersion.V0 : ProtocolVersion.V1;
+        ProtocolVersion version = ProtocolVersion.values()[random.nextInt(ProtocolVersion.values().length)];
         Message message = switch (random.nextInt(4)) {
             case 0 -> new Message.Syn(digest(), text(40));
             case 1 -> new Message.SynAck(digest(), delta());

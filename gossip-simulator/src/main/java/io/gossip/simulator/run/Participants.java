@@ -3,9 +3,11 @@ package io.gossip.simulator.run;
 
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.SharedInstances;
+import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.scenario.Scenario;
 import java.time.Duration;
 import java.util.BitSet;
@@ -76,10 +78,24 @@ final class Participants {
         if (!isNew(number)) {
             config.pushPause(Duration.ZERO).quickStart(false);
         }
+        if (speaksV2()) {
+            // Each kind in a version of its own, so that all three meet.
+            config.protocolVersion(
+                    isNew(number) ? ProtocolChoice.AUTO : older.get(number) ? ProtocolChoice.V1 : ProtocolChoice.V0);
+        }
         if (rustLike.get(number)) {
             config.detector(config.build().detector().with(DetectorRule.REFERENCE));
         }
         return config.build();
+    }
+
+    boolean speaksV2() {
+        return scenario.engine().protocol() == ProtocolVersion.V2;
+    }
+
+    /** Whether a member would look beyond the header of a datagram. */
+    boolean reads(int number, byte[] datagram) {
+        return isNew(number) || datagram.length < 3 || datagram[2] != ProtocolVersion.V2.code();
     }
 
     /** Whether a member pushes news, joins quickly and has a life line. */

@@ -11,6 +11,7 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.law.LawBook;
 import io.gossip.simulator.run.EventCode.Kind;
 import io.gossip.simulator.scenario.Scenario;
@@ -98,6 +99,9 @@ final class World {
         measurements.started(member, nowNanos);
         if (participants.isNew(member.number)) {
             with(member, access -> access.setReserved(ReservedKeys.CAN, Optional.of(config.abilities())));
+            if (participants.speaksV2()) {
+                with(member, access -> access.setReserved(ReservedKeys.PROTOCOL, Optional.of(ProtocolVersion.codes())));
+            }
         }
         handle(member, new Input.SeedNodesResolved(participants.seedNodes()));
         round(member, member.run);
@@ -201,7 +205,7 @@ final class World {
     // datagrams
 
     void deliver(SimulatedMember member, byte[] datagram, GossipAddress source) {
-        if (!member.isRunning()) {
+        if (!member.isRunning() || !participants.reads(member.number, datagram)) {
             return;
         }
         if (member.paused || member.datagramsPerSecond > 0) {

@@ -14,7 +14,7 @@ import java.util.Locale;
  * How every member is configured.
  *
  * @param interval time between two rounds
- * @param protocol version that opens handshakes
+ * @param protocol version that opens handshakes; with V2, older members take V1 and Rust-like ones V0, and neither read V2
  * @param fanout live members gossiped with in each round
  * @param phiThreshold suspicion above which a member counts as dead
  * @param initialInterval gap between heartbeats assumed at first

@@ -2,6 +2,7 @@
 package io.gossip.simulator.study;
 
 import io.gossip.core.detection.DetectorRule;
+import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.run.RunResult;
 import io.gossip.simulator.run.Simulation;
 import io.gossip.simulator.scenario.EngineSettings;
@@ -25,14 +26,21 @@ public final class DetectionStudy {
     private static final Duration START = Duration.ofSeconds(1);
 
     private final DetectionPlan plan;
+    private final ProtocolVersion protocol;
 
     /**
-     * A study.
+     * A study in version 0 of the protocol.
      *
      * @param plan what to measure
      */
     public DetectionStudy(DetectionPlan plan) {
+        this(plan, ProtocolVersion.V0);
+    }
+
+    /** A study of members that open handshakes in this version. */
+    public DetectionStudy(DetectionPlan plan, ProtocolVersion protocol) {
         this.plan = plan;
+        this.protocol = protocol;
     }
 
     /**
@@ -72,6 +80,7 @@ public final class DetectionStudy {
         Duration lasts = event instanceof Event.Pause pause ? pause.forHow() : Duration.ZERO;
         return Scenario.builder("detection")
                 .members(members)
+                .protocol(protocol)
                 .interval(interval)
                 .startEvery(START.dividedBy(2L * members))
                 .network(new Change.ToLoss(new Loss.Uniform(loss)))

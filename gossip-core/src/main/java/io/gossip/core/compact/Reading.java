@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.compact;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.reconcile.Bucket;
+import io.gossip.core.reconcile.Buckets;
+import io.gossip.core.reconcile.Digest;
+import io.gossip.core.reconcile.HashRange;
+import io.gossip.core.state.NodeState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A digest of version 2, read with our roster: what it tells of whom, and where the two sides differ. Nothing is taken from a
+ * bucket whose check fails. It is read before anything that it tells is taken in, for that may change the roster.
+ */
+public final class Reading {
+    private final Roster roster;
+    private final Digest.Builder numbered;
+    private final int[] positions;
+    private final long[] heartbeats;
+    private int heard;
+    private long ownHeartbeat;
+    private boolean showsOwnVersion;
+    private final boolean hasEntries;
+    private final boolean asksBack;
+
+    /** Our answers to the brief buckets in which only heartbeats differ. */
+    final List<Bucket> news = new ArrayList<>();
+
+    /** Where the peer needs our versions: they differ from its own in an unknown way, or it has more. */
+    final List<HashRange> otherVersions = new ArrayList<>();
+
+    /** Where the check failed. */
+    final List<HashRange> unread = new ArrayList<>();
+
+    /** Where the peer names all that it lists. */
+    final List<HashRange> named = new ArrayList<>();
+
+    /** The arrays are lent until the next reading, and have room for the whole roster. */
+    Reading(Digest digest, Roster roster, int[] positions, long[] heartbeats) {
+        this.roster = roster;
+        this.positions = positions;
+        this.heartbeats = heartbeats;
+        this.hasEntries = digest.size() > 0;
+        this.numbered = new Digest.Builder(digest.size());
+        for (int i = 0; i < digest.size(); i++) {
+            numbered.add(digest.identity(i), digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i));
+        }
+        Buckets buckets = digest.buckets();
+        this.asksBack = buckets != null && buckets.asksBack();
+        if (buckets == null) {
+            named.add(HashRange.ALL);
+            return;
+        }
+        for (Bucket bucket : buckets.inOrder()) {
+            if (!read(bucket)) {
+                unread.add(bucket.range());
+            }
+        }
+    }
+
+    /** The members of whom it tells all three numbers, as a digest of version 0 would. */
+    public Digest numbered() {
+        return numbered.build();
+    }
+
+    public boolean asksBack() {
+        return asksBack;
+    }
+
+    /** Of how many other members it tells the heartbeat alone. */
+    public int heard() {
+        return heard;
+    }
+
+    public int slot(int i) {
+        return roster.slot(positions[i]);
+    }
+
+    public NodeIdentity identity(int i) {
+        return roster.node(positions[i]).identity();
+    }
+
+    public long heartbeat(int i) {
+        return heartbeats[i];
+    }
+
+    /** What the peer has of our heartbeat, if its version of us is one that we have or had; else 0. */
+    public long ownHeartbeat() {
+        return ownHeartbeat;
+    }
+
+    /** Whether the peer has our present max version. News never shows that: it answers a question of some time ago. */
+    public boolean showsOwnVersion() {
+        return showsOwnVersion;
+    }
+
+    /** Whether its sender is surely among those of whom something was read. */
+    public boolean includesSender() {
+        return hasEntries || unread.isEmpty();
+    }
+
+    private boolean read(Bucket bucket) {
+        int start = roster.start(bucket.range());
+        int members = roster.end(bucket.range()) - start;
+        if (bucket instanceof Bucket.Brief brief) {
+            return brief.heartbeats().length == members && brief(brief, start);
+        }
+        if (bucket instanceof Bucket.News answer) {
+            return answer.members() == members && news(answer, start);
+        }
+        if (bucket instanceof Bucket.Numbers numbers) {
+            return numbers.members() == members && numbers(numbers, start);
+        }
+        named.add(bucket.range());
+        return true;
+    }
+
+    private boolean brief(Bucket.Brief brief, int start) {
+        char[] lowBits = brief.heartbeats();
+        int check = 0;
+        for (int i = 0; i < lowBits.length; i++) {
+            check += guess(i, start + i, lowBits[i]);
+        }
+        if (check != brief.check()) {
+            return false;
+        }
+        boolean sameVersions = brief.versionCheck() == roster.versionCheck(start, start + lowBits.length);
+        showsOwnVersion |= keep(lowBits.length, sameVersions) && sameVersions;
+        if (sameVersions) {
+            news.add(roster.news(brief, start));
+        } else {
+            otherVersions.add(brief.range());
+        }
+        return true;
+    }
+
+    private boolean news(Bucket.News answer, int start) {
+        int check = roster.memberCheck(start, start + answer.members());
+        int count = 0;
+        for (long left = answer.told(); left != 0; left &= left - 1) {
+            int at = start + Long.numberOfTrailingZeros(left);
+            check += guess(count, at, answer.heartbeats()[count]) - roster.check(at, 0);
+            count++;
+        }
+        if (check != answer.check()) {
+            return false;
+        }
+        keep(count, true);
+        return true;
+    }
+
+    /** Notes a heartbeat behind those that count; returns what it adds to the check. */
+    private int guess(int i, int at, char lowBits) {
+        long heartbeat = roster.completed(at, lowBits);
+        positions[heard + i] = at;
+        heartbeats[heard + i] = heartbeat;
+        return roster.check(at, heartbeat);
+    }
+
+    /** Lets the guesses count, and takes ours out of them; returns whether there was one. */
+    private boolean keep(int guesses, boolean sameVersions) {
+        heard += guesses;
+        for (int i = heard - guesses; i < heard; i++) {
+            if (slot(i) == Roster.SELF) {
+                ownHeartbeat = sameVersions ? heartbeats[i] : 0;
+                heard--;
+                positions[i] = positions[heard];
+                heartbeats[i] = heartbeats[heard];
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean numbers(Bucket.Numbers bucket, int start) {
+        if (bucket.check() != roster.memberCheck(start, start + bucket.members())) {
+            return false;
+        }
+        long[] numbers = bucket.numbers();
+        boolean hasMore = false;
+        for (int i = 0; i < bucket.members(); i++) {
+            NodeState node = roster.node(start + i);
+            long maxVersion = numbers[3 * i + 2];
+            numbered.add(node.identity(), numbers[3 * i], numbers[3 * i + 1], maxVersion);
+            hasMore |= Long.compareUnsigned(maxVersion, node.maxVersion()) > 0
+                    && !roster.isReplaced(roster.slot(start + i));
+        }
+        if (hasMore) {
+            otherVersions.add(bucket.range());
+        }
+        return true;
+    }
+}

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.wire;
+
+import static io.gossip.core.bytes.CompactDigestWriter.BITS;
+import static io.gossip.core.bytes.CompactDigestWriter.BRIEF;
+import static io.gossip.core.bytes.CompactDigestWriter.BUCKETS_ASKING_BACK;
+import static io.gossip.core.bytes.CompactDigestWriter.FORM;
+import static io.gossip.core.bytes.CompactDigestWriter.HAS_PREFIX;
+import static io.gossip.core.bytes.CompactDigestWriter.NAMES;
+import static io.gossip.core.bytes.CompactDigestWriter.NEWS;
+import static io.gossip.core.bytes.CompactDigestWriter.WHOLE;
+
+import io.gossip.core.reconcile.Bucket;
+import io.gossip.core.reconcile.Buckets;
+import io.gossip.core.reconcile.Digest;
+import io.gossip.core.reconcile.HashRange;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads a digest of version 2. Buckets may not overlap, so no datagram makes its receiver look at a member twice. */
+final class CompactDigestReader {
+    private final ByteCursor in;
+    private final IdentityTable known;
+
+    CompactDigestReader(ByteCursor in, IdentityTable known) {
+        this.in = in;
+        this.known = known;
+    }
+
+    Digest read(Digest.Builder entries) throws MalformedException {
+        int kind = in.u8("the kind of digest");
+        if (kind > BUCKETS_ASKING_BACK) {
+            throw bad(in.position() - 1, "the kind of digest must be 0 to 2, was " + kind);
+        }
+        for (long left = in.varint("the entry count"); left != 0; left--) {
+            entries.add(
+                    in.identity(known), in.varint("heartbeat"), in.varint("last gc version"), in.varint("max version"));
+        }
+        return kind == WHOLE
+                ? entries.build()
+                : entries.build().with(new Buckets(buckets(), kind == BUCKETS_ASKING_BACK));
+    }
+
+    private List<Bucket> buckets() throws MalformedException {
+        List<Bucket> buckets = new ArrayList<>();
+        int reached = 0;
+        for (long left = in.varint("the bucket count"); left != 0; left--) {
+            int head = in.u8("a bucket");
+            HashRange range = range(head, reached);
+            buckets.add(bucket(head & FORM, range));
+            reached = range.end();
+        }
+        return buckets;
+    }
+
+    private HashRange range(int head, int reached) throws MalformedException {
+        int at = in.position() - 1;
+        int bits = head & BITS;
+        if (bits > HashRange.MOST_BITS) {
+            throw bad(at, "a prefix has at most " + HashRange.MOST_BITS + " bits, was " + bits);
+        }
+        long prefix = (head & HAS_PREFIX) != 0 ? in.varint("a prefix") : reached >>> (HashRange.MOST_BITS - bits);
+        if (prefix >>> bits != 0) {
+            throw bad(at, "a bucket lies behind the last place");
+        }
+        HashRange range = new HashRange(bits, (int) prefix);
+        if (range.start() < reached) {
+            throw bad(at, "a bucket begins before the end of the one before it");
+        }
+        return range;
+    }
+
+    private Bucket bucket(int form, HashRange range) throws MalformedException {
+        if (form == NAMES) {
+            return new Bucket.Names(range);
+        }
+        int members = in.u8("the member count");
+        if (members > Bucket.MOST_MEMBERS) {
+            throw bad(in.position() - 1, "a bucket has at most " + Bucket.MOST_MEMBERS + " members, was " + members);
+        }
+        int check = in.i32("a check");
+        return switch (form) {
+            case BRIEF -> new Bucket.Brief(range, check, in.i32("a check"), in.u16s(members, "heartbeats"));
+            case NEWS -> news(range, members, check);
+            default -> numbers(range, members, check);
+        };
+    }
+
+    private Bucket news(HashRange range, int members, int check) throws MalformedException {
+        long told = 0;
+        for (int bit = 0; bit < members; bit += Byte.SIZE) {
+            told |= (long) in.u8("a bitmap") << bit;
+        }
+        if (Long.SIZE - Long.numberOfLeadingZeros(told) > members) {
+            throw bad(in.position() - 1, "a bitmap marks somebody beyond its " + members + " members");
+        }
+        return new Bucket.News(range, members, check, told, in.u16s(Long.bitCount(told), "heartbeats"));
+    }
+
+    private Bucket numbers(HashRange range, int members, int check) throws MalformedException {
+        long[] numbers = new long[3 * members];
+        for (int i = 0; i < numbers.length; i++) {
+            numbers[i] = in.varint("the numbers of a member");
+        }
+        return new Bucket.Numbers(range, check, numbers);
+    }
+
+    private MalformedException bad(int at, String reason) {
+        return in.malformed(DecodeError.BAD_DIGEST, at, reason);
+    }
+}
