@@ -35,7 +35,7 @@ final class RandomMessages {
     }
 
     Envelope envelope() {
-        ProtocolVersion version = ProtocolVersion.values()[random.nextInt(ProtocolVersion.values().length)];
+        ProtocolVersion version = List.of(ProtocolVersion.values()).get(random.nextInt(3));
         Message message = switch (random.nextInt(4)) {
             case 0 -> new Message.Syn(digest(), text(40));
             case 1 -> new Message.SynAck(digest(), delta());

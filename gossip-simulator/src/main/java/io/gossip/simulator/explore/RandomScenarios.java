@@ -84,7 +84,7 @@ public final class RandomScenarios {
         tombstoneGrace = Duration.ofMillis(pick(500, 3_000, 15_000, 600_000));
         builder.interval(Duration.ofMillis(pick(100, 200, 500)))
                 .detector(8, Duration.ofMillis(pick(500, 1_000)))
-                .protocol(ProtocolVersion.values()[pick(0, 1, 2, 2)])
+                .protocol(List.of(ProtocolVersion.values()).get(pick(0, 1, 2, 2)))
                 .startEvery(Duration.ofMillis(pick(0, 10, 300)));
         int keys = pick(0, 1, 5, 40);
         int valueBytes = pick(0, 10, 300);
