@@ -25,7 +25,7 @@ import java.lang.reflect.Proxy;
  * Puts the connections of Vert.x's clustered event bus under the secret of the node.
  *
  * <p>Vert.x has no place for that: the bus makes its client before a cluster manager is asked anything, and passes its options
- * through JSON, which leaves only certificates that never change. So this class, and no other, reaches into three private fields
+ * through JSON, which leaves only certificates that never change. So this class reaches into three private fields
  * of the bus. Where it cannot, the start fails: nobody shall take an open bus for a closed one.
  */
 final class BusSecurity {

@@ -41,6 +41,8 @@ class BusSecurityIT {
     private final List<Member> members = new ArrayList<>();
     private final List<String> logged = new CopyOnWriteArrayList<>();
 
+    private @Nullable Integer expectedMembers;
+
     @TempDir
     Path directory = Path.of("unset");
 
@@ -123,6 +125,20 @@ class BusSecurityIT {
     }
 
     @Test
+    void membersAgreeUnderTheSecret() {
+        expectedMembers = 1;
+        for (long count = 1; count <= 2; count++) {
+            Vertx vertx = start(PlainDatagrams.REFUSE, new EventBusOptions()).vertx;
+            assertThat(vertx.sharedData()
+                            .getCounter("visits")
+                            .await()
+                            .incrementAndGet()
+                            .await())
+                    .isEqualTo(count);
+        }
+    }
+
+    @Test
     void ownTlsStaysAndTheStartSaysIfItLetsStrangersIn() {
         EventBusOptions own = new EventBusOptions()
                 .setSsl(true)
@@ -147,8 +163,10 @@ class BusSecurityIT {
 
     /** {@code plain} is null for a member without a secret. */
     private Member start(@Nullable PlainDatagrams plain, EventBusOptions bus) {
-        GossipNodeOptions options =
-                new GossipNodeOptions().setListenAddress("127.0.0.1:0").setPhiThreshold(1_000);
+        GossipNodeOptions options = new GossipNodeOptions()
+                .setListenAddress("127.0.0.1:0")
+                .setPhiThreshold(1_000)
+                .setExpectedMembers(expectedMembers);
         members.forEach(
                 member -> options.addSeedNode(member.node().listenAddress().toString()));
         if (plain != null) {

@@ -16,9 +16,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ConnectionIT {
-    private static final Buffer FRAME = Buffer.buffer(new byte[5_000]); // too large to wait for others
+    private static final Buffer FRAME = Buffer.buffer(new byte[5_000]);
 
     private final Vertx vertx = Vertx.vertx();
+    private final EventLoop loop = new EventLoop(vertx.getOrCreateContext());
+    private final Promise<NetSocket> reader = Promise.promise();
     private final Promise<Void> drained = Promise.promise();
 
     @AfterEach
@@ -26,15 +28,31 @@ class ConnectionIT {
         Waiting.result(vertx.close());
     }
 
-    @Test
-    void isFullByTheBytesThatWaitAndNotByHowManyMessagesTheyAre() {
-        Promise<NetSocket> reader = Promise.promise();
+    private Connection connect() {
         NetServer server = vertx.createNetServer().connectHandler(socket -> reader.complete(socket.pause()));
         int port = Waiting.result(server.listen(0, "127.0.0.1")).actualPort();
-        EventLoop loop = new EventLoop(vertx.getOrCreateContext());
-        Connection connection = Waiting.result(loop.call(() -> vertx.createNetClient()
+        return Waiting.result(loop.call(() -> vertx.createNetClient()
                 .connect(port, "127.0.0.1")
                 .map(socket -> new Connection(vertx, socket, new MessagingOptions()::limits, new Writer()))));
+    }
+
+    @Test
+    void doesNotAskItsOwnerForMoreInTheMiddleOfASend() {
+        Connection connection = connect();
+        Waiting.result(reader.future()).resume();
+
+        boolean wasAsked = Waiting.result(loop.call(() -> {
+            connection.send(Buffer.buffer(new byte[256 << 10])); // fills the queue, and the system takes it at once
+            return Future.succeededFuture(drained.future().isComplete());
+        }));
+
+        assertThat(wasAsked).isFalse();
+        Waiting.result(drained.future());
+    }
+
+    @Test
+    void isFullByTheBytesThatWaitAndNotByHowManyMessagesTheyAre() {
+        Connection connection = connect();
         boolean isFullAfterForty = Waiting.result(loop.call(() -> {
             for (int i = 0; i < 40; i++) {
                 connection.send(FRAME);

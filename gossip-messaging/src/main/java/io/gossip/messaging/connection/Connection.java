@@ -27,10 +27,8 @@ public final class Connection {
     private static final Buffer ALIVE = FrameCodec.encode(new Frame.Alive());
     private static final int SIGNS_PER_TIMEOUT = 3;
 
-    // Small frames of one turn of the event loop go to the socket together: writing costs more than copying.
-    private static final int SMALL_FRAME_BYTES = 4 << 10;
-    private static final int BATCH_BYTES = 32 << 10;
-    private static final int LEAST_BATCH_BYTES = 256;
+    // Frames of one turn of the event loop go to the socket together, up to so much.
+    private static final int BATCH_BYTES = 96 << 10;
 
     // Vert.x calls a socket full once sixteen messages wait, however small or large.
     private static final int FULL_BYTES = 256 << 10;
@@ -46,9 +44,9 @@ public final class Connection {
     private final FrameReader reader = new FrameReader();
     private final Owner owner;
     private final Supplier<Limits> limits;
+    private final Batch batch = new Batch();
     private long aliveTimer;
-    private @Nullable Buffer batch;
-    private int lastBatchBytes;
+    private boolean isFlushDue;
     private long waitingBytes;
     private boolean full;
     private Frame.@Nullable Hello hello;
@@ -124,8 +122,7 @@ public final class Connection {
 
     /** How many bytes are kept until the other side reads. */
     public long waitingBytes() {
-        Buffer next = batch;
-        return waitingBytes + (next == null ? 0 : next.length());
+        return waitingBytes + batch.bytes();
     }
 
     public boolean isWriteQueueFull() {
@@ -133,59 +130,36 @@ public final class Connection {
     }
 
     public void send(Frame frame) {
-        if (isApart(frame)) {
-            send(FrameCodec.encode(frame));
-        } else if (!closed) {
-            Buffer waiting = batch();
-            FrameCodec.append(frame, waiting);
-            appended(waiting);
+        if (!closed) {
+            batch.add(frame);
+            added();
         }
-    }
-
-    // A frame that cannot be written must not leave its beginning among the others: names of peers were checked before.
-    private static boolean isApart(Frame frame) {
-        return frame instanceof Frame.Data data
-                ? data.payload().length() > SMALL_FRAME_BYTES
-                : !(frame instanceof Frame.Ack);
     }
 
     /** Sends a whole frame with its length in front. The buffer must not change any more. */
     public void send(Buffer frame) {
-        if (closed) {
-            return;
-        }
-        if (frame.length() > SMALL_FRAME_BYTES) {
-            spoke = true;
-            flush();
-            write(frame);
-        } else {
-            appended(batch().appendBuffer(frame));
+        if (!closed) {
+            batch.add(frame);
+            added();
         }
     }
 
-    private Buffer batch() {
-        Buffer waiting = batch;
-        if (waiting == null) {
-            waiting = Buffer.buffer(Math.max(LEAST_BATCH_BYTES, lastBatchBytes)); // the next one is often as long
-            batch = waiting;
-            vertx.runOnContext(turn -> flush());
-        }
-        return waiting;
-    }
-
-    private void appended(Buffer waiting) {
+    private void added() {
         spoke = true;
-        if (waiting.length() >= BATCH_BYTES) {
+        if (batch.bytes() >= BATCH_BYTES) {
             flush();
+        } else if (!isFlushDue) {
+            isFlushDue = true;
+            vertx.runOnContext(turn -> {
+                isFlushDue = false;
+                flush();
+            });
         }
     }
 
     private void flush() {
-        Buffer waiting = batch;
-        batch = null;
-        if (waiting != null && !closed) {
-            lastBatchBytes = waiting.length();
-            write(waiting);
+        if (batch.bytes() > 0 && !closed) {
+            write(batch.take());
         }
     }
 
@@ -200,7 +174,8 @@ public final class Connection {
         waitingBytes -= length;
         if (full && waitingBytes <= FULL_BYTES / 2) {
             full = false;
-            drained();
+            // Not at once: a write may be done before it returns, and the owner would send the same frame again.
+            vertx.runOnContext(nothing -> drained());
         }
     }
 
@@ -245,7 +220,7 @@ public final class Connection {
     }
 
     private void drained() {
-        if (!closed) {
+        if (!closed && !full) {
             setReading(paused, false);
             owner.writable(this);
         }

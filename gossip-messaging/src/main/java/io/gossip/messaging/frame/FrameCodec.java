@@ -90,7 +90,8 @@ public final class FrameCodec {
         if (frame instanceof Hello hello) {
             write(hello, bytes);
         } else if (frame instanceof Data data) {
-            write(data, bytes);
+            writeHead(data, bytes);
+            bytes.appendBuffer(data.payload());
         } else if (frame instanceof Ack ack) {
             write(ack, bytes);
         } else if (frame instanceof Alive) {
@@ -102,6 +103,14 @@ public final class FrameCodec {
             throw new AssertionError("unhandled frame: " + frame);
         }
         bytes.setInt(start, bytes.length() - start - LENGTH_BYTES);
+    }
+
+    /** Writes all of a message but its payload, which has to follow; else as {@link #append}. */
+    public static void appendHead(Data data, Buffer bytes) {
+        int start = bytes.length();
+        writeHead(data, bytes.appendInt(0));
+        bytes.setInt(
+                start, bytes.length() - start - LENGTH_BYTES + data.payload().length());
     }
 
     /**
@@ -142,7 +151,7 @@ public final class FrameCodec {
         writePeer(bytes, hello.peer());
     }
 
-    private static void write(Data data, Buffer bytes) {
+    private static void writeHead(Data data, Buffer bytes) {
         PeerId target = data.target();
         writeByte(bytes, DATA);
         writeByte(bytes, flags(data));
@@ -156,7 +165,6 @@ public final class FrameCodec {
         if (data.kind() == Kind.REPLY) {
             bytes.appendLong(data.replyTo());
         }
-        bytes.appendBuffer(data.payload());
     }
 
     private static int flags(Data data) {

@@ -15,6 +15,8 @@ public final class FrameReader {
     private @Nullable Buffer unread; // from `at` on
     private int at;
     private boolean grows; // whether more may be written behind it
+    private @Nullable Buffer following; // behind what is unread, from `followingAt` on
+    private int followingAt;
 
     /** A reader that was given nothing yet. */
     public FrameReader() {}
@@ -28,13 +30,35 @@ public final class FrameReader {
             grows = false;
             return;
         }
+        if (following != null) {
+            former = append(former, following, followingAt, following.length());
+            following = null;
+        }
+        // Only the end of a frame that was cut is copied to its beginning: the frames behind it are read where they
+        // are.
+        long missing = missingBytes(former);
+        if (missing > 0 && missing < bytes.length()) {
+            following = bytes;
+            followingAt = (int) missing;
+        }
+        unread = append(former, bytes, 0, following == null ? bytes.length() : followingAt);
+    }
+
+    /** Of the first unread frame; 0 or less if none are, or if that is not known yet. */
+    private long missingBytes(Buffer bytes) {
+        int behindLength = bytes.length() - at - FrameCodec.LENGTH_BYTES;
+        return behindLength < 0 ? 0 : bytes.getUnsignedInt(at) - behindLength;
+    }
+
+    private Buffer append(Buffer former, Buffer bytes, int from, int end) {
+        Buffer target = former;
         if (!grows || at > 0) {
             int left = former.length() - at;
-            former = Buffer.buffer(left + bytes.length()).appendBuffer(former, at, left);
+            target = Buffer.buffer(left + end - from).appendBuffer(former, at, left);
             at = 0;
             grows = true;
         }
-        unread = former.appendBuffer(bytes);
+        return target.appendBuffer(bytes, from, end - from);
     }
 
     /**
@@ -59,7 +83,10 @@ public final class FrameReader {
         }
         at = from + (int) length;
         if (at == bytes.length()) {
-            unread = null;
+            unread = following;
+            at = followingAt;
+            grows = false;
+            following = null;
         }
         return FrameCodec.decode(new FrameCursor(bytes, from, from + (int) length, peers));
     }
