@@ -14,6 +14,7 @@ import io.gossip.cli.operator.DoctorCommand;
 import io.gossip.cli.operator.EventsCommand;
 import io.gossip.cli.operator.GetCommand;
 import io.gossip.cli.operator.GroupCommand;
+import io.gossip.cli.operator.IdentityCommand;
 import io.gossip.cli.operator.KeysCommand;
 import io.gossip.cli.operator.LeaveCommand;
 import io.gossip.cli.operator.MembersCommand;
@@ -70,6 +71,7 @@ public final class CommandTree {
                         new ReloadCommand(streams),
                         new CommandLine(new SecretCommand(streams)).addSubcommand(new SecretStatusCommand(streams)),
                         GroupCommand.create(streams),
+                        new IdentityCommand(streams),
                         new DoctorCommand(streams),
                         new GenerateCompletion(),
                         new HelpCommand())

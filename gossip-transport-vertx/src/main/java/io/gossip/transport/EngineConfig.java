@@ -4,6 +4,8 @@ package io.gossip.transport;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.signature.SignatureRules;
+import io.gossip.core.signature.TrustedSigner;
 import io.gossip.transport.option.OptionException;
 import java.time.Duration;
 
@@ -46,6 +48,11 @@ final class EngineConfig {
                 .deadNodeMemory(options.getDeadNodeMemory())
                 .solicitedAnswersOnly(options.isSolicitedAnswersOnly())
                 .livenessPredicate(options.getLivenessPredicate())
+                .signatures(new SignatureRules(
+                        options.getSignatureForm(),
+                        options.getTrustedSigners().stream()
+                                .map(TrustedSigner::parse)
+                                .toList()))
                 .build();
     }
 

@@ -6,6 +6,7 @@ import static io.gossip.transport.NodeOptionTable.*;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.engine.Profile;
 import io.gossip.core.engine.ProtocolChoice;
+import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.file.ProcessSettings;
@@ -157,6 +158,24 @@ public class GossipNodeOptions extends NodeSettings {
      */
     public GossipNodeOptions setPlain(@Nullable PlainDatagrams value) {
         return set(PLAIN, value);
+    }
+
+    /** Sets the file of the Ed25519 key with which the node signs its state; read when it starts. Null: it signs nothing. */
+    public GossipNodeOptions setIdentityKey(@Nullable String value) {
+        return set(IDENTITY_KEY, value);
+    }
+
+    /**
+     * Sets whose signature the state of another member needs to be seen here: public keys in hexadecimal or base64, each for
+     * any node id, or as {@code KEY@NODE-ID} for one. Empty: all state is believed.
+     */
+    public GossipNodeOptions setTrustedSigners(List<String> value) {
+        return set(TRUSTED_SIGNERS, value);
+    }
+
+    /** Sets the form in which state is signed and checked; in JSON {@code own}, the default, or {@code compatible}. */
+    public GossipNodeOptions setSignatureForm(SignatureForm value) {
+        return set(SIGNATURE_FORM, value);
     }
 
     /** Sets the time between two rounds: 1 to 3,600,000 ms. */

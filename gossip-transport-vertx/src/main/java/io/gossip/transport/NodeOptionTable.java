@@ -7,6 +7,8 @@ import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.engine.Profile;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.identity.Utf8;
+import io.gossip.core.signature.SignatureForm;
+import io.gossip.core.signature.TrustedSigner;
 import io.gossip.transport.option.FileName;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
@@ -37,6 +39,7 @@ public final class NodeOptionTable {
                     "listenAddress", "gossip-addr",
                     "advertiseAddress", "advertise-addr",
                     "seedNodes", "seed",
+                    "trustedSigners", "trusted-signer",
                     "protocolVersion", "protocol",
                     "deadNodeGraceMillis", "dead-node-grace-period",
                     "tombstoneGraceMillis", "tombstone-grace-period",
@@ -68,6 +71,22 @@ public final class NodeOptionTable {
             Form.word(PlainDatagrams.values(), PlainDatagrams::word),
             null,
             "with secrets, datagrams that are not sealed: refuse them, accept them, or send them, too (default: refuse)");
+    static final Option<String> IDENTITY_KEY = OPTIONS.fixed(
+            "identityKey",
+            new FileName(),
+            null,
+            "Ed25519 key with which the member signs its state; 'gossip identity new' makes one (default: none)");
+    static final Option<List<String>> TRUSTED_SIGNERS = OPTIONS.live(
+            "trustedSigners",
+            Form.texts(NodeOptionTable::checkSigner),
+            List.of(),
+            "public key, as KEY or KEY@NODE-ID: only state that one of these has signed is believed;"
+                    + " the first comes and the last goes with a restart (default: none, all state is believed)");
+    static final Option<SignatureForm> SIGNATURE_FORM = OPTIONS.fixed(
+            "signatureForm",
+            Form.word(SignatureForm.values(), SignatureForm::word),
+            SignatureForm.OWN,
+            "how state is signed and checked; compatible is the weaker pubkey_signature of other systems");
     static final Option<String> LISTEN_ADDRESS =
             OPTIONS.fixed("listenAddress", Form.text(HostPort::parse), DEFAULT_LISTEN_ADDRESS, "where to listen");
     static final Option<String> ADVERTISE_ADDRESS = OPTIONS.fixed(
@@ -210,6 +229,14 @@ public final class NodeOptionTable {
                 Utf8.isWellFormed(value) && Utf8.length(value) <= MAX_ID_BYTES,
                 name,
                 "must be well-formed text of at most 1024 bytes of UTF-8");
+    }
+
+    private static void checkSigner(String name, String value) {
+        try {
+            TrustedSigner.parse(value);
+        } catch (IllegalArgumentException wrong) {
+            throw new OptionException(name, String.valueOf(wrong.getMessage()));
+        }
     }
 
     private static void checkSeedNode(String name, String value) {

@@ -7,6 +7,7 @@ import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.engine.Profile;
 import io.gossip.core.engine.ProtocolChoice;
+import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonObject;
@@ -145,6 +146,21 @@ abstract class NodeSettings {
     /** {@return the cluster to be in; members with another id are refused} */
     public String getClusterId() {
         return values.get(CLUSTER_ID);
+    }
+
+    /** {@return the file of the key that signs the node's state; null: it is not signed} */
+    public @Nullable String getIdentityKey() {
+        return values.find(IDENTITY_KEY);
+    }
+
+    /** {@return the public keys of those whose signed state is believed; empty: all state is} */
+    public List<String> getTrustedSigners() {
+        return values.get(TRUSTED_SIGNERS);
+    }
+
+    /** {@return the form in which state is signed and checked} */
+    public SignatureForm getSignatureForm() {
+        return values.get(SIGNATURE_FORM);
     }
 
     /** {@return the file of secrets that datagrams are sealed with; null: they are not sealed} */

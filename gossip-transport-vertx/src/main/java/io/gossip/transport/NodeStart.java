@@ -16,6 +16,7 @@ import io.gossip.transport.name.HostResolver;
 import io.gossip.transport.name.NodeNames;
 import io.gossip.transport.name.PatientResolver;
 import io.gossip.transport.option.OptionException;
+import io.gossip.transport.seal.IdentityKeyFile;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberStore;
 import io.gossip.transport.tls.ConnectionSecurity;
@@ -24,6 +25,8 @@ import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
+import java.nio.file.Path;
+import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -47,6 +50,7 @@ final class NodeStart {
     private final Logger logger = System.getLogger(GossipNode.class.getName());
     private MemberMemory known = MemberMemory.NOTHING;
     private @Nullable SecretKeeper secrets;
+    private @Nullable KeyPair identityKey;
 
     /** Takes the options over and fills them in; without a store the node will forget. */
     NodeStart(
@@ -90,6 +94,18 @@ final class NodeStart {
     Future<GossipNode> run() {
         OwnAddresses addresses = OwnAddresses.of(options);
         SecretKeeper.check(options);
+        String keyFile = options.getIdentityKey();
+        return keyFile == null
+                ? seal(addresses)
+                : context.callBlocking(() -> IdentityKeyFile.read(Path.of(keyFile)))
+                        .compose(content -> {
+                            content.warning().ifPresent(warning -> logger.log(Level.WARNING, warning));
+                            identityKey = content.key();
+                            return seal(addresses);
+                        });
+    }
+
+    private Future<GossipNode> seal(OwnAddresses addresses) {
         String secretFile = options.getSecretFile();
         return secretFile == null
                 ? run(addresses)
@@ -143,7 +159,11 @@ final class NodeStart {
                 Duration.ofMillis(options.getTombstoneGraceMillis()),
                 clock.instant());
         Gossiper engine = new Gossiper(
-                EngineConfig.of(options, self, transport), restoration.initial(), random.split(), System.nanoTime());
+                EngineConfig.of(options, self, transport),
+                identityKey,
+                restoration.initial(),
+                random.split(),
+                System.nanoTime());
         restore(restoration.restored(), engine);
         if (writer == null) {
             return begin(socket, engine, random, null);
@@ -151,7 +171,7 @@ final class NodeStart {
         restoration.records().forEach(writer::add);
         writer.keys(() -> NodeMemory.keys(engine, self, clock.instant()));
         OldPeers peers = new OldPeers(self, options.getFanout(), NodeLoop.roundsOfGrace(options), known.peers());
-        NodeMemory memory = new NodeMemory(self, clock, writer, peers, known.configured(), configured);
+        NodeMemory memory = new NodeMemory(engine.config(), clock, writer, peers, known.configured(), configured);
         // Nobody may hear of a generation that could be used a second time.
         return writer.begin().compose(stored -> begin(socket, engine, random, memory));
     }

@@ -27,11 +27,16 @@ record OptionChange(GossipNodeOptions options, GossipConfig config, Reconfigurat
         SecretKeeper.check(wanted);
         // Until the restart that begins or ends to seal, the node goes on as it does.
         boolean staysSealed = inForce.getSecretFile() != null && wanted.getSecretFile() != null;
+        // Nor may a list that got lost have it believe everybody.
+        boolean keepsSigners = inForce.getTrustedSigners().isEmpty()
+                == wanted.getTrustedSigners().isEmpty();
         GossipNodeOptions options = new GossipNodeOptions(inForce);
         List<String> applied = new ArrayList<>();
         List<String> needRestart = new ArrayList<>();
         for (Option<?> option : wanted.values.differences(inForce.values)) {
-            if (option.isLive() && (staysSealed || !option.equals(NodeOptionTable.PLAIN))) {
+            if (option.isLive()
+                    && (staysSealed || !option.equals(NodeOptionTable.PLAIN))
+                    && (keepsSigners || !option.equals(NodeOptionTable.TRUSTED_SIGNERS))) {
                 options.values.take(option, wanted.values);
                 applied.add(option.name());
             } else if (wanted.values.isSet(option) || !GENERATED.contains(option)) {

@@ -14,6 +14,7 @@ final class LiveKeys {
     private static final Set<String> OF_SERVICE = Set.of("service", "shard", "service-host");
     private static final Set<String> OF_TLS = Set.of("tls-cert", "tls-key");
     private static final Set<String> SEALING = Set.of("secret-file");
+    private static final Set<String> SIGNERS = Set.of("trusted-signer");
     /** Each set lets everybody in when none of it is set any more. */
     private static final List<Set<String>> PROTECTING =
             List.of(Set.of("read-token-file", "write-token-file"), Set.of("allowed-host"));
@@ -37,6 +38,7 @@ final class LiveKeys {
                         || (newTypes && OF_SERVICE.contains(key.name()))
                         || (OF_TLS.contains(key.name()) && isSet(key, before) != isSet(key, wanted))
                         || (key.name().equals("plain") && isAnySet(SEALING, before) != isAnySet(SEALING, wanted))
+                        || (SIGNERS.contains(key.name()) && isAnySet(SIGNERS, before) != isAnySet(SIGNERS, wanted))
                         || PROTECTING.stream()
                                 .anyMatch(group -> group.contains(key.name()) && !isAnySet(group, wanted)))
                 .collect(Collectors.toUnmodifiableSet());

@@ -4,11 +4,13 @@ package io.gossip.cli.node;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.signature.SignatureRules;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.eventbus.ServiceTypes;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.seal.IdentityKeyFile;
 import io.gossip.transport.seal.SecretFile;
 import io.gossip.web.GossipServerOptions;
 import io.gossip.web.GossipWebOptions;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -89,12 +92,22 @@ record MemberSettings(
         String file = given.getString("secretFile");
         if (file == null && given.getValue("plain") != null && refusals.allows(SECRET_FILE)) {
             refusals.refuse("--plain", "needs " + SECRET_FILE + ", for without one all datagrams are plain");
-        } else if (file != null) {
-            refusals.check(SECRET_FILE, () -> {
+        }
+        checkFile(SECRET_FILE, file, SecretFile::read, refusals);
+        checkFile("--identity-key", given.getString("identityKey"), IdentityKeyFile::read, refusals);
+    }
+
+    private interface Reading {
+        void read(Path file) throws IOException;
+    }
+
+    private static void checkFile(String option, @Nullable String file, Reading reading, Refusals refusals) {
+        if (file != null) {
+            refusals.check(option, () -> {
                 try {
-                    SecretFile.read(Path.of(file));
+                    reading.read(Path.of(file));
                 } catch (IOException unreadable) {
-                    throw new RefusedOption(SECRET_FILE, String.valueOf(unreadable.getMessage()), unreadable);
+                    throw new RefusedOption(option, String.valueOf(unreadable.getMessage()), unreadable);
                 }
             });
         }
@@ -125,6 +138,7 @@ record MemberSettings(
         NodeIdentity anybody = new NodeIdentity("anybody", 1, GossipAddress.parse("127.0.0.1:1"));
         GossipConfig rules = GossipConfig.builder(anybody, node.getClusterId())
                 .profile(node.getProfile())
+                .signatures(new SignatureRules(node.getSignatureForm(), List.of()))
                 .maxEntryBytes(node.getMaxEntryBytes())
                 .build();
         keys.forEach((key, value) -> refusals.check("--set", () -> rules.requireWritable(key, value)));

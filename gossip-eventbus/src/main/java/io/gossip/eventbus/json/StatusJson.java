@@ -62,7 +62,7 @@ public final class StatusJson {
     }
 
     private static JsonObject write(MemberVitals member) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("id", JsonParts.identity(member.identity()))
                 .put("state", JsonParts.word(member.state()))
                 .put("phi", finite(member.phi()))
@@ -70,6 +70,8 @@ public final class StatusJson {
                 .put("detection_timeout_ms", millis(member.detectionTimeoutNanos()))
                 .put("removed_in_ms", millis(member.removedInNanos()))
                 .put("heartbeat", JsonParts.unsigned(member.heartbeat()));
+        member.notBelieved().ifPresent(why -> json.put("not_believed", why));
+        return json;
     }
 
     // JSON has no word for infinity.

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.memory;
 
+import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.Gossiper;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
@@ -33,6 +35,7 @@ public final class NodeMemory {
     private static final Duration PEERS_PAUSE = Duration.ofSeconds(1);
 
     private final NodeIdentity self;
+    private final SignatureForm form;
     private final InstantSource clock;
     private final StoreWriter writer;
     private final OldPeers peers;
@@ -41,13 +44,14 @@ public final class NodeMemory {
     private Instant peersStored = Instant.MIN;
 
     public NodeMemory(
-            NodeIdentity self,
+            GossipConfig config,
             InstantSource clock,
             StoreWriter writer,
             OldPeers peers,
             Map<String, String> formerlyConfigured,
             Map<String, String> configured) {
-        this.self = self;
+        this.self = config.self();
+        this.form = config.signatures().form();
         this.clock = clock;
         this.writer = writer;
         this.peers = peers;
@@ -104,7 +108,7 @@ public final class NodeMemory {
     // Versions are left out: the next generation numbers its keys anew. To go on as the same one would take every last
     // write to be on the disk, for a version that is lost would be used twice.
     private void record(KeyChange change) {
-        if (!ReservedKeys.isReserved(change.key())) {
+        if (isRemembered(change.key(), form)) {
             writer.add(
                     switch (change.kind()) {
                         case SET -> set(change, Optional.empty());
@@ -112,6 +116,11 @@ public final class NodeMemory {
                         case DELETED, EXPIRED -> new MemberRecord.KeyGone(change.key());
                     });
         }
+    }
+
+    /** What the node itself writes, it writes anew at each start. */
+    private static boolean isRemembered(String key, SignatureForm form) {
+        return !ReservedKeys.isReserved(key) && !key.equals(form.key());
     }
 
     private static MemberRecord set(KeyChange change, Optional<Instant> collectedSince) {
@@ -151,7 +160,8 @@ public final class NodeMemory {
                         .value(),
                 "reading does not fail");
         return visible.stream()
-                .filter(entry -> !ReservedKeys.isReserved(entry.key()))
+                .filter(entry ->
+                        isRemembered(entry.key(), engine.config().signatures().form()))
                 .sorted(Comparator.comparing(KeyMutation::version, Long::compareUnsigned))
                 .map(entry -> new MemberMemory.Key(
                         entry.key(),

@@ -1,17 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.seal;
 
-import io.gossip.transport.file.RegularFile;
-import io.gossip.transport.log.Failures;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * What a file of secrets says: one a line, the first seals, all open. Blank lines, and lines that begin with {@code #}, say nothing.
@@ -34,25 +29,10 @@ public record SecretFile(List<Secret> secrets, boolean endsItsLine, Optional<Str
      * @throws IllegalArgumentException if its content will not do, or others may change it; the message names it, and quotes nothing
      */
     public static SecretFile read(Path file) throws IOException {
-        Set<PosixFilePermission> permissions;
-        String text;
-        try {
-            permissions = permissions(file);
-            text = RegularFile.text(file);
-        } catch (IOException unreadable) {
-            throw new IOException("cannot read " + file + ": " + Failures.ofFile(unreadable), unreadable);
-        }
-        if (permissions.contains(PosixFilePermission.OTHERS_WRITE)) {
-            throw new IllegalArgumentException(
-                    "everybody may write " + file + ", and so let himself in: chmod 600 " + file);
-        }
+        PrivateFile content = PrivateFile.read(file, "the secrets");
+        String text = content.text();
         return new SecretFile(
-                secrets(file, text.lines().map(String::strip).toList()),
-                text.endsWith("\n"),
-                permissions.contains(PosixFilePermission.OTHERS_READ)
-                        ? Optional.of("everybody on this machine may read the secrets in " + file
-                                + ": chmod 600 it, or mount it with mode 0440")
-                        : Optional.empty());
+                secrets(file, text.lines().map(String::strip).toList()), text.endsWith("\n"), content.warning());
     }
 
     /**
@@ -94,13 +74,5 @@ public record SecretFile(List<Secret> secrets, boolean endsItsLine, Optional<Str
                     "there must be at most " + MOST + " secrets in " + file + ", there are " + secrets.size());
         }
         return secrets.stream().distinct().toList();
-    }
-
-    private static Set<PosixFilePermission> permissions(Path file) throws IOException {
-        try {
-            return Files.getPosixFilePermissions(file);
-        } catch (UnsupportedOperationException noSuchThingHere) {
-            return Set.of();
-        }
     }
 }

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.operator;
+
+import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.Streams;
+import io.gossip.core.signature.TrustedSigner;
+import io.gossip.transport.log.Failures;
+import io.gossip.transport.seal.IdentityKeyFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code gossip identity}: the keys with which members sign their state. */
+@Command(
+        name = "identity",
+        description = "Make a key for --identity-key, or print its public key for --trusted-signer.",
+        mixinStandardHelpOptions = true)
+public final class IdentityCommand implements Callable<Integer> {
+    private final Streams streams;
+
+    @Spec
+    @Nullable
+    CommandSpec spec;
+
+    public IdentityCommand(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Command(
+            name = "new",
+            description = "Write a new key into a file, and print its public key.",
+            mixinStandardHelpOptions = true)
+    int create(@Parameters(paramLabel = "FILE", description = "must not be there yet") Path file) {
+        if (Files.exists(file)) {
+            throw new RunException("'" + file + "' is there already, and stays as it is");
+        }
+        try {
+            IdentityKeyFile.create(file);
+        } catch (IOException unwritable) {
+            throw new RunException("cannot write " + file + ": " + Failures.ofFile(unwritable), unwritable);
+        }
+        return show(file);
+    }
+
+    @Command(name = "show", description = "Print the public key of a file.", mixinStandardHelpOptions = true)
+    int show(@Parameters(paramLabel = "FILE", description = "as for --identity-key") Path file) {
+        try {
+            streams.line(TrustedSigner.of(IdentityKeyFile.read(file).key().getPublic())
+                    .publicKey());
+        } catch (IOException | IllegalArgumentException noKey) {
+            throw new RunException(String.valueOf(noKey.getMessage()), noKey);
+        }
+        return OperatorCommand.DONE;
+    }
+
+    @Override
+    public Integer call() {
+        throw new ParameterException(
+                Objects.requireNonNull(spec).commandLine(),
+                "say what: gossip identity new FILE, or gossip identity show FILE");
+    }
+}
