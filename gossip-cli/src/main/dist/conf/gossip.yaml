@@ -20,6 +20,9 @@
 # Who may take part: only members with the same secret. 'gossip secret new' prints one.
 #secret-file: secrets
 
+# With what this member signs its keys. 'gossip identity new FILE' makes it, and prints the trusted-signer for others.
+#identity-key: identity.pem
+
 # What this member offers (none: nothing), and its first keys.
 #service: searcher
 #shard: 3

@@ -83,6 +83,12 @@ final class SecretIT {
         assertThat(two.run("doctor").out())
                 .startsWith("note: gossip is sealed here: UDP ports were not tried, and Rust members cannot join")
                 .contains("otherwise nothing is wrong");
+        assertThat(two.run("doctor", "--patience=60s", "--secret-file=" + directory.resolve("two"))
+                        .out())
+                .contains("nothing is wrong")
+                .doesNotContain("not tried");
+        Path another = Files.writeString(directory.resolve("another"), secret + "00");
+        assertThat(two.run("doctor", "--secret-file=" + another).err()).contains("which --secret-file does not hold");
     }
 
     @Test

@@ -3,8 +3,13 @@ package io.gossip.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.signature.SignatureForm;
+import io.gossip.core.signature.TrustedSigner;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.seal.IdentityKeyFile;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that stop and come back, over real sockets. */
@@ -64,6 +70,36 @@ class RestartIT {
         }
         members.untilAllRead("node-1", "count", Optional.of("10"));
         members.untilAtRest();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void rememberedKeysAreSignedAnewAndNoSignatureIsRemembered(SignatureForm form) throws IOException {
+        Path key = directory.resolve("identity.pem");
+        IdentityKeyFile.create(key);
+        String signer =
+                TrustedSigner.of(IdentityKeyFile.read(key).key().getPublic()).publicKey();
+        GossipNode reader =
+                members.start(members.options("reader").setSignatureForm(form).setTrustedSigners(List.of(signer)));
+        GossipNodeOptions signing = members.options("owner")
+                .setSignatureForm(form)
+                .setIdentityKey(key.toString())
+                .addSeedNode(reader.listenAddress().toString());
+        members.start(signing);
+        members.set("owner", "colour", "green");
+        members.kill("owner");
+
+        members.start(signing);
+        members.untilAllRead("owner", "colour", Optional.of("green"));
+        Waiting.get(reader.reconfigure(reader.options().setTrustedSigners(List.of(signer + "@another"))));
+        assertThat(Waiting.get(reader.<List<KeyMutation>>withState(
+                        state -> state.keys(members.node("owner").self(), ""))))
+                .isEmpty();
+        members.close("owner");
+
+        GossipNode unsigned = members.start(members.options("owner"));
+        assertThat(Waiting.get(unsigned.<Optional<String>>withState(state -> state.get(form.key()))))
+                .isEmpty();
     }
 
     @Test

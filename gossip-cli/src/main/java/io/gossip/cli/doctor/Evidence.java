@@ -16,13 +16,19 @@ import java.util.Set;
  * @param members whom it lists, itself included
  * @param peers those of them that were asked
  * @param probes what was tried by gossip address, from where the doctor is
+ * @param notBelieved why the node does not believe the state of members, by their node ids
  */
 public record Evidence(
-        NodeReport node, List<ListedMember> members, List<PeerReport> peers, Map<GossipAddress, ProbeResult> probes) {
+        NodeReport node,
+        List<ListedMember> members,
+        List<PeerReport> peers,
+        Map<GossipAddress, ProbeResult> probes,
+        Map<String, String> notBelieved) {
     public Evidence {
         members = List.copyOf(members);
         peers = List.copyOf(peers);
         probes = Map.copyOf(probes);
+        notBelieved = Map.copyOf(notBelieved);
     }
 
     /**
@@ -129,8 +135,13 @@ public record Evidence(
      *
      * @param udp when it was sent a SYN
      * @param tcp when it, or where its owner serves HTTP, was connected to
+     * @param lostBytes the length of datagrams that did not arrive while short ones did; 0 if none is known
      */
-    public record ProbeResult(Udp udp, Tcp tcp) {}
+    public record ProbeResult(Udp udp, Tcp tcp, int lostBytes) {
+        ProbeResult(Udp udp, Tcp tcp) {
+            this(udp, tcp, 0);
+        }
+    }
 
     /** What came back from a SYN. */
     public enum Udp {

@@ -14,6 +14,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.seal.Secret;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -41,8 +42,10 @@ public final class EvidenceCollector {
     private final NodeClient client;
     private final boolean tokenForPeers;
     private final Duration patience;
+    private final List<Secret> secrets;
 
-    public EvidenceCollector(NodeClient client, boolean tokenForPeers, Duration patience) {
+    public EvidenceCollector(NodeClient client, boolean tokenForPeers, Duration patience, List<Secret> secrets) {
+        this.secrets = secrets;
         this.client = client;
         this.tokenForPeers = tokenForPeers;
         this.patience = patience;
@@ -53,24 +56,39 @@ public final class EvidenceCollector {
         NodeReport node = answers.node();
         List<ListedMember> members = answers.members(Map.of("state", "all"));
         List<ListedMember> peers = peers(node.self(), members);
+        Optional<String> sealing = answers.sealingSecret();
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
             List<CompletableFuture<PeerReport>> reports = peers.stream()
                     .map(peer -> CompletableFuture.supplyAsync(() -> ask(peer, node.self()), threads))
                     .toList();
-            Map<GossipAddress, CompletableFuture<ProbeResult>> probes = answers.isSealed()
+            Map<GossipAddress, CompletableFuture<ProbeResult>> probes = sealing.isPresent() && secrets.isEmpty()
                     ? Map.of(node.self().gossipAddress(), CompletableFuture.completedFuture(SEALED))
-                    : probes(node, members, peers, threads);
+                    : probes(
+                            node,
+                            members,
+                            peers,
+                            new UdpProbe(node, sealing.map(this::secret).orElse(null), patience),
+                            threads);
             return new Evidence(
                     node,
                     members,
                     reports.stream().map(CompletableFuture::join).toList(),
                     probes.entrySet().stream()
                             .collect(Collectors.toMap(
-                                    Map.Entry::getKey, entry -> entry.getValue().join())));
+                                    Map.Entry::getKey, entry -> entry.getValue().join())),
+                    answers.notBelieved());
         } finally {
             threads.shutdown();
         }
+    }
+
+    private Secret secret(String name) {
+        return secrets.stream()
+                .filter(secret -> secret.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new RunException(
+                        "the node seals with the secret " + name + ", which --secret-file does not hold"));
     }
 
     private static List<ListedMember> peers(NodeIdentity self, List<ListedMember> members) {
@@ -110,12 +128,15 @@ public final class EvidenceCollector {
     }
 
     private Map<GossipAddress, CompletableFuture<ProbeResult>> probes(
-            NodeReport node, List<ListedMember> members, List<ListedMember> peers, ExecutorService threads) {
+            NodeReport node,
+            List<ListedMember> members,
+            List<ListedMember> peers,
+            UdpProbe udp,
+            ExecutorService threads) {
         Map<GossipAddress, HostPort> byHttp = new HashMap<>();
         members.forEach(member -> member.http()
                 .flatMap(HttpAddress::parse)
                 .ifPresent(http -> byHttp.put(member.identity().gossipAddress(), http.address())));
-        UdpProbe udp = new UdpProbe(node.clusterId(), node.condition().answered(), patience);
         TcpProbe tcp = new TcpProbe(patience);
         Map<GossipAddress, CompletableFuture<ProbeResult>> probes = new HashMap<>();
         for (GossipAddress address : targets(node, peers)) {
@@ -123,7 +144,12 @@ public final class EvidenceCollector {
             probes.put(
                     address,
                     CompletableFuture.supplyAsync(
-                            () -> new ProbeResult(udp.ask(address), tcp.ask(http.host(), http.port())), threads));
+                            () -> {
+                                Udp answer = udp.ask(address);
+                                int lostBytes = answer == Udp.ANSWERS ? udp.lostBytes(address) : 0;
+                                return new ProbeResult(answer, tcp.ask(http.host(), http.port()), lostBytes);
+                            },
+                            threads));
         }
         return probes;
     }

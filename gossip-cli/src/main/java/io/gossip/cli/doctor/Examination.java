@@ -15,6 +15,8 @@ public final class Examination {
             PeerChecks::opinions,
             PeerChecks::seedNodes,
             PeerChecks::reach,
+            PeerChecks::fragments,
+            PeerChecks::signatures,
             NodeChecks::duplicates,
             PeerChecks::clocks,
             NodeChecks::digest,

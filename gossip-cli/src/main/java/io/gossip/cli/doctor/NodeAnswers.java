@@ -14,6 +14,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,14 +55,27 @@ final class NodeAnswers {
         return members;
     }
 
-    /** Whether it seals what it answers to datagrams. */
-    boolean isSealed() {
+    /** Why it does not believe the state of members, by their node ids. */
+    Map<String, String> notBelieved() {
+        Map<String, String> reasons = new HashMap<>();
+        for (JsonNode member : client.get("/api/v1/vitals", Map.of()).path("members")) {
+            text(member.path("not_believed"))
+                    .ifPresent(
+                            why -> reasons.put(member.path("id").path("node_id").asText(), why));
+        }
+        return reasons;
+    }
+
+    /** The name of the secret with which it seals what it answers to datagrams, if it does. */
+    Optional<String> sealingSecret() {
         String secrets = client.get("/api/v1/keys", Map.of("prefix", ReservedKeys.SECRETS, "reserved", "true"))
                 .path("keys")
                 .path(0)
                 .path("value")
                 .asText();
-        return !secrets.isEmpty() && !secrets.endsWith("=send");
+        return secrets.isEmpty() || secrets.endsWith("=send")
+                ? Optional.empty()
+                : Optional.of(secrets.split("[, ]", 2)[0]);
     }
 
     private RunException strange(IllegalArgumentException malformed) {

@@ -73,7 +73,7 @@ final class NodeChecks {
                 case SEALED ->
                     found.note(
                             "gossip is sealed here: UDP ports were not tried, and Rust members cannot join",
-                            "see with 'gossip secret status' whether all members have the same secret");
+                            "try them with --secret-file; 'gossip secret status' shows who has which secret");
                 case OTHER_CLUSTER ->
                     found.problem(
                             "a member of another cluster answers at the advertised address " + own,

@@ -9,13 +9,19 @@ import io.gossip.cli.doctor.Evidence.Tcp;
 import io.gossip.cli.doctor.Evidence.Udp;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Whether the node and the others understand and reach one another. */
 final class PeerChecks {
     private static final long CLOCK_TOLERANCE_MILLIS = 5_000;
+
+    /** What fits the least MTU of IPv6, and so one packet of nearly any network. */
+    private static final int ONE_PACKET_BYTES = 1_232;
 
     private PeerChecks() {}
 
@@ -125,6 +131,39 @@ final class PeerChecks {
         }
     }
 
+    /** Whether datagrams of a length that the node may send are lost on the way. */
+    static void fragments(Evidence evidence, Examination found) {
+        String addresses = few(evidence.probes().entrySet().stream()
+                .filter(probe -> probe.getValue().lostBytes() > 0)
+                .map(probe -> probe.getKey().toString())
+                .sorted()
+                .toList());
+        int bytes = evidence.probes().values().stream()
+                .mapToInt(ProbeResult::lostBytes)
+                .max()
+                .orElse(0);
+        if (bytes > 0) {
+            found.problem(
+                    "the network drops IP fragments: short datagrams reach " + addresses + ", those of about " + bytes
+                            + " bytes do not",
+                    "let fragments through, or start all members with --max-datagram "
+                            + (bytes > ONE_PACKET_BYTES ? ONE_PACKET_BYTES + ", or " : "of ")
+                            + "the path's MTU less 48");
+        }
+    }
+
+    /** Whose state the node does not believe; one finding for each reason. */
+    static void signatures(Evidence evidence, Examination found) {
+        Map<String, List<String>> byReason = new TreeMap<>();
+        new TreeMap<>(evidence.notBelieved())
+                .forEach((nodeId, why) -> byReason.computeIfAbsent(why, first -> new ArrayList<>())
+                        .add(nodeId));
+        byReason.forEach((why, nodeIds) -> found.problem(
+                "the state of " + few(nodeIds) + " is not believed: " + why,
+                "a member that belongs here needs an --identity-key that is a --trusted-signer of this node,"
+                        + " and the same --signature-form; if it has both, restart it"));
+    }
+
     /**
      * Whether clocks agree: generations are start times, so a member that moves to a machine whose clock is behind may come
      * back with a smaller one. The time that the questions took is no difference.
@@ -177,7 +216,10 @@ final class PeerChecks {
 
     /** The first three by name; empty if there is none. */
     private static String names(Stream<ListedMember> members) {
-        List<String> names = members.map(PeerChecks::name).toList();
+        return few(members.map(PeerChecks::name).toList());
+    }
+
+    private static String few(List<String> names) {
         int shown = Math.min(3, names.size());
         return String.join(", ", names.subList(0, shown))
                 + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");

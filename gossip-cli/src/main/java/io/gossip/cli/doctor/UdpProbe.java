@@ -1,15 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
+import io.gossip.cli.doctor.Evidence.NodeReport;
 import io.gossip.cli.doctor.Evidence.Udp;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Digest;
+import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.wire.Decoded;
 import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.transport.seal.Seal;
+import io.gossip.transport.seal.Secret;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -17,49 +21,81 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.SocketTimeoutException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens handshakes from a socket of its own, and does not go on with them. What peers say would not tell whether a node
- * can be reached: gossip comes back through any hole that the node itself has opened. The SYN names no member, so
+ * can be reached: gossip comes back through any hole that the node itself has opened. The SYN tells no news, so
  * nobody is listed or believed because of it; the answer is looked at and forgotten.
  *
  * <p>A member may withhold a SYN-ACK from strangers, because of its reply limit, but not the short refusal of a foreign
  * cluster. So the last attempt names a cluster that does not exist.
  */
-public final class UdpProbe {
+final class UdpProbe {
     private static final int MAX_DATAGRAM = 65_507;
     private static final int MAX_STREAM = 1 << 24;
     private static final String NO_CLUSTER = "gossip doctor asks whether anybody is here";
 
-    private final String clusterId;
-    private final boolean mayJoin;
+    /** More than one packet holds, jumbo frames included. */
+    private static final int LONG_BYTES = 9_500;
+
+    private static final int SHORT = 0;
+
+    private final NodeReport node;
+    private final @Nullable Secret secret;
     private final Duration patience;
 
     /**
      * A probe.
      *
-     * @param clusterId of the node that is examined
-     * @param mayJoin whether to open handshakes in that cluster: a member counts itself as met then. Otherwise an answer
-     *     shows only that some member is there
+     * @param node the one that is examined. Handshakes are opened in its cluster only if it has met somebody, for it would count
+     *     itself as met. Otherwise an answer shows only that some member is there
+     * @param secret with which it seals; null if it does not
      * @param patience how long to wait for an answer to each of three attempts
      */
-    public UdpProbe(String clusterId, boolean mayJoin, Duration patience) {
-        this.clusterId = clusterId;
-        this.mayJoin = mayJoin;
+    UdpProbe(NodeReport node, @Nullable Secret secret, Duration patience) {
+        this.node = node;
+        this.secret = secret;
         this.patience = patience;
     }
 
     /** Asks one address. Blocks for three times the patience at most. Returns what came back. */
-    public Udp ask(GossipAddress address) {
+    Udp ask(GossipAddress address) {
+        return ask(address, SHORT);
+    }
+
+    /**
+     * Asks an address that answers with datagrams that are long, but no longer than the node may send. Chance is ruled out by
+     * asking by turns: long, short, long, short.
+     *
+     * @return their length if only the short ones arrive, else 0
+     */
+    int lostBytes(GossipAddress address) {
+        int bytes = Math.min(LONG_BYTES, node.digest().limit());
+        for (int turn = 0; turn < 2; turn++) {
+            if (ask(address, bytes) != Udp.SILENT || ask(address) != Udp.ANSWERS) {
+                return 0;
+            }
+        }
+        return bytes;
+    }
+
+    private Udp ask(GossipAddress address, int bytes) {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port()));
-            Udp answer = mayJoin ? attempt(socket, clusterId) : Udp.SILENT;
-            answer = mayJoin && answer == Udp.SILENT ? attempt(socket, clusterId) : answer;
-            return answer == Udp.SILENT ? attemptAsStranger(socket) : answer;
+            for (int i = 0; i < 2 && (secret != null || node.condition().answered()); i++) {
+                Udp answer = attempt(socket, syn(node.clusterId(), bytes));
+                if (answer != Udp.SILENT) {
+                    return answer;
+                }
+            }
+            return attempt(socket, syn(NO_CLUSTER, bytes)) == Udp.SILENT ? Udp.SILENT : Udp.ANSWERS;
         } catch (PortUnreachableException nobody) {
             return Udp.REFUSED;
         } catch (IOException | IllegalArgumentException unreachable) {
@@ -67,13 +103,23 @@ public final class UdpProbe {
         }
     }
 
-    private Udp attemptAsStranger(DatagramSocket socket) throws IOException {
-        return attempt(socket, NO_CLUSTER) == Udp.SILENT ? Udp.SILENT : Udp.ANSWERS;
+    /** Filled up to nearly so many bytes with an entry that tells nothing: the node has a heartbeat of 0. */
+    private byte[] syn(String cluster, int bytes) {
+        int room = bytes - syn(cluster, List.of()).length;
+        int entries = Math.max(0, room) / (node.self().wireLength() + 3 * Long.BYTES);
+        return syn(cluster, Collections.nCopies(entries, new NodeDigest(node.self(), 0, 0, 0)));
     }
 
-    private Udp attempt(DatagramSocket socket, String cluster) throws IOException {
-        MessageCodec codec = new MessageCodec(MAX_STREAM, new IdentityTable());
-        byte[] syn = codec.encode(new Envelope(ProtocolVersion.V0, new Message.Syn(Digest.of(List.of()), cluster)));
+    private byte[] syn(String cluster, List<NodeDigest> entries) {
+        byte[] syn = codec().encode(new Envelope(ProtocolVersion.V0, new Message.Syn(Digest.of(entries), cluster)));
+        return secret == null ? syn : new Seal(node.clusterId(), List.of(secret), new SecureRandom()).seal(syn);
+    }
+
+    private static MessageCodec codec() {
+        return new MessageCodec(MAX_STREAM, new IdentityTable());
+    }
+
+    private Udp attempt(DatagramSocket socket, byte[] syn) throws IOException {
         socket.send(new DatagramPacket(syn, syn.length));
         long deadline = System.nanoTime() + patience.toNanos();
         byte[] buffer = new byte[MAX_DATAGRAM];
@@ -85,7 +131,11 @@ public final class UdpProbe {
             } catch (SocketTimeoutException silence) {
                 return Udp.SILENT;
             }
-            Decoded decoded = codec.decode(Arrays.copyOf(buffer, packet.getLength()));
+            byte[] answer = Arrays.copyOf(buffer, packet.getLength());
+            if (secret != null && Seal.isSealed(answer)) {
+                return Udp.ANSWERS; // the question that a seal puts to every sender that it does not know
+            }
+            Decoded decoded = codec().decode(answer);
             if (decoded instanceof Envelope envelope) {
                 if (envelope.message() instanceof Message.SynAck) {
                     return Udp.ANSWERS;

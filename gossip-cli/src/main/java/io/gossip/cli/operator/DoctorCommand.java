@@ -5,14 +5,20 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gossip.cli.client.NodeClient;
+import io.gossip.cli.console.RunException;
 import io.gossip.cli.console.Streams;
 import io.gossip.cli.console.TextTable;
 import io.gossip.cli.doctor.EvidenceCollector;
 import io.gossip.cli.doctor.Examination;
 import io.gossip.cli.doctor.Finding;
+import io.gossip.transport.seal.Secret;
+import io.gossip.transport.seal.SecretFile;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -40,13 +46,21 @@ public final class DoctorCommand extends OperatorCommand {
             description = "how long to wait for each of three datagrams to be answered (default: 500ms)")
     Duration patience = Duration.ofMillis(500);
 
+    @Option(
+            names = "--secret-file",
+            paramLabel = "FILE",
+            description = "the node's secrets, to try UDP where gossip is sealed")
+    @Nullable
+    Path secretFile;
+
     public DoctorCommand(Streams streams) {
         super(streams);
     }
 
     @Override
     int run(NodeClient node) {
-        List<Finding> findings = Examination.of(new EvidenceCollector(node, tokenForPeers, patience).collect());
+        List<Finding> findings =
+                Examination.of(new EvidenceCollector(node, tokenForPeers, patience, secrets()).collect());
         boolean healthy = findings.stream().allMatch(finding -> finding.level() == Finding.Level.NOTE);
         if (json) {
             streams.line(json(findings, healthy));
@@ -57,6 +71,14 @@ public final class DoctorCommand extends OperatorCommand {
             }
         }
         return healthy ? DONE : SOMETHING_IS_WRONG;
+    }
+
+    private List<Secret> secrets() {
+        try {
+            return secretFile == null ? List.of() : SecretFile.read(secretFile).secrets();
+        } catch (IOException | IllegalArgumentException unusable) {
+            throw new RunException("--secret-file: " + unusable.getMessage(), unusable);
+        }
     }
 
     private static String line(Finding finding) {

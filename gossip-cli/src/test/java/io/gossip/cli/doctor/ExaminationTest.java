@@ -76,7 +76,7 @@ final class ExaminationTest {
     }
 
     private void assertFinds(Finding.Level level, String text, String advice) {
-        assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes)))
+        assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.level()).isEqualTo(level);
@@ -87,14 +87,23 @@ final class ExaminationTest {
 
     @Test
     void aHealthyClusterHasNoFinding() {
-        assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes)))
+        assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .isEmpty();
     }
 
     @Test
     void whatIsUnknownIsNoFinding() {
-        assertThat(Examination.of(new Evidence(report(self, 0, protocol), List.of(), List.of(), Map.of())))
+        assertThat(Examination.of(new Evidence(report(self, 0, protocol), List.of(), List.of(), Map.of(), Map.of())))
                 .isEmpty();
+    }
+
+    @Test
+    void longDatagramsAreLost() {
+        probes.put(SEED_NODE, new ProbeResult(Udp.ANSWERS, Tcp.REFUSED, 9_500));
+        assertFinds(
+                Finding.Level.PROBLEM, "drops IP fragments: short datagrams reach " + SEED_NODE, "--max-datagram 1232");
+        probes.put(SEED_NODE, new ProbeResult(Udp.ANSWERS, Tcp.REFUSED, 1_232));
+        assertFinds(Finding.Level.PROBLEM, "about 1232 bytes do not", "--max-datagram of the path's MTU");
     }
 
     @Test
@@ -125,7 +134,7 @@ final class ExaminationTest {
     @Test
     void aPeerThatIsGoneIsNotBlocked() {
         probes.put(two.identity().gossipAddress(), new ProbeResult(Udp.SILENT, Tcp.SILENT));
-        assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes)))
+        assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .isEmpty();
     }
 

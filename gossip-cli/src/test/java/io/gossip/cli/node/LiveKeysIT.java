@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 final class LiveKeysIT {
     private static final Map<String, String> BASE = Map.of("listen-addr", "127.0.0.1:0", "node-id", "first");
+    private static final String SIGNER = "bc44cbbd6d2e5db0db5d7b7852e7deb8338c208e345489cb88394ac4bb7a91d5";
     private static final String SECRET = "0123456789abcdef0123456789abcdef";
 
     @TempDir
@@ -44,6 +45,7 @@ final class LiveKeysIT {
 
         Map<String, String> before = new LinkedHashMap<>(BASE);
         before.put("secret-file", file("secrets", SECRET));
+        before.put("trusted-signer", SIGNER);
         MemberProcess process = new MemberProcess();
         try {
             GossipServer server =
@@ -90,6 +92,13 @@ final class LiveKeysIT {
         assertThat(LiveKeys.heldBack(leaving, sealing)).isEmpty();
     }
 
+    @Test
+    void theFirstAndTheLastSignerWaitForARestart() {
+        Configuration checking = configuration(Map.of("trusted-signer", SIGNER));
+        assertThat(LiveKeys.heldBack(checking, configuration(Map.of()))).containsExactly(key("trusted-signer"));
+        assertThat(LiveKeys.heldBack(configuration(Map.of()), checking)).containsExactly(key("trusted-signer"));
+    }
+
     private Map<String, String> changes() throws IOException {
         String tokens = file("tokens", "0123456789abcdef");
         Map<String, String> changes = new LinkedHashMap<>();
@@ -101,6 +110,9 @@ final class LiveKeysIT {
         changes.put("cluster-id", "other");
         changes.put("secret-file", file("others", SECRET));
         changes.put("plain", "accept");
+        changes.put("identity-key", file("identity", SECRET + SECRET));
+        changes.put("trusted-signer", SIGNER + "@one");
+        changes.put("signature-form", "compatible");
         changes.put("seed", "127.0.0.1:9");
         changes.put("gossip-interval", "2s");
         changes.put("interval-ms", "500");

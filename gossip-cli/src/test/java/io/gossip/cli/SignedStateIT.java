@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members that sign their state, asked by the commands. */
+@Timeout(600)
+final class SignedStateIT {
+    @TempDir
+    Path directory = Path.of("unset");
+
+    private final Vertx vertx = Vertx.vertx();
+
+    @AfterEach
+    void close() {
+        LocalNode.await(vertx.close());
+    }
+
+    @Test
+    void commandsShowSignedKeysOnlyAndTheDoctorSaysWhy() {
+        String file = directory.resolve("one.pem").toString();
+        String publicKey = Run.of("identity", "new", file).out().strip();
+        assertThat(Run.of("identity", "new", file).err()).contains("is there already");
+        assertThat(Run.of("identity", "show", file)).isEqualTo(new Run(0, publicKey + "\n", ""));
+        LocalNode one = new LocalNode(vertx, "one");
+        one.node.setIdentityKey(file);
+        LocalNode unsigned = new LocalNode(vertx, "unsigned")
+                .seedNodes(one.start().gossipAddress())
+                .start();
+        one.run("set", "colour", "green");
+        unsigned.run("set", "colour", "purple");
+        LocalNode reader = new LocalNode(vertx, "reader").seedNodes(one.gossipAddress());
+        reader.node.setTrustedSigners(List.of(publicKey));
+        reader.start();
+
+        LocalNode.await("it is believed", () -> reader.run("keys", "one").out().contains("green"));
+        LocalNode.await(
+                "the doctor says why",
+                () -> reader.run("doctor")
+                        .out()
+                        .contains("problem: the state of unsigned is not believed: no signature has come"));
+        Run keys = reader.run("keys", "unsigned");
+        assertThat(keys.status()).isZero();
+        assertThat(keys.out()).doesNotContain("purple");
+
+        one.run("delete", "colour");
+        LocalNode.await("it is gone", () -> !reader.run("keys", "one").out().contains("green"));
+    }
+
+    @Test
+    void aMemberDoesNotStartWithWhatIsNoKey() {
+        Path none = directory.resolve("none");
+        assertThat(Run.of("node", "--identity-key=" + none))
+                .isEqualTo(new Run(1, "", "gossip: --identity-key: cannot read " + none + ": no such file\n"));
+        assertThat(Run.of("node", "--trusted-signer=one.pub").err())
+                .startsWith("gossip: --trusted-signer: must be an Ed25519 public key");
+    }
+}

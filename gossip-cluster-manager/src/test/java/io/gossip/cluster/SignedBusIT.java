@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossip.core.signature.TrustedSigner;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.seal.IdentityKeyFile;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.AsyncMap;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The cluster manager stands on believed state. */
+@Timeout(600)
+final class SignedBusIT {
+    private final List<Vertx> running = new ArrayList<>();
+
+    @AfterEach
+    void closeAll() {
+        running.forEach(vertx -> vertx.close().await());
+    }
+
+    private static GossipNodeOptions options() {
+        return new GossipNodeOptions().setListenAddress("127.0.0.1:0").setPhiThreshold(1_000);
+    }
+
+    private Vertx start(GossipClusterManager manager) {
+        Vertx vertx =
+                Vertx.builder().withClusterManager(manager).buildClustered().await();
+        running.add(vertx);
+        return vertx;
+    }
+
+    private static AsyncMap<String, String> map(Vertx vertx) {
+        return vertx.sharedData().<String, String>getAsyncMap("m").await();
+    }
+
+    @Test
+    void consumersAndEntriesCountOnlyIfTheyAreSigned(@TempDir Path directory) throws IOException {
+        Path key = directory.resolve("identity.pem");
+        IdentityKeyFile.create(key);
+        List<String> signers = List.of(
+                TrustedSigner.of(IdentityKeyFile.read(key).key().getPublic()).publicKey());
+        GossipNodeOptions signing = options().setIdentityKey(key.toString()).setTrustedSigners(signers);
+        String seedNode = "127.0.0.1:" + Managers.freePort();
+        GossipClusterManager manager =
+                new GossipClusterManager(new GossipNodeOptions(signing).setListenAddress(seedNode));
+        Vertx reader = start(manager);
+        Vertx signed = start(new GossipClusterManager(signing.addSeedNode(seedNode)));
+        Vertx unsigned = start(new GossipClusterManager(options().addSeedNode(seedNode)));
+
+        Map.of("signed", signed, "unsigned", unsigned).forEach((name, vertx) -> {
+            vertx.eventBus()
+                    .consumer(name, message -> message.reply(name))
+                    .completion()
+                    .await();
+            map(vertx).put(name, "here").await();
+        });
+        while (map(reader).get("signed").await() == null || manager.getNodes().size() < 2) {
+            reader.timer(10).await();
+        }
+
+        assertThat(reader.eventBus().request("signed", "").await().body()).isEqualTo("signed");
+        assertThatThrownBy(() -> reader.eventBus().request("unsigned", "").await())
+                .hasMessageContaining("No handlers");
+        assertThat(map(reader).keys().await()).containsExactly("signed");
+        assertThat(manager.getNodes()).hasSize(2);
+    }
+}
