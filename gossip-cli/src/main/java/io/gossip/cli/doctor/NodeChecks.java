@@ -20,6 +20,7 @@ final class NodeChecks {
     private static final String ADDRESS_ADVICE =
             "set --advertise-addr to an address of this machine that the others reach";
     private static final double HIGH_DIGEST = 0.7; // the node itself begins to warn at the same level
+    private static final double V2_BYTES_PER_MEMBER = 2.5;
     private static final long MANY_DEAD = 10;
     private static final int MOST_NAMES = 5;
 
@@ -132,8 +133,14 @@ final class NodeChecks {
     /** Whether the digest still fits a datagram well. */
     static void digest(Evidence evidence, Examination found) {
         DigestFill digest = evidence.node().digest();
-        String advice = "use a shorter --dead-node-grace-period, shorter node ids"
-                + (evidence.node().protocolVersion().equals("v0") ? ", and --protocol auto on all members" : "");
+        boolean isShort = evidence.node().protocolVersion().equals("v2");
+        // In v2 the node's numbers may be those of a question in v0 to somebody who is not live, and a part is enough
+        // for that.
+        if (isShort && V2_BYTES_PER_MEMBER * evidence.members().size() < HIGH_DIGEST * digest.limit()) {
+            return;
+        }
+        String advice = "use a shorter --dead-node-grace-period"
+                + (isShort ? ", or a greater --max-datagram" : ", shorter node ids, and --protocol auto");
         if (digest.partial() > 0) {
             found.problem(
                     "the digest does not fit a datagram, " + digest.partial() + " messages had only a part of it",

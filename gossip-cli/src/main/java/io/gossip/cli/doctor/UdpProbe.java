@@ -5,12 +5,13 @@ import io.gossip.cli.doctor.Evidence.NodeReport;
 import io.gossip.cli.doctor.Evidence.Udp;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.message.Message;
-import io.gossip.core.reconcile.Digest;
-import io.gossip.core.reconcile.NodeDigest;
+import io.gossip.core.wire.DatagramWriter;
 import io.gossip.core.wire.Decoded;
+import io.gossip.core.wire.DigestImage;
 import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.MessageCodec;
+import io.gossip.core.wire.MessageType;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.seal.Seal;
 import io.gossip.transport.seal.Secret;
@@ -105,18 +106,20 @@ final class UdpProbe {
 
     /** Filled up to nearly so many bytes with an entry that tells nothing: the node has a heartbeat of 0. */
     private byte[] syn(String cluster, int bytes) {
-        int room = bytes - syn(cluster, List.of()).length;
-        int entries = Math.max(0, room) / (node.self().wireLength() + 3 * Long.BYTES);
-        return syn(cluster, Collections.nCopies(entries, new NodeDigest(node.self(), 0, 0, 0)));
+        int room = Math.max(0, bytes - synOfEntries(cluster, 0).length);
+        return synOfEntries(cluster, room / (node.self().wireLength() + 3 * Long.BYTES));
     }
 
-    private byte[] syn(String cluster, List<NodeDigest> entries) {
-        byte[] syn = codec().encode(new Envelope(ProtocolVersion.V0, new Message.Syn(Digest.of(entries), cluster)));
+    // Not by the codec, which names a member once.
+    private byte[] synOfEntries(String cluster, int entries) {
+        DigestImage digest = new DigestImage();
+        digest.layout(Collections.nCopies(entries, node.self()));
+        DatagramWriter writer = new DatagramWriter(MAX_DATAGRAM);
+        writer.begin(ProtocolVersion.V0, MessageType.SYN);
+        writer.digest(digest, 0);
+        writer.clusterId(cluster);
+        byte[] syn = writer.finish();
         return secret == null ? syn : new Seal(node.clusterId(), List.of(secret), new SecureRandom()).seal(syn);
-    }
-
-    private static MessageCodec codec() {
-        return new MessageCodec(MAX_STREAM, new IdentityTable());
     }
 
     private Udp attempt(DatagramSocket socket, byte[] syn) throws IOException {
@@ -135,7 +138,7 @@ final class UdpProbe {
             if (secret != null && Seal.isSealed(answer)) {
                 return Udp.ANSWERS; // the question that a seal puts to every sender that it does not know
             }
-            Decoded decoded = codec().decode(answer);
+            Decoded decoded = new MessageCodec(MAX_STREAM, new IdentityTable()).decode(answer);
             if (decoded instanceof Envelope envelope) {
                 if (envelope.message() instanceof Message.SynAck) {
                     return Udp.ANSWERS;

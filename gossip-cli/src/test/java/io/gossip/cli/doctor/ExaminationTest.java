@@ -98,6 +98,14 @@ final class ExaminationTest {
     }
 
     @Test
+    void partsOfLongDigestsDoNotMatterWhereAllReadShortOnes() {
+        digest = new DigestFill(1_100, 1_232, 40);
+        assertThat(Examination.of(new Evidence(
+                        report(self, 0, "v2"), List.of(listed(self, "live")), List.of(), Map.of(), Map.of())))
+                .isEmpty();
+    }
+
+    @Test
     void longDatagramsAreLost() {
         probes.put(SEED_NODE, new ProbeResult(Udp.ANSWERS, Tcp.REFUSED, 9_500));
         assertFinds(
@@ -185,7 +193,7 @@ final class ExaminationTest {
     @Test
     void theDigestIsLongOrTooLong() {
         digest = new DigestFill(45_900, 65_507, 0);
-        assertFinds(Finding.Level.WARNING, "the digest takes 70 %", "--protocol v1");
+        assertFinds(Finding.Level.WARNING, "the digest takes 70 %", "--protocol auto");
         protocol = "v1";
         peers.set(0, peer(two, 0, "v1", listed(self, "live")));
         digest = new DigestFill(65_000, 65_507, 3);
