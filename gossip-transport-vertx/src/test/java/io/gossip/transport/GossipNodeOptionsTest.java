@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.core.engine.ProtocolChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.Profile;
+import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
@@ -154,7 +154,8 @@ class GossipNodeOptionsTest {
         assertThat(options.getMaxDatagramBytes()).isEqualTo(engine.maxDatagramBytes());
         assertThat(options.getReplyLimitBytes()).isEqualTo(engine.replyLimitBytes());
         assertThat(options.isSolicitedAnswersOnly()).isEqualTo(engine.solicitedAnswersOnly());
-        assertThat(options.getProtocolVersion()).isEqualTo(ProtocolChoice.AUTO); // an engine by itself announces nothing
+        assertThat(options.getProtocolVersion())
+                .isEqualTo(ProtocolChoice.AUTO); // an engine by itself announces nothing
         assertThat(options.getProfile()).isEqualTo(engine.profile());
         assertThat(options.getClusterId()).isEqualTo("default-cluster");
         assertThat(options.getListenAddress()).isEqualTo("127.0.0.1:10000");
