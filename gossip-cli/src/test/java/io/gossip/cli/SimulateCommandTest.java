@@ -103,6 +103,15 @@ final class SimulateCommandTest {
     }
 
     @Test
+    void modelsAllButAFewMembers() {
+        Run run = Run.of("simulate", "--scale-study", "--members", "3,20", "--real-engines", "1");
+        assertThat(run.out()).contains("| 3 | 9 B | V2 |", "| 20 | 40 B | V2 |").doesNotContain("V0", "NaN");
+        assertThat(Run.of("simulate", "--scale-study", "--members", "3", "--real-engines", "2")
+                        .err())
+                .contains("--real-engines must be at least 1 and leave two");
+    }
+
+    @Test
     void wrongUsageIsStatusTwo() throws IOException {
         assertThat(Run.of("simulate").err())
                 .contains("give one of FILE, --explore, --detection-study, --scale-study and --list");

@@ -181,6 +181,14 @@ public final class SimulateCommand implements Callable<Integer> {
         if (study.nodeIdBytes.stream().anyMatch(n -> n < 1 || n > 1_024)) {
             throw wrongUsage("--node-id-bytes must be between 1 and 1024, were " + study.nodeIdBytes);
         }
+        Integer engines = study.realEngines;
+        if (engines != null && (engines < 1 || members.stream().anyMatch(n -> engines > n - 2))) {
+            throw wrongUsage(
+                    "--real-engines must be at least 1 and leave two of the --members to the model, was " + engines);
+        }
+        if (engines != null && study.protocol != null && study.protocol != ProtocolVersion.V2) {
+            throw wrongUsage("--real-engines goes with --protocol v2 only");
+        }
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         ScaleStudy measuring = new ScaleStudy(threads::getCurrentThreadCpuTime);
         List<String> rows = new ArrayList<>();
@@ -188,7 +196,9 @@ public final class SimulateCommand implements Callable<Integer> {
         for (int size : members) {
             for (int idBytes : study.nodeIdBytes) {
                 for (ProtocolVersion protocol : study.protocols()) {
-                    ScaleRow row = measuring.measure(size, idBytes, protocol);
+                    ScaleRow row = engines == null
+                            ? measuring.measure(size, idBytes, protocol)
+                            : measuring.measureModelled(size, idBytes, engines);
                     streams.out().print(row.markdown());
                     streams.out().flush();
                     rows.add(row.json());

@@ -47,6 +47,13 @@ final class StudyOptions {
     List<Integer> nodeIdBytes = List.of(9, 20, 40);
 
     @Option(
+            names = "--real-engines",
+            paramLabel = "N",
+            description = "scale study: so many members are engines, in v2, the others modelled (default: all)")
+    @Nullable
+    Integer realEngines;
+
+    @Option(
             names = "--loss",
             paramLabel = "PERCENT",
             split = ",",
@@ -131,6 +138,9 @@ final class StudyOptions {
     }
 
     List<ProtocolVersion> protocols() {
+        if (realEngines != null) {
+            return List.of(ProtocolVersion.V2);
+        }
         return protocol == null ? List.of(ProtocolVersion.values()) : List.of(protocol);
     }
 }

@@ -44,7 +44,7 @@ public record ScaleRow(
     public String markdown() {
         return String.format(
                 Locale.ROOT,
-                "| %,d | %d B | %s | %,d B%s | %.1f kB/s | %.0f s | %.1f s | %.1f / %.1f s | %d | %.2f ms/s |%n",
+                "| %,d | %d B | %s | %,d B%s | %.1f kB/s | %.0f s | %.3f s | %.1f / %.1f s | %d | %.2f ms/s |%n",
                 members,
                 nodeIdBytes,
                 protocol,

@@ -4,6 +4,7 @@ package io.gossip.simulator.study;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.run.RunResult;
 import io.gossip.simulator.run.Simulation;
+import io.gossip.simulator.scenario.EngineSettings;
 import io.gossip.simulator.scenario.Scenario;
 import java.util.Locale;
 import java.util.function.LongSupplier;
@@ -54,6 +55,25 @@ public final class ScaleStudy {
                 percentile(result, 1),
                 result.totals().falseDeaths(),
                 cpu / 1e6 / memberSeconds);
+    }
+
+    /**
+     * Runs a cluster in V2 of which only a few members are engines, and the others a model of two bytes per pair. The engines
+     * join it while it runs, one of them writes, and one member in a hundred crashes. Bytes, verdicts and processor time are
+     * those of the engines; the digest is their whole SYN at rest.
+     *
+     * @param members how many, engines included, at most 10,000
+     * @param nodeIdBytes length of their node ids; they have at least 4
+     * @param engines how many are real, from 1 to two less than all
+     * @throws IllegalArgumentException for other numbers of members or engines
+     */
+    public ScaleRow measureModelled(int members, int nodeIdBytes, int engines) {
+        if (engines < 1 || engines > members - 2 || members > EngineSettings.DEFAULT.maxMembers()) {
+            throw new IllegalArgumentException(
+                    "a cluster of at most 10000 needs one engine and two modelled members, were " + engines
+                            + " engines among " + members);
+        }
+        return new ModelledRun(members, engines, nodeIdBytes, cpuNanos).measure();
     }
 
     private static Scenario scenario(int members, int nodeIdBytes, ProtocolVersion protocol) {

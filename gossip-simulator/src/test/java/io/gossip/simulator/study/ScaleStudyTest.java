@@ -8,6 +8,30 @@ import org.junit.jupiter.api.Test;
 
 class ScaleStudyTest {
     @Test
+    void enginesAmongModelledMembersFareAsAmongEngines() {
+        ScaleStudy study = new ScaleStudy(() -> 0);
+
+        ScaleRow real = study.measure(60, 20, ProtocolVersion.V2);
+        ScaleRow modelled = study.measureModelled(60, 20, 8);
+
+        assertThat(modelled.bytesPerSecond() / real.bytesPerSecond()).isBetween(0.9, 1.1);
+        assertThat(modelled.detectedSeconds() / real.detectedSeconds()).isBetween(0.8, 1.2);
+        assertThat(modelled.spreadSeconds() / real.spreadSeconds()).isBetween(0.5, 2.0);
+        assertThat(modelled.falseDeaths()).isZero();
+    }
+
+    @Test
+    void enginesJoinAClusterWhoseNamesFillSeveralDatagrams() {
+        ScaleRow row = new ScaleStudy(() -> 0).measureModelled(1_000, 200, 2);
+
+        assertThat(row.joinedSeconds()).isLessThan(5);
+        assertThat(row.digestBytes()).isBetween(2_000, 2_500);
+        assertThat(row.spreadSeconds()).isLessThan(0.05);
+        assertThat(row.detectedByAllSeconds()).isLessThan(10);
+        assertThat(row.falseDeaths()).isZero();
+    }
+
+    @Test
     void measuresAClusterFromJoinToDeath() {
         ScaleRow row = new ScaleStudy(() -> 0).measure(12, 20, ProtocolVersion.V0);
 

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.simulator.study;
+
+import io.gossip.core.identity.Fingerprints;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.reconcile.Bucket;
+import io.gossip.core.reconcile.HashRange;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+
+/** The buckets of protocol version 2, made of what a modelled member knows. */
+final class ModelBuckets {
+    private static final int BUCKET_MEMBERS = 48;
+
+    private final Model model;
+    private final long[] fingerprints;
+
+    /** Of each member its place and, in the low half, its number; ascending. */
+    private final long[] byPlace;
+
+    ModelBuckets(Model model) {
+        this.model = model;
+        this.fingerprints =
+                model.identities.stream().mapToLong(NodeIdentity::fingerprint).toArray();
+        this.byPlace = IntStream.range(0, fingerprints.length)
+                .mapToLong(member -> (long) HashRange.placeOf(fingerprints[member]) << Integer.SIZE | member)
+                .sorted()
+                .toArray();
+    }
+
+    /** A range in parts that each make one bucket. */
+    List<HashRange> divided(HashRange range) {
+        return position(range.end()) - position(range.start()) <= BUCKET_MEMBERS
+                ? List.of(range)
+                : range.halves().stream()
+                        .flatMap(half -> divided(half).stream())
+                        .toList();
+    }
+
+    /** Those whom a reader knows in a range, in the order of their places. */
+    int[] members(int reader, HashRange range) {
+        return Arrays.stream(byPlace, position(range.start()), position(range.end()))
+                .mapToInt(rank -> (int) rank)
+                .filter(member -> model.knows(reader, member))
+                .toArray();
+    }
+
+    private int position(int place) {
+        int found = Arrays.binarySearch(byPlace, (long) place << Integer.SIZE);
+        return found < 0 ? ~found : found;
+    }
+
+    /** {@code numbers} gives one for each position among the members. */
+    int check(int[] members, IntToLongFunction numbers) {
+        int check = 0;
+        for (int i = 0; i < members.length; i++) {
+            check += (int) Fingerprints.mix(fingerprints[members[i]] + numbers.applyAsLong(i));
+        }
+        return check;
+    }
+
+    int versionCheck(int reader, int[] members) {
+        return check(members, i -> model.version(reader, members[i]));
+    }
+
+    Bucket brief(int reader, HashRange range) {
+        int[] members = members(reader, range);
+        char[] heartbeats = new char[members.length];
+        for (int i = 0; i < members.length; i++) {
+            heartbeats[i] = model.heartbeat(reader, members[i]);
+        }
+        return new Bucket.Brief(range, check(members, i -> heartbeats[i]), versionCheck(reader, members), heartbeats);
+    }
+
+    Bucket news(int reader, int[] members, Bucket.Brief question) {
+        char[] byPosition = new char[members.length];
+        char[] heartbeats = new char[members.length];
+        long told = 0;
+        for (int i = 0; i < members.length; i++) {
+            if (model.heartbeat(reader, members[i]) > question.heartbeats()[i]) {
+                byPosition[i] = model.heartbeat(reader, members[i]);
+                heartbeats[Long.bitCount(told)] = byPosition[i];
+                told |= 1L << i;
+            }
+        }
+        return new Bucket.News(
+                question.range(),
+                members.length,
+                check(members, i -> byPosition[i]),
+                told,
+                Arrays.copyOf(heartbeats, Long.bitCount(told)));
+    }
+
+    Bucket numbers(int reader, int[] members, HashRange range) {
+        long[] numbers = new long[3 * members.length];
+        for (int i = 0; i < members.length; i++) {
+            numbers[3 * i] = model.heartbeat(reader, members[i]);
+            numbers[3 * i + 2] = model.version(reader, members[i]);
+        }
+        return new Bucket.Numbers(range, check(members, i -> 0), numbers);
+    }
+}
