@@ -69,6 +69,11 @@ public final class Reading {
         return asksBack;
     }
 
+    /** Whether it tells of heartbeats alone, so that nothing follows from it for the peer. */
+    public boolean isAllSaid() {
+        return !hasEntries && !asksBack && named.isEmpty();
+    }
+
     /** Of how many other members it tells the heartbeat alone. */
     public int heard() {
         return heard;

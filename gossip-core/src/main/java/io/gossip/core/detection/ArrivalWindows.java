@@ -20,6 +20,7 @@ import java.util.Arrays;
 final class ArrivalWindows {
     private int capacity;
     private int half;
+    private double perHalf;
 
     // by slot
     private int[] size = {};
@@ -35,6 +36,7 @@ final class ArrivalWindows {
     private void setCapacity(int gaps) {
         capacity = gaps;
         half = (gaps + 1) / 2;
+        perHalf = 1.0 / half;
     }
 
     /** Begins the window of a member, or begins it anew. Nothing else may be asked of a slot before. */
@@ -98,7 +100,7 @@ final class ArrivalWindows {
 
     /** The gaps together; 0 if there are none. */
     double sumNanos(int member) {
-        double oldestShare = (double) (capacity - half - newest[member]) / half;
+        double oldestShare = (capacity - half - newest[member]) * perHalf;
         return newestNanos[member] + middleNanos[member] + oldestShare * oldestNanos[member];
     }
 

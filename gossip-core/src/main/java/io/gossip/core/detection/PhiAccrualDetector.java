@@ -226,11 +226,15 @@ public final class PhiAccrualDetector {
 
     private void updateMean(int member) {
         int samples = windows.size(member);
-        // Nobody knows at first how well news travels: the word of a member counts more with each gap.
-        int gapsLeft = GAPS_TO_TRUST - Math.min(samples, GAPS_TO_TRUST);
-        long patientNanos = initialIntervalNanos * gapsLeft / GAPS_TO_TRUST;
-        long assumedNanos = Math.min(initialIntervalNanos, Math.max(expectedNanos[member], patientNanos));
-        meanNanos[member] = samples == 0 ? Double.NaN : meanNanos(windows.sumNanos(member), samples, assumedNanos);
+        meanNanos[member] =
+                samples == 0 ? Double.NaN : meanNanos(windows.sumNanos(member), samples, assumedNanos(member, samples));
+    }
+
+    // Nobody knows at first how well news travels: the word of a member counts more with each gap.
+    private long assumedNanos(int member, int samples) {
+        long patientNanos =
+                samples < GAPS_TO_TRUST ? initialIntervalNanos * (GAPS_TO_TRUST - samples) / GAPS_TO_TRUST : 0;
+        return Math.min(initialIntervalNanos, Math.max(expectedNanos[member], patientNanos));
     }
 
     /** Mean gap with the assumed one counted {@value #PRIOR_WEIGHT} times; in the unit of its arguments. */

@@ -6,6 +6,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.life.Members;
 import io.gossip.core.life.SignsOfLife;
+import io.gossip.core.member.Columns;
 import io.gossip.core.member.Member;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.report.Counters;
@@ -23,6 +24,7 @@ final class DigestIntake {
     private final Counters counters;
     private final Effects effects;
     private final Receipts receipts;
+    private int[] sifted = {};
 
     /**
      * Who speaks, and when: the same for all entries of a digest. So are the time on the clock of {@link Members#hearing} and
@@ -80,8 +82,16 @@ final class DigestIntake {
     }
 
     private void takeBuckets(Reading reading, Speaker speaker) {
+        if (sifted.length < reading.heard()) {
+            sifted = new int[Columns.roomFor(reading.heard())];
+        }
+        int count = 0;
         for (int i = 0; i < reading.heard(); i++) {
-            hear(reading.slot(i), reading.heartbeat(i), speaker);
+            sifted[count] = i;
+            count += mayMatter(reading.slot(i), reading.heartbeat(i), speaker);
+        }
+        for (int i = 0; i < count; i++) {
+            hear(reading.slot(sifted[i]), reading.heartbeat(sifted[i]), speaker);
         }
         if (speaker.level() == SourceTrust.Level.VOUCHES) {
             if (reading.showsOwnVersion()) {
@@ -89,6 +99,13 @@ final class DigestIntake {
             }
             ownState.heardOfSelf(reading.ownHeartbeat(), 0, 0, speaker.nowNanos());
         }
+    }
+
+    /** 0 for what most of a question is: hearsay that lags behind, of a member that is heard anyway. Else 1. */
+    private int mayMatter(int slot, long heartbeat, Speaker speaker) {
+        return members.index.isOrdinary(slot) && !members.index.isAt(slot, speaker.address())
+                ? members.heartbeats.mayMatter(slot, heartbeat, members.detector.phi(slot, speaker.listenedNanos()))
+                : 1;
     }
 
     /** From last to first, because the last of two about one identity counts. */

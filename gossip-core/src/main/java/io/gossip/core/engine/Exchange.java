@@ -143,6 +143,10 @@ final class Exchange {
         initiation.heard(version, source);
         Reading reading = take(synAck.digest(), version, source, nowNanos);
         boolean broughtNews = take(synAck.delta(), source, nowNanos);
+        if (reading != null && reading.isAllSaid() && !broughtNews) {
+            catchUp.answered(source, version, reading.numbered(), false, nowNanos);
+            return;
+        }
         Digest shown = reading == null ? synAck.digest() : reading.numbered();
         int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
         byte[] back = reading != null && reading.asksBack() ? outgoing.compactSynAckBack(reading, source, most) : null;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.identity;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -13,12 +14,18 @@ import java.util.Arrays;
  * <p><b>Threads:</b> immutable.
  */
 public final class GossipAddress implements Comparable<GossipAddress> {
-    private final byte[] ip;
+    // No array: addresses are compared several times for each datagram, and it would lie elsewhere in memory.
+    private final long high;
+    private final long low;
+    private final boolean isIpv6;
     private final int port;
     private final int hash;
 
     private GossipAddress(byte[] ip, int port) {
-        this.ip = ip;
+        ByteBuffer bytes = ByteBuffer.wrap(ip);
+        this.isIpv6 = ip.length == 16;
+        this.high = isIpv6 ? bytes.getLong() : 0;
+        this.low = isIpv6 ? bytes.getLong() : Integer.toUnsignedLong(bytes.getInt());
         this.port = port;
         this.hash = 31 * Arrays.hashCode(ip) + port;
     }
@@ -37,7 +44,7 @@ public final class GossipAddress implements Comparable<GossipAddress> {
         if (port < 0 || port > 0xffff) {
             throw new IllegalArgumentException("port must be between 0 and 65535, was " + port);
         }
-        return new GossipAddress(ip.clone(), port);
+        return new GossipAddress(ip, port);
     }
 
     /**
@@ -52,7 +59,10 @@ public final class GossipAddress implements Comparable<GossipAddress> {
 
     /** {@return the 4 or 16 address bytes in network order, a fresh copy} */
     public byte[] ip() {
-        return ip.clone();
+        ByteBuffer bytes = isIpv6
+                ? ByteBuffer.allocate(16).putLong(high).putLong(low)
+                : ByteBuffer.allocate(4).putInt((int) low);
+        return bytes.array();
     }
 
     /** {@return the UDP port, 0 to 65,535} */
@@ -62,43 +72,42 @@ public final class GossipAddress implements Comparable<GossipAddress> {
 
     /** {@return whether this is an IPv6 address (IPv4-mapped ones included)} */
     public boolean isIpv6() {
-        return ip.length == 16;
+        return isIpv6;
     }
 
     /** {@return whether this is {@code 0.0.0.0} or {@code ::}, which no one can send to} */
     public boolean isWildcard() {
-        for (byte b : ip) {
-            if (b != 0) {
-                return false;
-            }
-        }
-        return true;
+        return high == 0 && low == 0;
     }
 
     /** {@return whether this is a multicast or broadcast address, which stands for no single member} */
     public boolean isGroup() {
-        int first = ip[0] & 0xff;
+        int first = ip()[0] & 0xff;
         return isIpv6() ? first == 0xff : (first >= 224 && first < 240) || host().equals("255.255.255.255");
     }
 
     /** {@return the IP address as text without the port: {@code 127.0.0.1}, {@code ::1}} */
     public String host() {
-        return AddressText.host(ip);
+        return AddressText.host(ip());
     }
 
     @Override
     public int compareTo(GossipAddress other) {
-        int byFamily = Integer.compare(ip.length, other.ip.length);
+        int byFamily = Boolean.compare(isIpv6, other.isIpv6);
         if (byFamily != 0) {
             return byFamily;
         }
-        int byIp = Arrays.compareUnsigned(ip, other.ip);
+        int byIp = high != other.high ? Long.compareUnsigned(high, other.high) : Long.compareUnsigned(low, other.low);
         return byIp != 0 ? byIp : Integer.compare(port, other.port);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof GossipAddress that && port == that.port && Arrays.equals(ip, that.ip);
+        return other instanceof GossipAddress that
+                && port == that.port
+                && low == that.low
+                && high == that.high
+                && isIpv6 == that.isIpv6;
     }
 
     @Override

@@ -195,6 +195,18 @@ public final class BelievedHeartbeats {
     }
 
     /**
+     * Whether {@link #observe} could make anything of a heartbeat by hearsay: 1 if it is greater, or the member is silent, else 0. A number,
+     * so that those who sift many need no branch, which no processor would foresee.
+     */
+    public int mayMatter(int member, long heartbeat, double phi) {
+        long lag = believed[member] - heartbeat;
+        // Numbers with the highest bit set are left to observe().
+        return timed[member] && !isSilent(phi, hearsayPhi)
+                ? (int) ((lag | heartbeat | believed[member]) >>> (Long.SIZE - 1))
+                : 1;
+    }
+
+    /**
      * Judges a heartbeat that a digest showed for a member.
      *
      * @param ownVoice whether the datagram came from the member's own advertised address
@@ -228,7 +240,7 @@ public final class BelievedHeartbeats {
     private Verdict judgeRise(int member, long heartbeat, boolean ownVoice, double phi, long nowNanos) {
         long rise = heartbeat - believed[member];
         long elapsedNanos = nowNanos - riseNanos[member];
-        boolean byMuch = isAbove(rise, allowance(perSecond[member], elapsedNanos));
+        boolean byMuch = isAbove(rise, ALLOWANCE) && isAbove(rise, allowance(perSecond[member], elapsedNanos));
         if (!ownVoice && heartbeat == disowned(member)) {
             return Verdict.DISOWNED;
         }
@@ -292,16 +304,19 @@ public final class BelievedHeartbeats {
     // No single rise counts for many usual ones, so that a lie does not make the next one look usual.
     private void learnUsualRise(int member, long rise) {
         float most = MOST_LEARNT * usualRise[member];
-        float learnt = rise < 0 ? most : Math.min((float) rise, most);
-        usualRise[member] = Math.max(1, usualRise[member] + (learnt - usualRise[member]) / RISES_REMEMBERED);
+        float learnt = rise < 0 || rise > most ? most : (float) rise;
+        // Never below 1, as no rise is.
+        usualRise[member] += (learnt - usualRise[member]) / RISES_REMEMBERED;
     }
 
     private Verdict believe(int member, long heartbeat, long nowNanos, Verdict verdict) {
         floor[member] = believed[member];
         believed[member] = heartbeat;
         startClock(member, nowNanos);
-        long disowned = disowned(member);
-        doubtAnew(member, isAbove(disowned, heartbeat) ? disowned : 0);
+        if (doubts[member] != null) {
+            long disowned = disowned(member);
+            doubtAnew(member, isAbove(disowned, heartbeat) ? disowned : 0);
+        }
         return verdict;
     }
 

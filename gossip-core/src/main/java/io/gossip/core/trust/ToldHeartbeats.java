@@ -102,6 +102,9 @@ public final class ToldHeartbeats {
     }
 
     private static long grown(long perSecond, long elapsedNanos) {
+        if (elapsedNanos >= 0 && elapsedNanos < NANOS_PER_SECOND) {
+            return perSecond * elapsedNanos / NANOS_PER_SECOND;
+        }
         long seconds = elapsedNanos / NANOS_PER_SECOND;
         return perSecond * seconds + perSecond * (elapsedNanos % NANOS_PER_SECOND) / NANOS_PER_SECOND;
     }
