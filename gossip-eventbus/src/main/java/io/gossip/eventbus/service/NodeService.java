@@ -115,20 +115,12 @@ public final class NodeService implements GossipService {
 
     @Override
     public Future<Optional<GroupStatus>> group() {
-        return call(access -> node.group())
-                .compose(part -> part.isEmpty()
-                        ? GossipService.super.group()
-                        : part.get().status().map(Optional::of));
+        return call(access -> node.group()).compose(GroupCalls::status);
     }
 
     @Override
     public Future<Boolean> restartGroup() {
-        return call(access -> node.group())
-                .compose(part -> part.isEmpty()
-                        ? GossipService.super.restartGroup()
-                        : part.get()
-                                .restart()
-                                .recover(refusal -> refused(Refusal.of(422, Refusal.messageOf(refusal)))));
+        return call(access -> node.group()).compose(GroupCalls::restart);
     }
 
     /** What the meters show, at this moment; also of a node that has left. */
