@@ -40,16 +40,16 @@ final class SharedMap<K, V> extends TextMap<K, V> {
 
     @Override
     public Future<@Nullable V> remove(K key) {
-        return write(key, null, Long.MAX_VALUE);
+        return write(key, null, Long.MAX_VALUE).map(this::value);
     }
 
-    private Future<@Nullable V> write(K key, @Nullable String value, long expiresAtMillis) {
+    // What held before is not read here: a value of a class that is gone must not fail the write that replaces it.
+    private Future<@Nullable SharedEntry> write(K key, @Nullable String value, long expiresAtMillis) {
         String full = fullKey(key);
         return node.write(
-                        full,
-                        former -> new SharedEntry(
-                                SharedEntry.after(former, System.currentTimeMillis()), expiresAtMillis, value))
-                .map(this::value);
+                full,
+                former ->
+                        new SharedEntry(SharedEntry.after(former, System.currentTimeMillis()), expiresAtMillis, value));
     }
 
     @Override

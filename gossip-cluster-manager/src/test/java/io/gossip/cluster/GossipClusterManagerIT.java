@@ -10,6 +10,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.shareddata.AsyncMap;
 import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,6 +76,26 @@ class GossipClusterManagerIT {
             assertThat(await(map.size())).isEqualTo(1_000);
             assertThat(await(map.get("session999"))).isEqualTo("user999");
         }
+    }
+
+    /** As a value of a class that the next release of an application no longer has. */
+    private static final class Unreadable implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        private void readObject(ObjectInputStream stream) throws ClassNotFoundException {
+            throw new ClassNotFoundException();
+        }
+    }
+
+    @Test
+    void replacesAValueThatCannotBeRead() {
+        int port = Managers.freePort();
+        AsyncMap<String, Object> map = await(start("n", port, port).sharedData().getAsyncMap("m"));
+        await(map.put("a", new Unreadable()));
+
+        await(map.put("a", "new"));
+
+        assertThat(await(map.get("a"))).isEqualTo("new");
     }
 
     @Test
