@@ -15,17 +15,19 @@ import java.util.jar.JarFile;
 
 /**
  * Vert.x's event bus on gossip and on Hazelcast, each with its defaults: a client sends a request every 20 ms to a service on two
- * other members, to which things happen. Each of them happens to a cluster of its own. Prints one table; takes eight minutes.
+ * other members, to which things happen. Each of them happens to a cluster of its own. Prints one table; takes a quarter of an hour, and needs what {@link Loopback} does.
  *
  * <p>{@code java -cp benchmarks.jar io.gossip.benchmarks.bus.BusSideBySide}
  */
 public final class BusSideBySide {
-    private static final long MOST_MILLIS = 60_000;
+    /** Hazelcast bears a minute of silence. */
+    private static final long MOST_MILLIS = 90_000;
 
     private final Table table = new Table();
-    private final Network network;
+    private final Hosts network;
+    private long closeMillis;
 
-    private BusSideBySide(Network network) {
+    private BusSideBySide(Hosts network) {
         this.network = network;
     }
 
@@ -36,7 +38,7 @@ public final class BusSideBySide {
      * @throws IOException if the jar cannot be read
      */
     public static void main(String[] args) throws IOException {
-        BusSideBySide run = new BusSideBySide(Network.of(3));
+        BusSideBySide run = new BusSideBySide(new Loopback());
         for (Kind kind : args.length == 0 ? Kind.values() : new Kind[] {Kind.valueOf(args[0])}) {
             run.measure(kind);
         }
@@ -63,6 +65,7 @@ public final class BusSideBySide {
         }
         put("start of the first member, JVM included", kind, seconds(median(first)));
         put("start of a further member, JVM included", kind, seconds(median(next)));
+        put("closing a member", kind, seconds(closeMillis));
     }
 
     private void put(String row, Kind kind, Object value) {
@@ -98,9 +101,7 @@ public final class BusSideBySide {
     }
 
     private void orderlyStop(Trio trio, Kind kind) {
-        List<Long> millis = new ArrayList<>();
-        put("… stops in good order", kind, trio.lossBy(() -> millis.add(trio.leave(2)), MOST_MILLIS));
-        put("closing a member", kind, seconds(millis.get(0)));
+        put("… stops in good order", kind, trio.lossBy(() -> closeMillis = trio.leave(2), MOST_MILLIS));
     }
 
     private void rollingRestart(Trio trio, Kind kind) {
@@ -116,10 +117,9 @@ public final class BusSideBySide {
     }
 
     private void partition(Trio trio, Kind kind) {
-        String cut = "… is cut off" + (network.hasCables() ? "" : " (frozen: there are no cables here)");
-        put(cut, kind, trio.lossBy(() -> connect(trio, false), MOST_MILLIS));
+        put("… is cut off", kind, trio.lossBy(() -> network.cut(2), MOST_MILLIS));
         long begin = System.currentTimeMillis();
-        Loss loss = trio.lossBy(() -> connect(trio, true), MOST_MILLIS);
+        Loss loss = trio.lossBy(() -> network.mend(2), MOST_MILLIS);
         boolean isBack = trio.awaitAnswersOf(
                 Set.of(network.host(1), network.host(2)), begin + MOST_MILLIS - System.currentTimeMillis());
         long back = trio.member(0).requestsSince(begin).stream()
@@ -128,17 +128,10 @@ public final class BusSideBySide {
                 .min()
                 .orElse(MOST_MILLIS);
         put("… is connected again", kind, loss);
-        put("… answers after that", kind, isBack ? "after " + seconds(back) : "not within " + seconds(MOST_MILLIS));
-    }
-
-    private void connect(Trio trio, boolean on) {
-        if (!network.hasCables()) {
-            trio.member(2).signal(on ? "CONT" : "STOP");
-        } else if (on) {
-            network.mend(2);
-        } else {
-            network.cut(2);
-        }
+        put(
+                "that server answers again",
+                kind,
+                isBack ? "after " + seconds(back) : "not within " + seconds(MOST_MILLIS));
     }
 
     /** How much each adds to Vert.x, compressed as in a jar. */

@@ -66,10 +66,6 @@ public final class DataMember {
      */
     public static void main(String[] args) throws IOException {
         System.setProperty("gossip.expected-members", "3");
-        System.setProperty("hazelcast.socket.bind.any", "false");
-        // Else it looks for the other side of a cut after five minutes.
-        System.setProperty("hazelcast.merge.first.run.delay.seconds", "10");
-        System.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
         ClusterManager manager = Kind.valueOf(args[0]).manager(args[1], args[2]);
         VertxOptions options = new VertxOptions().setEventBusOptions(new EventBusOptions().setHost(args[1]));
         DataMember member = new DataMember(

@@ -19,6 +19,10 @@ enum Kind {
     HAZELCAST {
         @Override
         ClusterManager manager(String host, String first) {
+            System.setProperty("hazelcast.socket.bind.any", "false"); // or a cut would miss its connections
+            // Else it looks for the other side of a cut after five minutes.
+            System.setProperty("hazelcast.merge.first.run.delay.seconds", "10");
+            System.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
             return HazelcastOnTcp.manager(host, first);
         }
     };

@@ -37,7 +37,7 @@ final class Member {
     }
 
     /** Starts one at a host of a network; see {@link BusMember#main} for the role. */
-    static Member start(Network network, Kind kind, int host, String role) {
+    static Member start(Hosts network, Kind kind, int host, String role) {
         return start(network, host, BusMember.class, kind.name(), network.host(host), network.host(0), role);
     }
 

@@ -6,9 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Some hosts on one switch. Where the system lets us, each is a network namespace, with an address that is reserved for
- * documentation, so that its cable can be cut and can lose datagrams; otherwise it is an address of the loopback. Needs root, Linux and
- * iproute2 for the former, and nft to lose something.
+ * Some hosts on one switch. Each is a network namespace, with an address that is reserved for documentation, so that its cable
+ * can be cut and can lose datagrams. Needs root, Linux and iproute2, and nft to lose something.
  */
 final class Network implements Hosts {
     private static final String PREFIX = "bus-" + ProcessHandle.current().pid() + "-";
@@ -46,22 +45,19 @@ final class Network implements Hosts {
         return built;
     }
 
-    /** {@return whether cables can be cut} */
+    /** {@return whether this system let us make it} */
     boolean hasCables() {
         return hasCables;
     }
 
     @Override
     public String host(int i) {
-        return hasCables ? "192.0.2." + (i + 1) : "127.0.0." + (i + 1);
+        return "192.0.2." + (i + 1);
     }
 
     @Override
     public List<String> at(int i, List<String> command) {
-        List<String> whole = new ArrayList<>();
-        if (hasCables) {
-            whole.addAll(List.of("ip", "netns", "exec", PREFIX + i));
-        }
+        List<String> whole = new ArrayList<>(List.of("ip", "netns", "exec", PREFIX + i));
         whole.addAll(command);
         return whole;
     }

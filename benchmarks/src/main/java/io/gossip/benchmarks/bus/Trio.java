@@ -4,6 +4,7 @@ package io.gossip.benchmarks.bus;
 import io.gossip.benchmarks.bus.Member.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -17,18 +18,26 @@ final class Trio implements AutoCloseable {
 
     private static final long START_MILLIS = 60_000;
 
-    private final Network network;
+    /** For Hazelcast to move its partitions, and for gossip to learn the rhythm of heartbeats. */
+    private static final long SETTLE_MILLIS = 10_000;
+
+    private final Hosts network;
     private final Kind kind;
     private final List<Member> members = new ArrayList<>();
     private final List<Long> startMillis = new ArrayList<>();
 
-    Trio(Network network, Kind kind) {
+    Trio(Hosts network, Kind kind) {
         this.network = network;
         this.kind = kind;
         for (int host = 0; host < 3; host++) {
             members.add(start(host));
         }
-        awaitAnswersOf(Set.of(network.host(1), network.host(2)), START_MILLIS);
+        if (!awaitAnswersOf(Set.of(network.host(1), network.host(2)), START_MILLIS)) {
+            close();
+            throw new IllegalStateException("the members on " + kind + " do not reach one another");
+        }
+        long begin = System.currentTimeMillis();
+        await(() -> System.currentTimeMillis() - begin > SETTLE_MILLIS, START_MILLIS);
     }
 
     private Member start(int host) {
@@ -67,7 +76,7 @@ final class Trio implements AutoCloseable {
     record Loss(int lost, long lastMillis, boolean isOver) {
         @Override
         public String toString() {
-            String time = String.format("%.1f s", lastMillis / 1e3);
+            String time = String.format(Locale.ROOT, "%.1f s", lastMillis / 1e3);
             return lost == 0 ? "0" : lost + (isOver ? " in " + time : " in " + time + ", and on");
         }
     }
