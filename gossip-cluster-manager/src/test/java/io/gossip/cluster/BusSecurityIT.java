@@ -153,7 +153,7 @@ class BusSecurityIT {
     // An open bus would wait for the rest of the message.
     private static void assertRefusesPlain(Member member) throws IOException {
         try (Socket socket = new Socket(
-                member.manager.getNodeInfo().host(),
+                Objects.requireNonNull(member.manager.getNodeInfo()).host(),
                 member.manager.getNodeInfo().port())) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(0);
