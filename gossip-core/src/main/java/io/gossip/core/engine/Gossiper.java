@@ -261,7 +261,7 @@ public final class Gossiper {
         if (decoded instanceof Envelope envelope) {
             // Pushes are ACKs, too, and heartbeats must not race with the writes.
             if (!(envelope.message() instanceof Message.Ack) || !push.isOn()) {
-                ownState.beat();
+                rounds.beatForMessage();
             }
             exchange.handle(envelope, datagram.length, source, nowNanos);
         } else if (decoded instanceof Malformed malformed) {

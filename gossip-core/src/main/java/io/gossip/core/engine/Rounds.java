@@ -76,6 +76,8 @@ final class Rounds {
     private long peersVersion;
     private boolean isVerdictAwaited;
     private long verdictAtNanos;
+    private int greetedInRound;
+    private long messagesInRound;
 
     Rounds(
             Members members,
@@ -119,6 +121,8 @@ final class Rounds {
 
     void run(long nowNanos) {
         counters.rounds++;
+        greetedInRound = 0;
+        messagesInRound = 0;
         catchUp.roundBegins();
         Peers peers = peers();
         PeerSelection targets = selector.select(peers, members.config().fanout(), random);
@@ -129,7 +133,7 @@ final class Rounds {
         syns.clear();
         sendSyns(targets, nowNanos);
         if (isQuick() && isOneOfFewNewcomers()) {
-            greetOlderMembers(targets.live(), nowNanos);
+            greetMembers(targets.live(), nowNanos);
         }
         if (reader != null) {
             send(syn(ProtocolVersion.V1), reader, Effect.Purpose.LIVE, nowNanos);
@@ -138,6 +142,17 @@ final class Rounds {
         admission.sweep(nowNanos);
         bounds.roundEnds();
         liveNodes.check();
+    }
+
+    /**
+     * Raises our heartbeat; in a round of many greetings only as often as in a usual one. It would leap by hundreds, which
+     * others pass on in small steps only: for many seconds we would be heard of rarely, and our crash noticed late.
+     */
+    void beatForMessage() {
+        int usual = 2 * Math.max(1, members.config().fanout());
+        if (++messagesInRound <= usual || greetedInRound <= usual) {
+            ownState.beat();
+        }
     }
 
     /** A silence may end between two rounds: then the verdict does not wait for the next. */
@@ -232,19 +247,20 @@ final class Rounds {
     }
 
     /**
-     * Writes once to each member that was there before: else each of them would have to hear of us from others. Those that
-     * started with us are met in the rounds, so that a whole cluster may start at once.
+     * Writes once to each member of a cluster that ran before we came: else each would have to hear of us from others. Members
+     * that all start together meet in the rounds.
      */
-    private void greetOlderMembers(List<GossipAddress> written, long nowNanos) {
+    private void greetMembers(List<GossipAddress> written, long nowNanos) {
 
-        int left = MOST_GREETED_PER_ROUND;
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
-            boolean isOlder = isOlder(member);
-            if (left > 0 && isOlder && !member.greeted && !member.unlisted && members.canBeElsewhere(address)) {
+            if (greetedInRound < MOST_GREETED_PER_ROUND
+                    && !member.greeted
+                    && !member.unlisted
+                    && members.canBeElsewhere(address)) {
                 member.greeted = true;
                 if (!written.contains(address)) {
-                    left--;
+                    greetedInRound++;
                     send(syn(initiation.towards(address)), address, Effect.Purpose.LIVE, nowNanos);
                 }
             }
@@ -269,7 +285,7 @@ final class Rounds {
     private boolean isOneOfFewNewcomers() {
         List<Member> all = members.inOrder();
         long young = all.stream().filter(member -> !isOlder(member)).count();
-        return young <= Math.max(FEW_NEWCOMERS, all.size() / FEW_NEWCOMERS);
+        return young < all.size() && young <= Math.max(FEW_NEWCOMERS, all.size() / FEW_NEWCOMERS);
     }
 
     private boolean isOlder(Member member) {

@@ -63,6 +63,23 @@ class QuickStartTest {
     }
 
     @Test
+    void greetingsDoNotMakeAHeartbeatLeapAndReachTheNewcomerBefore() {
+        startAll(60);
+        cluster.run(Duration.ofSeconds(30));
+        VirtualCluster.Node first = start(61, 1);
+        cluster.run(Duration.ofMillis(1_200));
+        assertThat(first.with(access -> access.node(access.self()))
+                        .orElseThrow()
+                        .heartbeat())
+                .isLessThan(100);
+
+        start(62, 1);
+        cluster.run(Duration.ofMillis(400));
+
+        assertThat(first.live()).hasSize(62);
+    }
+
+    @Test
     void manyNewcomersAtOnceDoNotEachGreetAll() {
         List<VirtualCluster.Node> nodes = startAll(50);
         cluster.run(Duration.ofSeconds(30));
