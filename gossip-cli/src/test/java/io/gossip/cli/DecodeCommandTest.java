@@ -35,6 +35,15 @@ final class DecodeCommandTest {
     }
 
     @Test
+    void showsOfVersion2WhatNeedsNoState() {
+        Run run = Run.of("decode", "--hex", "53b00201 01 00 01 40 02 46300498 01 0300 00");
+
+        assertThat(run.out()).containsIgnoringWhitespaces("""
+    "buckets":[{"bits":0,"prefix":0,"form":"news","members":2,"check":"98043046","heartbeatsLow":[3,null]}]
+    """);
+    }
+
+    @Test
     void decodesRawBytes() throws IOException {
         assertIsTheDatagram(Run.of(RAW, "decode", "-"));
         assertIsTheDatagram(Run.of(RAW, "decode"));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.io.IOException;
@@ -25,6 +26,7 @@ final class Managers {
     private synchronized GossipNodeOptions nextOptions() {
         String address = "127.0.0.1:" + freePort();
         GossipNodeOptions options = new GossipNodeOptions()
+                .setProtocolVersion(ProtocolChoice.valueOf(System.getProperty("suite.protocol", "AUTO")))
                 .setListenAddress(address)
                 .setSeedNodes(addresses)
                 .setGossipIntervalMillis(1_000)

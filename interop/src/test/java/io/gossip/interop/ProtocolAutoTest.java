@@ -57,6 +57,18 @@ class ProtocolAutoTest {
         spreads(recent, one);
     }
 
+    @Test
+    void joinsThroughARustMemberThatIsAskedInV2First(Cluster cluster) {
+        RustPeer rust = cluster.rust(options("rust"));
+        JavaPeer one = cluster.java(options("one").protocolAuto().seedNode(rust));
+        JavaPeer two = cluster.java(options("two").protocolAuto().seedNode(rust));
+
+        Cluster.awaitAllLive(rust, one, two);
+        spreads(one, rust);
+        spreads(rust, two);
+        spreads(two, one);
+    }
+
     private static void spreads(Peer writer, Peer reader) {
         writer.set("to " + reader.nodeId(), "hello");
         Await.until(() -> assertThat(reader.view().valueOf(writer.identity(), "to " + reader.nodeId()))

@@ -7,6 +7,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
+import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@ParameterizedClass
+@EnumSource(ProtocolVersion.class)
 class PushTest {
     private static final Duration PAUSE = Duration.ofMillis(20);
     /** Much shorter than a round: what arrives within it was pushed. */
@@ -22,10 +27,20 @@ class PushTest {
 
     private final VirtualCluster cluster = new VirtualCluster(1);
     private final List<VirtualCluster.Node> nodes = new ArrayList<>();
+    private final ProtocolVersion protocol;
+
+    PushTest(ProtocolVersion protocol) {
+        this.protocol = protocol;
+    }
 
     private VirtualCluster.Node start(int port, UnaryOperator<GossipConfig.Builder> settings) {
         VirtualCluster.Node node = cluster.start(
-                "n" + (100 + port), 1, port, Map.of("a", "1", "b", "2", "c", "3"), settings, nodes.isEmpty() ? 0 : 1);
+                "n" + (100 + port),
+                1,
+                port,
+                Map.of("a", "1", "b", "2", "c", "3"),
+                s -> settings.apply(s.protocolVersion(protocol)),
+                nodes.isEmpty() ? 0 : 1);
         nodes.add(node);
         node.with(access -> access.setReserved(
                 ReservedKeys.CAN, Optional.of(node.engine.config().abilities())));

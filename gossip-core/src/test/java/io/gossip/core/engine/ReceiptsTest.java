@@ -4,6 +4,7 @@ package io.gossip.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,20 +12,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@ParameterizedClass
+@EnumSource(ProtocolVersion.class)
 class ReceiptsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final Duration MOMENT = Duration.ofMillis(10);
 
     private final VirtualCluster cluster = new VirtualCluster(1);
     private final List<VirtualCluster.Node> nodes = new ArrayList<>();
+    private final ProtocolVersion protocol;
+
+    ReceiptsTest(ProtocolVersion protocol) {
+        this.protocol = protocol;
+    }
 
     /** The last {@code older} of them neither push nor give receipts. */
     private void startAll(int count, int older) {
         for (int port = 1; port <= count; port++) {
             Duration pause = port > count - older ? Duration.ZERO : Duration.ofMillis(20);
             VirtualCluster.Node node = cluster.start(
-                    "n" + (100 + port), 1, port, Map.of("a", "1"), s -> s.pushPause(pause), nodes.isEmpty() ? 0 : 1);
+                    "n" + (100 + port),
+                    1,
+                    port,
+                    Map.of("a", "1"),
+                    s -> s.pushPause(pause).protocolVersion(protocol),
+                    nodes.isEmpty() ? 0 : 1);
             nodes.add(node);
             node.with(access -> access.setReserved(
                     ReservedKeys.CAN, Optional.of(node.engine.config().abilities())));
