@@ -31,6 +31,9 @@ public final class CompactDigests {
     /** Far longer than it takes for a change of the members to be known everywhere. */
     private static final int DIFFERING_ROUNDS = 300;
 
+    /** Longer than it takes for a newcomer to be live. */
+    private static final int LONG_DEAD_ROUNDS = 10;
+
     private final Members members;
     private final Effects effects;
     private final Counters counters;
@@ -169,8 +172,7 @@ public final class CompactDigests {
             for (int at = roster.start(range); at < end; at++) {
                 int slot = roster.slot(at);
                 NodeState node = roster.node(at);
-                if (node.maxVersion() != 0
-                        && (slot == Roster.SELF || !members.index.isMentioned(members.index.at(slot)))) {
+                if (node.maxVersion() != 0 && (slot == Roster.SELF || isUnknownTo(peer, members.index.at(slot)))) {
                     stale.put(node, new NodeDigest(node.identity(), 0, 0, 0));
                 }
             }
@@ -185,6 +187,17 @@ public final class CompactDigests {
             }
         }
         return stale;
+    }
+
+    /**
+     * Who has long been dead and is not named may be hidden there already, and would be sent in full for hours. A peer that does
+     * lack it learns its name, and shows version 0 the next time.
+     */
+    private boolean isUnknownTo(Reading peer, Member member) {
+        long longNanos = LONG_DEAD_ROUNDS * members.config().gossipInterval().toNanos();
+        boolean mayBeHidden =
+                !peer.isWhole && !member.isLive() && effects.nowNanos() - member.deadSinceNanos > longNanos;
+        return !mayBeHidden && !members.index.isMentioned(member);
     }
 
     private @Nullable NodeState stateOf(NodeIdentity identity) {
@@ -204,7 +217,8 @@ public final class CompactDigests {
                     Effect.Notice.Kind.DIGEST_SIZE,
                     "for " + DIFFERING_ROUNDS
                             + " rounds no peer has listed the same members as this node, so digests are"
-                            + " sent by name. Compare max-members and the dead node grace period with those of "
+                            + " sent by name. That passes if it still lists dead members that older ones have dropped;"
+                            + " else compare max-members and the dead node grace period with those of "
                             + source);
         }
     }

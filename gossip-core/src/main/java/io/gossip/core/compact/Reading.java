@@ -25,6 +25,9 @@ public final class Reading {
     private final boolean hasEntries;
     private final boolean asksBack;
 
+    /** Whether it has no buckets, as that of a newcomer. */
+    final boolean isWhole;
+
     /** Our answers to the brief buckets in which only heartbeats differ. */
     final List<Bucket> news = new ArrayList<>();
 
@@ -48,6 +51,7 @@ public final class Reading {
             numbered.add(digest.identity(i), digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i));
         }
         Buckets buckets = digest.buckets();
+        this.isWhole = buckets == null;
         this.asksBack = buckets != null && buckets.asksBack();
         if (buckets == null) {
             named.add(HashRange.ALL);

@@ -256,6 +256,22 @@ class CompactHandshakeTest {
     }
 
     @Test
+    void offersNoKeysOfADeadMemberToPeersThatHideItAlready() {
+        settings = b -> b.deadNodeGrace(Duration.ofSeconds(20));
+        startCluster(3);
+        Node dead = nodes.remove(2);
+        dead.stop();
+        cluster.run(Duration.ofSeconds(8));
+        Node late = start("late", 1, 4);
+        cluster.run(Duration.ofSeconds(4));
+        long sent = late.with(ClusterAccess::stats).deltaEntriesSent();
+
+        assertThat(digestsAtRest()).anyMatch(digest -> digest.size() > 0);
+        assertThat(late.valueOf(dead, "id")).isEqualTo("n3");
+        assertThat(late.with(ClusterAccess::stats).deltaEntriesSent()).isEqualTo(sent);
+    }
+
+    @Test
     void saysOnceThatItListsOtherMembersThanItsPeersForGood() {
         startCluster(4);
         settings = b -> b.maxMembers(4);
