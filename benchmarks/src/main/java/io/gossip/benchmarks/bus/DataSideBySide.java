@@ -228,7 +228,7 @@ public final class DataSideBySide {
                 "… that win one `putIfAbsent`",
                 kind,
                 sides.stream().filter(side -> side.obey("win") == 1).count());
-        long confirmed = 100
+        int confirmed = 100
                 + (other.obey("add 10") == DataMember.FAILED ? 0 : 10)
                 + (apart.obey("add 20") == DataMember.FAILED ? 0 : 20);
         hosts.mend(host);
