@@ -12,8 +12,10 @@ import io.gossip.core.event.PrefixListeners;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeSnapshot;
+import io.gossip.transport.context.NodeCalls;
 import io.gossip.transport.context.NodeContext;
 import io.gossip.transport.group.GroupPart;
+import io.gossip.transport.group.Handover;
 import io.gossip.transport.lifeline.LifePort;
 import io.gossip.transport.lifeline.Mail;
 import io.gossip.transport.memory.NodeMemory;
@@ -30,9 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +49,8 @@ public final class GossipNode {
     private final @Nullable NodeMemory memory;
     private final NodeLoop loop;
     private final @Nullable LifePort port;
-    private volatile @Nullable GroupPart group;
+    private final NodeCalls calls;
+    private final Handover handover;
 
     GossipNode(
             NodeContext context,
@@ -64,6 +65,8 @@ public final class GossipNode {
         this.memory = memory;
         this.loop = loop;
         this.port = port;
+        calls = new NodeCalls(context, loop::isRunning, loop.ended());
+        handover = new Handover(loop.ended());
     }
 
     /**
@@ -157,7 +160,7 @@ public final class GossipNode {
      */
     public Future<Reconfiguration> reconfigure(GossipNodeOptions wanted) {
         GossipNodeOptions copy = new GossipNodeOptions(wanted);
-        return whileRunning(() -> Future.succeededFuture(loop.reconfigure(copy)));
+        return calls.whileRunning(() -> Future.succeededFuture(loop.reconfigure(copy)));
     }
 
     /**
@@ -199,7 +202,7 @@ public final class GossipNode {
     public <T> Future<T> configure(
             Map<String, @Nullable String> configured, Function<? super ClusterAccess, ? extends T> function) {
         Map<String, @Nullable String> copy = new LinkedHashMap<>(configured);
-        return whileRunning(() -> loop.withState(copy, function));
+        return calls.whileRunning(() -> loop.withState(copy, function));
     }
 
     /** {@return what was {@linkplain #configure configured} when the node ran last; empty if it does not remember} */
@@ -223,7 +226,7 @@ public final class GossipNode {
         if (patience.isNegative() || patience.isZero()) {
             throw new IllegalArgumentException("patience must be above 0, was " + patience);
         }
-        return whileRunning(() -> loop.awaitKnown(version, members, patience.toNanos()));
+        return calls.whileRunning(() -> loop.awaitKnown(version, members, patience.toNanos()));
     }
 
     /**
@@ -233,7 +236,7 @@ public final class GossipNode {
      * @return completes when it was sent; fails if it could not be or the node is closed
      */
     public Future<Void> gossip(GossipAddress target) {
-        return whileRunning(() -> loop.handle(new Input.GossipRequested(target)));
+        return calls.whileRunning(() -> loop.handle(new Input.GossipRequested(target)));
     }
 
     /** {@return this node and all live members, in identity order} */
@@ -293,16 +296,10 @@ public final class GossipNode {
     }
 
     private Subscription until(Runnable end) {
-        return () -> context.call(() -> {
-            end.run();
-            return Future.succeededFuture();
-        });
+        return () -> calls.run(end);
     }
 
-    /**
-     * Sets who is told that this node is far behind and may want to catch up by other means (called on the node's
-     * context; null for nobody).
-     */
+    /** Sets who is told that this node is far behind and may want to catch up by other means (null for nobody). */
     public GossipNode catchUpHandler(@Nullable Runnable handler) {
         loop.listeners().catchUpHandler(handler);
         return this;
@@ -320,9 +317,7 @@ public final class GossipNode {
         return this;
     }
 
-    /**
-     * Sets who is told what an operator should know; it is logged in any case (on the node's context; null for nobody).
-     */
+    /** Sets who is told what an operator should know (null for nobody); it is logged in any case. */
     public GossipNode noticeHandler(@Nullable Handler<Effect.Notice> handler) {
         loop.listeners().noticeHandler(handler);
         return this;
@@ -345,26 +340,19 @@ public final class GossipNode {
 
     /** For the modules of gossip: letters over TCP, read and sent on the node's context. Fails for a node without a TCP port. */
     public Future<Mail> openMail(Mail.Reader reader) {
-        return whileRunning(() -> port == null
+        return calls.whileRunning(() -> port == null
                 ? Future.failedFuture(new IllegalStateException("the node has no TCP port"))
                 : Future.succeededFuture(port.openMail(reader)));
     }
 
     /** For the modules of gossip: the node takes part in consistent data, and hands that over before it says goodbye. */
     public void takePart(GroupPart part) {
-        group = part;
+        handover.takePart(part);
     }
 
     /** {@return its part in consistent data; empty if it takes none} */
     public Optional<GroupPart> group() {
-        return Optional.ofNullable(group);
-    }
-
-    private Future<Void> afterHandover(Supplier<Future<Void>> goodbye) {
-        GroupPart part = group;
-        return part == null || loop.ended().isComplete()
-                ? goodbye.get()
-                : part.leave().transform(left -> goodbye.get());
+        return handover.part();
     }
 
     /**
@@ -373,7 +361,7 @@ public final class GossipNode {
      * @return completes when the goodbye was sent
      */
     public Future<Void> leave() {
-        return afterHandover(() -> whileRunning(() -> loop.handle(new Input.LeaveRequested())));
+        return handover.before(() -> calls.whileRunning(() -> loop.handle(new Input.LeaveRequested())));
     }
 
     /**
@@ -383,7 +371,7 @@ public final class GossipNode {
      *     not answer it waits 5 s; what is lost then is logged, and the store stays in use until it answers
      */
     public Future<Void> close() {
-        return afterHandover(() -> end(loop::close));
+        return handover.before(() -> calls.end(loop::close));
     }
 
     /**
@@ -392,7 +380,7 @@ public final class GossipNode {
      * @return completes when the address is free again and the store is given up, as for {@link #close}
      */
     public Future<Void> abort() {
-        return end(loop::abort);
+        return calls.end(loop::abort);
     }
 
     /** {@return completes when the node has stopped; fails with the reason after an abnormal end} */
@@ -408,15 +396,5 @@ public final class GossipNode {
     /** {@return how the store is doing, now} */
     public StoreHealth storeHealth() {
         return memory == null ? new StoreHealth(StoreHealth.State.NONE, 0, Optional.empty()) : memory.health();
-    }
-
-    private <T> Future<T> whileRunning(Callable<Future<T>> task) {
-        return context.call(() ->
-                loop.isRunning() ? task.call() : Future.failedFuture(new IllegalStateException("the node is closed")));
-    }
-
-    // After the end the event loop may be gone, and there is nothing left to ask it.
-    private Future<Void> end(Callable<Future<Void>> how) {
-        return loop.ended().isComplete() ? loop.ended() : context.call(how);
     }
 }
