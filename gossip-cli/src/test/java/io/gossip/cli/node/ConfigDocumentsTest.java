@@ -103,7 +103,7 @@ final class ConfigDocumentsTest {
                 "seed: ['http://a:1']",
                 "data-dir: ''",
                 "health-needs-token: 'true'",
-                "protocol: v2",
+                "protocol: v9",
                 "set: [a]",
                 "set: {a: {b: c}}",
                 "reply-limit: 1.5",

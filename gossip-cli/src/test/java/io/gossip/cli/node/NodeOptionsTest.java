@@ -179,7 +179,7 @@ final class NodeOptionsTest {
                 "--gossip-interval=P999999999D",
                 "--interval-ms=1.5",
                 "--interval-ms=0",
-                "--protocol=v2",
+                "--protocol=v9",
                 "--profile=rust",
                 "--service=toaster",
                 "--shard=-1",
