@@ -154,7 +154,7 @@ class BusSecurityIT {
     private static void assertRefusesPlain(Member member) throws IOException {
         try (Socket socket = new Socket(
                 Objects.requireNonNull(member.manager.getNodeInfo()).host(),
-                member.manager.getNodeInfo().port())) {
+                Objects.requireNonNull(member.manager.getNodeInfo()).port())) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(0);
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
