@@ -139,6 +139,7 @@ final class Rounds {
             send(syn(ProtocolVersion.V1), reader, Effect.Purpose.LIVE, nowNanos);
         }
         judge(nowNanos);
+        askSuspects(targets, nowNanos);
         admission.sweep(nowNanos);
         bounds.roundEnds();
         liveNodes.check();
@@ -226,17 +227,21 @@ final class Rounds {
         }
     }
 
-    private void sendSyns(PeerSelection targets, long nowNanos) {
-
-        for (GossipAddress target : targets.live()) {
-            sendInTurn(target, Effect.Purpose.LIVE, nowNanos);
-        }
+    /** In the round that finds them: where a silence of four rounds is too long, the next one may come after the verdict. */
+    private void askSuspects(PeerSelection targets, long nowNanos) {
         for (Member suspect : suspects.toAsk()) {
             GossipAddress target = suspect.identity().gossipAddress();
             boolean reachable = suspect.isLive() && members.canBeElsewhere(target);
             if (reachable && !targets.live().contains(target)) {
                 sendInTurn(target, Effect.Purpose.LIVE, nowNanos);
             }
+        }
+    }
+
+    private void sendSyns(PeerSelection targets, long nowNanos) {
+
+        for (GossipAddress target : targets.live()) {
+            sendInTurn(target, Effect.Purpose.LIVE, nowNanos);
         }
         if (targets.dead() != null) {
             sendInTurn(targets.dead(), Effect.Purpose.DEAD, nowNanos);

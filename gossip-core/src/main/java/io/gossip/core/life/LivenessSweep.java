@@ -23,7 +23,7 @@ public final class LivenessSweep {
         this.suspects = new Suspects(members.detector);
     }
 
-    /** Those whom the next round has to ask. */
+    /** Those whom the round has to ask. */
     public Suspects suspects() {
         return suspects;
     }
