@@ -93,15 +93,19 @@ final class Model {
         return before == firstVersion();
     }
 
-    /** Both have afterwards what either had. */
-    void exchangeHeartbeats(int asker, int asked) {
+    /** What all questions of a round say: they leave before the first answer comes. */
+    char[] question(int asker) {
+        return heartbeats[asker].clone();
+    }
+
+    void exchangeHeartbeats(int asker, char[] question, int asked) {
         beat(asked);
         char[] one = heartbeats[asker];
         char[] other = heartbeats[asked];
         for (int i = 0; i < one.length; i++) {
+            other[i] = (char) Math.max(question[i], other[i]);
             one[i] = (char) Math.max(one[i], other[i]);
         }
-        System.arraycopy(one, 0, other, 0, one.length);
         beat(asker);
     }
 }

@@ -189,12 +189,14 @@ final class ModelledCluster {
             return;
         }
         model.beat(member);
+        char[] question = model.question(member);
         for (int i = 0; i < settings.fanout(); i++) {
             int peer = anyKnownTo(member);
             if (model.isEngine(peer)) {
                 send(member, peer, speech(member, peer).question(settings.clusterId()));
             } else if (!crashed.get(peer)) {
-                exchange(member, peer);
+                model.exchangeHeartbeats(member, question, peer);
+                exchangeKeys(member, peer);
             }
         }
         later(SECOND, () -> modelRound(member));
@@ -208,8 +210,7 @@ final class ModelledCluster {
         return peer;
     }
 
-    private void exchange(int member, int peer) {
-        model.exchangeHeartbeats(member, peer);
+    private void exchangeKeys(int member, int peer) {
         for (int owner = model.modelled; owner < model.identities.size(); owner++) {
             learn(member, owner, 0, model.version(peer, owner));
             learn(peer, owner, 0, model.version(member, owner));

@@ -16,7 +16,9 @@ final class ModelledRun {
     /** Until heartbeats lag among the modelled members as they do in a cluster that has been running. */
     private static final int SETTLE_SECONDS = 5;
 
-    private static final int REST_SECONDS = 20;
+    /** The crash then meets engines as old as in the study without a model; younger ones judge sooner. */
+    private static final int REST_SECONDS = 60;
+
     private static final int PATIENCE_SECONDS = 120;
     private static final int ONE_IN = 100;
     private static final long LOOK_NANOS = 1_000_000;
