@@ -39,6 +39,8 @@ final class Network implements Hosts {
                     && ip("-n " + host + " addr add " + host(i) + "/24 dev cable")
                     && ip("-n " + host + " link set lo up")
                     && ip("-n " + host + " link set cable up")
+                    // The same on every machine, whatever congestion control it prefers.
+                    && ip("-n " + host + " route change 192.0.2.0/24 dev cable congctl reno")
                     && ip("-n " + SWITCH + " link set to-" + i + " up")
                     && mend(i);
         }
