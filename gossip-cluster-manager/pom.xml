@@ -148,7 +148,7 @@
   </build>
 
   <profiles>
-    <!-- `mvn -Pkills -pl gossip-cluster-manager -am verify` kills for a quarter of an hour, and wants a quiet machine. -->
+    <!-- `mvn -Pkills -pl gossip-cluster-manager -am verify` kills for up to half an hour. -->
     <profile>
       <id>kills</id>
       <properties>
