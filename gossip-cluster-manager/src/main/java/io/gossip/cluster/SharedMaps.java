@@ -10,19 +10,23 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.transport.bus.BusKeys;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * All entries of all shared maps, as the members' keys say: {@code gossip:map/MAP/KEY}.
  *
  * <p>Each member writes under its own keys; of several writes for one entry the latest holds. What somebody wrote who has
- * gone since, another member takes over as it was: the next living one in the order of identities. So entries outlive the
+ * gone since, another member takes over as it was: the next living one on the bus, in the order of identities. So entries outlive the
  * member that wrote them, and a rolling restart loses none. A member drops what a later write of another one replaces.
  *
  * <p><b>Threads:</b> confined to the context of the node.
@@ -33,6 +37,7 @@ final class SharedMaps {
     private final NodeIdentity self;
     private final Map<String, Copies> copies = new HashMap<>();
     private final TreeSet<NodeIdentity> alive = new TreeSet<>();
+    private final Set<NodeIdentity> onBus = new HashSet<>();
     private final Map<String, Optional<String>> chores = new LinkedHashMap<>();
 
     SharedMaps(NodeIdentity self) {
@@ -86,6 +91,13 @@ final class SharedMaps {
     }
 
     private void changed(NodeIdentity member, String key, @Nullable String value) {
+        if (key.equals(BusKeys.NODE)) {
+            if (value == null) {
+                onBus.remove(member);
+            } else {
+                onBus.add(member);
+            }
+        }
         if (!key.startsWith(PREFIX)) {
             return;
         }
@@ -112,12 +124,22 @@ final class SharedMaps {
     }
 
     private void forget(NodeIdentity member) {
+        onBus.remove(member);
         copies.values().forEach(all -> all.drop(member));
     }
 
     private NodeIdentity successor(NodeIdentity gone) {
-        NodeIdentity next = alive.higher(gone);
-        return next == null ? alive.first() : next;
+        return Stream.concat(alive.tailSet(gone, false).stream(), alive.stream())
+                .filter(member -> member.equals(self) || canInherit(member, gone))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** A member that only gossips does no chores, and a restarted one is not sent the keys of its earlier run. */
+    private boolean canInherit(NodeIdentity member, NodeIdentity gone) {
+        return onBus.contains(member)
+                && !member.nodeId().equals(gone.nodeId())
+                && !member.gossipAddress().equals(gone.gossipAddress());
     }
 
     private void takeOver(String key, Copies all, long nowMillis) {

@@ -7,11 +7,14 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
+import io.gossip.transport.bus.BusKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SharedMapsTest {
     private static final long NOW = 1_000_000;
@@ -37,6 +40,13 @@ class SharedMapsTest {
         happened(new ClusterEvent.KeysChanged(by, false, version, 0, List.of(change)));
     }
 
+    private void joined(NodeIdentity member) {
+        happened(new ClusterEvent.MemberAlive(member));
+        version++;
+        KeyChange change = new KeyChange(BusKeys.NODE, "{}", version, KeyChange.Kind.SET);
+        happened(new ClusterEvent.KeysChanged(member, false, version, 0, List.of(change)));
+    }
+
     private void happened(ClusterEvent event) {
         maps.changed(List.of(event), NOW);
     }
@@ -57,8 +67,8 @@ class SharedMapsTest {
 
     @Test
     void takesOverWhatItsPredecessorLeft() {
-        happened(new ClusterEvent.MemberAlive(one));
-        happened(new ClusterEvent.MemberAlive(three));
+        joined(one);
+        joined(three);
         written(one, entry(1, "x"));
 
         happened(new ClusterEvent.MemberDead(one));
@@ -69,13 +79,36 @@ class SharedMapsTest {
 
     @Test
     void leavesToOthersWhatTheirPredecessorLeft() {
-        happened(new ClusterEvent.MemberAlive(one));
-        happened(new ClusterEvent.MemberAlive(three));
+        joined(one);
+        joined(three);
         written(three, entry(1, "x"));
 
         happened(new ClusterEvent.MemberLeft(three));
 
         assertThat(maps.chores()).isEmpty();
+    }
+
+    @Test
+    void leavesNothingToAMemberThatOnlyGossips() {
+        happened(new ClusterEvent.MemberAlive(one));
+        joined(three);
+        written(three, entry(1, "x"));
+
+        happened(new ClusterEvent.MemberDead(three));
+
+        assertThat(maps.chores()).containsEntry(KEY, Optional.of(entry(1, "x").write()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 127.0.0.1:97", "a, 127.0.0.1:1", "a2, 127.0.0.1:97"})
+    void leavesNothingToTheNextRunOfTheWriter(String nodeId, String address) {
+        joined(one);
+        written(one, entry(1, "x"));
+        joined(new NodeIdentity(nodeId, 2, GossipAddress.parse(address)));
+
+        happened(new ClusterEvent.MemberDead(one));
+
+        assertThat(maps.chores()).containsEntry(KEY, Optional.of(entry(1, "x").write()));
     }
 
     @Test
@@ -90,8 +123,8 @@ class SharedMapsTest {
 
     @Test
     void takesOverFromTwoThatDiedTogether() {
-        happened(new ClusterEvent.MemberAlive(one));
-        happened(new ClusterEvent.MemberAlive(three));
+        joined(one);
+        joined(three);
         written(three, entry(1, "x"));
 
         happened(new ClusterEvent.MemberDead(three));
