@@ -16,7 +16,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -51,7 +51,8 @@ public final class LifePort implements Connection.Network {
     private @Nullable Channel listener;
     private @Nullable Function<Connection, Connection.Owner> acceptor;
     private @Nullable Mail mail;
-    private final Set<Channel> guests = new HashSet<>();
+    /** The oldest first. */
+    private final Set<Channel> guests = new LinkedHashSet<>();
 
     private LifePort(ContextInternal context, NodeIdentity self, ConnectionSecurity security) {
         this.context = context;
@@ -118,9 +119,25 @@ public final class LifePort implements Connection.Network {
         }
     }
 
+    /** {@return whether another guest fits; the oldest that is no line gives way, lest silent sockets keep members out} */
+    private boolean makeRoom() {
+        if (guests.size() >= MOST_ACCEPTED) {
+            guests.stream().filter(guest -> !isLine(guest)).findFirst().ifPresent(oldest -> {
+                guests.remove(oldest); // with TLS, closing takes a while
+                oldest.close();
+            });
+        }
+        return guests.size() < MOST_ACCEPTED;
+    }
+
+    private static boolean isLine(Channel guest) {
+        Wire wire = guest.pipeline().get(Wire.class);
+        return wire != null && wire.hasOwner();
+    }
+
     private void accept(Channel channel) {
         Function<Connection, Connection.Owner> current = acceptor;
-        if (current == null || guests.size() >= MOST_ACCEPTED) {
+        if (current == null || !makeRoom()) {
             channel.close();
             return;
         }

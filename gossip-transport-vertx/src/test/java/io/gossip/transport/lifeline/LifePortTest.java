@@ -16,6 +16,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -155,6 +159,29 @@ class LifePortTest {
                 socket.closeHandler(closed -> told.add("closed"));
                 socket.write(Buffer.buffer(words));
                 assertThat(take(told)).as(words).isEqualTo("closed");
+            }
+        }
+
+        @Test
+        void silentSocketsMakeRoomForAMemberAndEndNoLine() throws IOException {
+            Ends guest = accepting();
+            Connection first = connect(port.number(), Frame.Purpose.LINE, new Ends());
+            assertThat(guest.next()).isEqualTo(caller);
+            List<Socket> silent = new ArrayList<>();
+            try {
+                for (int i = 0; i < 256; i++) {
+                    silent.add(new Socket(InetAddress.getByAddress(ANY_PORT.ip()), port.number()));
+                }
+                Ends question = new Ends();
+                connect(port.number(), Frame.Purpose.QUESTION, question);
+                assertThat(question.next()).isEqualTo(called);
+
+                vertx.runOnContext(ignored -> first.release());
+                assertThat(guest.next()).isEqualTo(Connection.End.RELEASED);
+            } finally {
+                for (Socket socket : silent) {
+                    socket.close();
+                }
             }
         }
 
