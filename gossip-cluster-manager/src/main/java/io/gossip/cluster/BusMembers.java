@@ -170,6 +170,11 @@ final class BusMembers {
         } else if (event instanceof ClusterEvent.KeysChanged keys) {
             if (keys.reset()) {
                 forgetConsumers(member);
+                // No key is left, as when its signer is removed. Other resets bring the keys anew,
+                // perhaps in parts, and nobody must fail over meanwhile.
+                if (keys.changes().isEmpty() && keys.maxVersion() != 0) {
+                    keyChanged(member, BusKeys.NODE, null);
+                }
             }
             for (KeyChange change : keys.changes()) {
                 boolean visible =
