@@ -98,7 +98,9 @@ class DashboardIT {
 
         browser.openDashboard(server.httpPort());
         browser.awaitText("#bus-voters", "Consistent data fails: there is no group yet");
-        Cluster.await(data.restart());
+        browser.await(
+                "a restart is allowed",
+                () -> Cluster.await(data.restart(true).map(true).otherwise(false)));
 
         browser.awaitText("#bus-voters", "Consistent data works: alone leads.");
         assertThat(browser.text("#bus-voters")).contains("voters: alone. 0 operations refused");

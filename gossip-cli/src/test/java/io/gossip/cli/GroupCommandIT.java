@@ -97,11 +97,22 @@ final class GroupCommandIT {
         assertThat(group("restart").err()).contains("--node");
         assertThat(group("restart --node two").err()).contains("this member is one");
 
-        assertThat(group("restart --node one").out())
-                .isEqualTo("the group is restarted at one, with its maps and counters\n");
+        await(
+                "it is restarted",
+                () -> group("restart --node one")
+                        .out()
+                        .equals("the group is restarted at one, with its maps and counters\n"));
         await("it is healthy", () -> send("GET", "/health/group", url).statusCode() == 200);
         assertThat(add(one, 1)).isEqualTo(8);
         assertThat(group("restart --node one").err()).contains("nothing to restart");
+    }
+
+    @Test
+    void startsAnEmptyGroupOnlyIfThatIsAllowed() {
+        serve(start("one", 3));
+        await("it names the flag", () -> group("restart --node one").err().contains("--allow-empty"));
+
+        assertThat(group("restart --node one --allow-empty").out()).isEqualTo("the group is restarted at one, empty\n");
     }
 
     @Test

@@ -140,8 +140,8 @@ public final class ConsistentData implements GroupPart {
     }
 
     @Override
-    public Future<Boolean> restart() {
-        return onContext(() -> CompletableFuture.completedFuture(surroundings.restart()));
+    public Future<Boolean> restart(boolean allowEmpty) {
+        return onContext(() -> CompletableFuture.completedFuture(surroundings.restart(allowEmpty)));
     }
 
     @Override

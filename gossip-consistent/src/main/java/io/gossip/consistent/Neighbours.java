@@ -67,6 +67,11 @@ final class Neighbours {
         for (ClusterEvent event : events) {
             Member member = member(event.identity());
             if (event instanceof ClusterEvent.KeysChanged keys) {
+                if (keys.reset()) {
+                    member.port = 0;
+                    member.foundGone = List.of();
+                    matters = true;
+                }
                 for (KeyChange change : keys.changes()) {
                     matters |= change.kind() == KeyChange.Kind.SET && keyChanged(member, change.key(), change.value());
                     if (change.kind() == KeyChange.Kind.DELETED && change.key().equals(ReservedKeys.GROUP)) {

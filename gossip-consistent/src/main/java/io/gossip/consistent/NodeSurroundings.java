@@ -34,12 +34,14 @@ final class NodeSurroundings implements Surroundings {
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
     private final TroubleLog troubles = new TroubleLog(System.nanoTime());
     private final @Nullable LoneFounder founder;
+    private final boolean requiresSignatures;
     private @Nullable Mail mail;
     private boolean isLeaving;
 
     private NodeSurroundings(GossipNode node, GroupSettings settings, ContextInternal context) {
         this.node = node;
         this.context = context;
+        this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
         this.neighbours = new Neighbours(node.self());
         this.founder = settings.expectedMembers() == 1 ? new LoneFounder(node, neighbours) : null;
         this.member = new GroupMember(node.self().toString(), settings, this);
@@ -93,8 +95,8 @@ final class NodeSurroundings implements Surroundings {
                 view.trouble());
     }
 
-    boolean restart() {
-        boolean hadData = member.restart();
+    boolean restart(boolean allowEmpty) {
+        boolean hadData = member.restart(allowEmpty);
         LOG.log(
                 Level.WARNING,
                 "consistent data is restarted here by command, " + (hadData ? "with what this member knew" : "empty"));
@@ -130,9 +132,13 @@ final class NodeSurroundings implements Surroundings {
         member.look(neighbours.live(), neighbours.gone());
     }
 
-    private void received(NodeIdentity sender, byte[] letter) {
-        if (mail != null) { // else it has not begun
-            member.received(sender.toString(), letter);
+    void received(NodeIdentity sender, byte[] letter) {
+        String name = sender.toString();
+        // A newcomer whose keys are not here yet could not be answered anyway, and asks again.
+        boolean isBelieved = !requiresSignatures || neighbours.address(name) != null;
+        boolean hasBegun = mail != null;
+        if (hasBegun && isBelieved) {
+            member.received(name, letter);
         }
     }
 

@@ -4,15 +4,25 @@ package io.gossip.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.consistent.group.GroupSettings;
+import io.gossip.consistent.message.Message;
+import io.gossip.consistent.message.MessageCodec;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.signature.TrustedSigner;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.seal.IdentityKeyFile;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -20,6 +30,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -105,7 +116,7 @@ class ConsistentDataIT {
         await(nodes.get(0).close());
 
         await(alone.leave());
-        assertThatThrownBy(() -> await(alone.restart())).hasMessageContaining("has left");
+        assertThatThrownBy(() -> await(alone.restart(true))).hasMessageContaining("has left");
     }
 
     @ParameterizedTest(name = "in good order and with a life line: {0}")
@@ -167,6 +178,62 @@ class ConsistentDataIT {
             started.forEach(node -> nodes.add(node.result()));
             await(Future.all(nodes.stream().map(GossipNode::close).toList()));
         }
+    }
+
+    @Test
+    void goesOnWithoutAVoterWhoseSignerIsRemoved(@TempDir Path directory) throws IOException {
+        Path key = directory.resolve("identity.pem");
+        String signer = createSigner(key);
+        List<ConsistentData> members = Stream.of("a", "b", "c", "d")
+                .map(nodeId -> join(options()
+                        .setNodeId(nodeId)
+                        .setExpectedMembers(4)
+                        .setPhiThreshold(1_000)
+                        .setIdentityKey(key.toString())
+                        .setTrustedSigners(List.of(signer))))
+                .toList();
+        List<String> voters = await(until(
+                        members.get(0),
+                        status -> status.trouble() == null && status.voters().size() == 3))
+                .voters();
+        await(members.get(0).counter("c").incrementAndGet());
+        String removed = Collections.max(voters);
+        List<GossipNode> staying = nodes.stream()
+                .filter(node -> !node.self().nodeId().equals(removed))
+                .toList();
+        List<String> signers = staying.stream()
+                .map(node -> signer + "@" + node.self().nodeId())
+                .toList();
+
+        staying.forEach(node -> await(node.reconfigure(node.options().setTrustedSigners(signers))));
+
+        await(until(
+                members.get(0),
+                status -> status.isVoter()
+                        && status.trouble() == null
+                        && !status.voters().contains(removed)));
+        assertThat(await(members.get(0).counter("c").incrementAndGet())).isEqualTo(2);
+    }
+
+    @Test
+    void readsNoLetterOfAMemberThatIsNotBelieved(@TempDir Path directory) throws IOException {
+        Path key = directory.resolve("identity.pem");
+        String signer = createSigner(key);
+        GossipNode node = await(GossipNode.start(vertx, options().setTrustedSigners(List.of(signer))));
+        NodeSurroundings reader = await(NodeSurroundings.join(node, new GroupSettings(3, true, 3, 5_000, 100)));
+        NodeIdentity unsigned = new NodeIdentity("unsigned", 1, GossipAddress.parse("127.0.0.1:1"));
+
+        GroupStatus status = await(node.withState(access -> {
+            reader.received(unsigned, MessageCodec.write(new Message.Belong("9-other")));
+            return reader.status();
+        }));
+
+        assertThat(status.group()).isNull();
+    }
+
+    private static String createSigner(Path key) throws IOException {
+        IdentityKeyFile.create(key);
+        return TrustedSigner.of(IdentityKeyFile.read(key).key().getPublic()).publicKey();
     }
 
     private Future<GroupStatus> until(ConsistentData data, Predicate<GroupStatus> condition) {

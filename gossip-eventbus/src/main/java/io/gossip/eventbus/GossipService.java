@@ -62,9 +62,10 @@ public interface GossipService {
     /**
      * Makes a new group of this member: see {@link io.gossip.transport.group.GroupPart#restart} for when, and what is lost.
      *
+     * @param allowEmpty whether a member that has no data may do it
      * @return whether it had maps or counters to go on from; fails with 422 if it takes no part, or refuses
      */
-    default Future<Boolean> restartGroup() {
+    default Future<Boolean> restartGroup(boolean allowEmpty) {
         return Future.failedFuture(new ReplyException(
                 ReplyFailure.RECIPIENT_FAILURE, 422, "this member takes no part in consistent data"));
     }

@@ -74,13 +74,21 @@ public final class GroupCommand {
                 description = "the member asked, whose maps and counters all others go on from")
         String nodeId = "";
 
+        @Option(
+                names = "--allow-empty",
+                description = "also if the member has no data and sees no voter: all maps and counters are lost")
+        boolean allowEmpty;
+
         Restart(Streams streams) {
             super(streams);
         }
 
         @Override
         int run(NodeClient node) {
-            NodeClient.Answer answer = node.send("POST", "/api/v1/group/restart", Map.of("node_id", nodeId));
+            NodeClient.Answer answer = node.send(
+                    "POST",
+                    "/api/v1/group/restart",
+                    Map.of("node_id", nodeId, "allow_empty", String.valueOf(allowEmpty)));
             String data = answer.json().path("data_kept").asBoolean() ? "with its maps and counters" : "empty";
             return show(answer, "the group is restarted at " + TextTable.visible(nodeId) + ", " + data + "\n");
         }

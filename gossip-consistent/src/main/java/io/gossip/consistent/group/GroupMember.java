@@ -48,6 +48,7 @@ public final class GroupMember {
     private long lastAdmission = -1;
     private String published = "";
     private int ticks;
+    private int troubledTicks;
     private long timer;
     private @Nullable Departure departure;
     private boolean isStopped;
@@ -172,6 +173,7 @@ public final class GroupMember {
             calls.endSession(calls.session());
             calls.leaderLost();
             group = name;
+            troubledTicks = 0;
             otherGroup = others.rivalOf(name);
             publish();
         }
@@ -181,14 +183,15 @@ public final class GroupMember {
      * Makes a new group of this member, which all others will belong to, in place of one whose majority is lost for good, or of two.
      * Maps and counters are as this member knows them, if it votes, else empty; all locks are free.
      *
+     * @param allowEmpty whether to do it though this member does not vote
      * @return whether it had maps and counters to go on from
      * @throws IllegalStateException if it has left, or that would only do harm
      */
-    public boolean restart() {
+    public boolean restart(boolean allowEmpty) {
         if (hasLeft()) {
             throw new IllegalStateException(Reasons.LEFT);
         }
-        view().requireRestartable();
+        view().requireRestartable(troubledTicks * TICK_MILLIS, allowEmpty);
         VoterNode former = voter;
         List<List<Fact>> legacy = former == null ? List.of() : former.legacy();
         int restarts = group == null ? 0 : GroupName.restarts(group); // it belongs to the latest that it has heard of
@@ -266,6 +269,7 @@ public final class GroupMember {
             sayPresent();
         }
         calls.tick();
+        troubledTicks = view().trouble() == null ? 0 : troubledTicks + 1;
         calls.endSilentSession(2 * settings.sessionMillis() / TICK_MILLIS);
         stopWhenOut();
     }

@@ -23,8 +23,11 @@ public record GroupView(
         @Nullable String otherGroup,
         long refused,
         @Nullable String trouble) {
+    /** An election is over sooner, and a member that starts has heard of its group. */
+    private static final long LASTING_MILLIS = 5_000;
+
     /** Throws {@link IllegalStateException} where a new group would only lose what the present one has. */
-    void requireRestartable() {
+    void requireRestartable(long troubledMillis, boolean allowEmpty) {
         if (trouble == null) {
             throw new IllegalStateException("the group works, " + leader + " leads it: there is nothing to restart");
         }
@@ -32,6 +35,14 @@ public record GroupView(
             throw new IllegalStateException(
                     "this member does not vote, so all data would be lost: restart the group at "
                             + String.join(" or ", voters));
+        }
+        if (otherGroup == null && troubledMillis < LASTING_MILLIS) {
+            throw new IllegalStateException("operations have failed here for less than " + LASTING_MILLIS / 1_000
+                    + " s, as they do in any election or start: try again if it lasts");
+        }
+        if (!votes && !allowEmpty) {
+            throw new IllegalStateException("this member has no data and sees no voter, so all data would be lost:"
+                    + " if no voter lives, repeat with --allow-empty (HTTP: allow_empty=true)");
         }
     }
 }

@@ -3,11 +3,14 @@ package io.gossip.consistent.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.consistent.group.World.Machine;
 import io.gossip.consistent.state.Command;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -227,7 +230,7 @@ class GroupTest {
         GroupMember former = machines.get(0).member;
         get(former.leave());
 
-        assertThatThrownBy(former::restart).hasMessageContaining("has left");
+        assertThatThrownBy(() -> former.restart(true)).hasMessageContaining("has left");
         world.run(1_000);
         assertThat(count(machines.get(1))).isEqualTo(2);
     }
@@ -264,7 +267,7 @@ class GroupTest {
         refuses(machines.get(0), "no majority");
         refuses(newcomer, "no majority");
 
-        assertThat(machines.get(0).member.restart()).isTrue();
+        assertThat(machines.get(0).member.restart(false)).isTrue();
         world.run(2_000);
 
         assertThat(count(newcomer)).isBetween(11L, 13L);
@@ -279,7 +282,7 @@ class GroupTest {
         refuses(machines.get(0), "two groups");
         refuses(machines.get(1), "two groups");
 
-        machines.get(1).member.restart();
+        machines.get(1).member.restart(false);
         world.run(2_000);
         assertThat(count(machines.get(0))).isEqualTo(1);
         assertThat(count(machines.get(1))).isEqualTo(2);
@@ -289,7 +292,7 @@ class GroupTest {
     void isNotRestartedWhereThatOnlyLosesData() {
         List<Machine> machines = start(4);
         world.run(3_000);
-        assertThatThrownBy(machines.get(0).member::restart).hasMessageContaining("the group works");
+        assertThatThrownBy(() -> machines.get(0).member.restart(true)).hasMessageContaining("the group works");
         List<Machine> voters = machines.stream()
                 .filter(machine -> machine.member.view().votes())
                 .toList();
@@ -301,11 +304,51 @@ class GroupTest {
         world.kill(voters.get(1));
         world.run(3_000);
         assertThat(client.view().trouble()).contains("no majority");
-        assertThatThrownBy(client::restart).hasMessageEndingWith("restart the group at " + voters.get(2).name);
+        assertThatThrownBy(() -> client.restart(true))
+                .hasMessageEndingWith("restart the group at " + voters.get(2).name);
 
         world.kill(voters.get(2));
-        world.run(1_000);
-        assertThat(client.restart()).isFalse();
+        world.run(5_000);
+        assertThat(client.restart(true)).isFalse();
+        assertThat(count(machines.get(0))).isOne();
+    }
+
+    @Test
+    void isNotRestartedByANewcomerThatHasNotHeardOfIt() {
+        List<Machine> machines = start(3);
+        count(machines.get(0));
+        Machine newcomer = world.start("m3");
+        world.cut(List.of(newcomer));
+        assertThatThrownBy(() -> newcomer.member.restart(true)).hasMessageContaining("less than 5 s");
+
+        world.run(6_000);
+        assertThatThrownBy(() -> newcomer.member.restart(false)).hasMessageContaining("--allow-empty");
+        world.heal();
+        assertThat(count(newcomer)).isEqualTo(2);
+    }
+
+    @Test
+    void isNotRestartedDuringAnElection() {
+        List<Machine> machines = start(3);
+        world.run(10_000);
+        Machine leader = machines.stream()
+                .filter(machine -> machine.name.equals(machine.member.view().leader()))
+                .findFirst()
+                .orElseThrow();
+        machines.remove(leader);
+        world.kill(leader);
+
+        Set<String> refusals = new HashSet<>();
+        for (int i = 0; i < 3_000; i++) {
+            world.run(1);
+            for (Machine voter : machines) {
+                if (voter.member.view().trouble() != null) {
+                    refusals.add(assertThrows(IllegalStateException.class, () -> voter.member.restart(false))
+                            .toString());
+                }
+            }
+        }
+        assertThat(refusals).singleElement().asString().contains("less than 5 s");
         assertThat(count(machines.get(0))).isOne();
     }
 

@@ -16,8 +16,8 @@ final class GroupCalls {
                 : part.get().status().map(Optional::of);
     }
 
-    static Future<Boolean> restart(Optional<GroupPart> part) {
-        return part.map(GroupPart::restart)
+    static Future<Boolean> restart(Optional<GroupPart> part, boolean allowEmpty) {
+        return part.map(own -> own.restart(allowEmpty))
                 .orElseGet(() -> Future.failedFuture("this member takes no part in consistent data"))
                 .recover(refusal -> Future.failedFuture(Refusal.of(422, Refusal.messageOf(refusal))));
     }

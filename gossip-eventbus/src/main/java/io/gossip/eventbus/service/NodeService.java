@@ -119,8 +119,8 @@ public final class NodeService implements GossipService {
     }
 
     @Override
-    public Future<Boolean> restartGroup() {
-        return call(access -> node.group()).compose(GroupCalls::restart);
+    public Future<Boolean> restartGroup(boolean allowEmpty) {
+        return call(access -> node.group()).compose(part -> GroupCalls.restart(part, allowEmpty));
     }
 
     /** What the meters show, at this moment; also of a node that has left. */

@@ -12,10 +12,12 @@ public interface GroupPart {
      * Makes a new group of this member, which all others join. For an operator, when a majority of the voters is lost for good or the
      * cluster has two groups; never while the lost ones may live. What was confirmed last may be missing, and all locks are free.
      *
+     * @param allowEmpty whether a member that neither votes nor sees a voter may do it, which drops all data
      * @return whether this member had maps and counters to go on from; else all begin empty. Fails with {@link
-     *     IllegalStateException} if the group works, if this member has no data while a living one has, or if it has left
+     *     IllegalStateException} if the group works or has been missed for less than 5 s, if this member has no data while a
+     *     living one has or {@code allowEmpty} is false, or if it has left
      */
-    Future<Boolean> restart();
+    Future<Boolean> restart(boolean allowEmpty);
 
     /**
      * Frees the locks of this member, lets another vote in its place, and takes part no more. Closing the node does that too.

@@ -54,7 +54,9 @@ public final class GroupResources {
 
     // Whose data stay is the operator's choice, not that of a load balancer.
     private void restart(RoutingContext context) {
-        String meant = Parameters.of(context, "node_id").required("node_id");
+        Parameters parameters = Parameters.of(context, "node_id", "allow_empty");
+        String meant = parameters.required("node_id");
+        boolean allowEmpty = parameters.flag("allow_empty");
         service.status()
                 .compose(status -> {
                     String self = status.self().nodeId();
@@ -62,7 +64,7 @@ public final class GroupResources {
                         throw new ProblemException(
                                 409, "this member is " + self + ", the group is to be restarted at another one");
                     }
-                    return service.restartGroup();
+                    return service.restartGroup(allowEmpty);
                 })
                 .onComplete(kept -> JsonAnswer.send(context, JsonObject.of("data_kept", kept)), context::fail);
     }
