@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.signature.TrustedSigner;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.seal.IdentityKeyFile;
 import io.vertx.core.Vertx;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,5 +76,13 @@ final class SignedBusIT {
                 .hasMessageContaining("No handlers");
         assertThat(map(reader).keys().await()).containsExactly("signed");
         assertThat(manager.getNodes()).hasSize(2);
+
+        GossipNode node = Objects.requireNonNull(manager.node());
+        List<String> onlyItself = List.of(signers.get(0) + "@" + node.self().nodeId());
+        node.reconfigure(node.options().setTrustedSigners(onlyItself)).await();
+        while (manager.getNodes().size() > 1) {
+            reader.timer(10).await();
+        }
+        assertThat(manager.getNodes()).containsExactly(manager.getNodeId());
     }
 }
