@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
-import static io.gossip.core.engine.Bounds.between;
-import static io.gossip.core.engine.Bounds.require;
+import static io.gossip.core.report.Bounds.between;
+import static io.gossip.core.report.Bounds.require;
+import static io.gossip.core.report.Bounds.requireSame;
 
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.identity.NodeIdentity;
@@ -13,7 +14,6 @@ import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.state.SharedInstances;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -60,11 +60,9 @@ public final class GossipConfig {
         requireSame("solicited answers only", solicitedAnswersOnly(), wanted.solicitedAnswersOnly());
         requireSame("liveness predicate", livenessPredicate(), wanted.livenessPredicate());
         requireSame("shared instances", sharedInstances(), wanted.sharedInstances());
-        requireSame("signature form", signatures().form(), wanted.signatures().form());
-        requireSame(
-                "signatures required",
-                signatures().areRequired(),
-                wanted.signatures().areRequired());
+        SignatureRules rules = wanted.signatures();
+        requireSame("signature form", signatures().form(), rules.form());
+        requireSame("signatures required", signatures().areRequired(), rules.areRequired());
     }
 
     /**
@@ -75,13 +73,6 @@ public final class GossipConfig {
     public void requireWritable(String key, String value) {
         WriteRules.checkUserKey(key, this);
         new WriteRules(this).checkEntry(key, value);
-    }
-
-    private static void requireSame(String name, @Nullable Object now, @Nullable Object wanted) {
-        if (!Objects.equals(now, wanted)) {
-            throw new IllegalArgumentException(
-                    name + " cannot change while the engine runs: is " + now + ", wanted is " + wanted);
-        }
     }
 
     /** {@return this node's identity} */
