@@ -1,19 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.tls;
 
+import io.gossip.transport.seal.Ed25519;
 import io.gossip.transport.seal.Secret;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.NamedParameterSpec;
 import java.util.HexFormat;
 import javax.security.auth.x500.X500Principal;
 
@@ -39,18 +38,13 @@ final class Authority {
         this.secret = secret;
         this.clusterId = clusterId;
         this.name = new X500Principal("CN=gossip secret " + secret.name());
-        this.keys = keyPair(new GivenBytes(derive(new byte[0], "gossip authority of ")));
+        this.keys = Ed25519.pair(derive(new byte[0], "gossip authority of "));
     }
 
     static KeyPair keyPair(SecureRandom random) {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(ED25519);
-            generator.initialize(NamedParameterSpec.ED25519, random);
-            return generator.generateKeyPair();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(
-                    "a secret needs Ed25519: add the module jdk.crypto.ec to this Java runtime", e);
-        }
+        byte[] drawn = new byte[32];
+        random.nextBytes(drawn);
+        return Ed25519.pair(drawn);
     }
 
     /** {@return the serial number of the certificate for a key, in hex}; nobody can tell it without the secret */
@@ -95,21 +89,5 @@ final class Authority {
 
     private byte[] derive(byte[] salt, String purpose) {
         return secret.key(salt, (purpose + clusterId).getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** A private key of Ed25519 is any 32 bytes, but the JDK tells the public key only for those that it has drawn itself. */
-    private static final class GivenBytes extends SecureRandom {
-        private static final long serialVersionUID = 1;
-
-        private final byte[] given;
-
-        GivenBytes(byte[] given) {
-            this.given = given;
-        }
-
-        @Override
-        public void nextBytes(byte[] bytes) {
-            System.arraycopy(given, 0, bytes, 0, bytes.length);
-        }
     }
 }
