@@ -94,8 +94,9 @@ public final class Gossiper {
         Admission admission = new Admission(
                 members::config, members, members.strangers, members.deadNodes, effects, counters, random);
         LivenessSweep liveness = new LivenessSweep(members, effects);
-        Outgoing outgoing = new Outgoing(members, effects, counters, random);
         this.initiation = new Initiation(members);
+        Outgoing outgoing = new Outgoing(members, effects, counters, random, initiation::needsNames);
+
         this.push = new Push(members, outgoing, initiation, effects, random);
         this.receipts = new Receipts(members, outgoing, initiation, push, effects);
         this.ownState = new OwnState(members::config, members.self, effects, counters, push);

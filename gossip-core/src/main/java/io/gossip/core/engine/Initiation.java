@@ -68,6 +68,12 @@ final class Initiation {
         return forReaderOf(isAlone && choice() != ProtocolChoice.V2 ? ProtocolVersion.V0 : readByAll);
     }
 
+    /** Whether digests of V0 or V1 are daily work here, and not only for a first contact. */
+    boolean needsNames() {
+        return forReaderOf(ProtocolVersion.V2) != ProtocolVersion.V2
+                || (round > JOINING_ROUNDS && readByAll != ProtocolVersion.V2);
+    }
+
     /** The version for a message that is sent once, and has to be understood by whoever is at the address. */
     ProtocolVersion towards(GossipAddress target) {
         Member member = byAddress.get(target);

@@ -22,6 +22,7 @@ import io.gossip.core.wire.MessageType;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +42,13 @@ public final class Outgoing {
     private boolean partialDigest;
     private boolean toldNothing;
 
-    public Outgoing(Members members, Effects effects, Counters counters, RandomGenerator random) {
+    public Outgoing(
+            Members members, Effects effects, Counters counters, RandomGenerator random, BooleanSupplier needsNames) {
         this.members = members;
         this.counters = counters;
         this.random = random;
         this.writer = new DatagramWriter(members.config().maxDatagramBytes());
-        this.digest = new OwnDigest(members, effects, counters, random);
+        this.digest = new OwnDigest(members, effects, counters, random, needsNames);
         this.compact = new CompactDigests(members, effects, counters, random);
         this.standing = new DeltaStanding(members, counters);
     }
@@ -68,11 +70,11 @@ public final class Outgoing {
     /** Answers a SYN in at most {@code maxBytes}; null if not even our own digest entry fits. */
     public byte @Nullable [] synAck(ProtocolVersion version, Digest peer, GossipAddress target, int maxBytes) {
         writer.begin(version, MessageType.SYN_ACK);
-        long partialBefore = counters.digestsPartial;
+
         if (!digest.write(writer, version, maxBytes, EMPTY_DELTA_BYTES, true, members.strangers.at(target))) {
             return null;
         }
-        partialDigest = counters.digestsPartial > partialBefore;
+        partialDigest = digest.wasPart();
         writeDelta(version, peer, target, maxBytes);
         return writer.finish();
     }

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -52,9 +53,15 @@ public final class OwnDigest {
     /** By version: how many members the last digest named that had a whole datagram and yet no room for all; absent while there is. */
     private final Map<ProtocolVersion, Integer> partEntries = new EnumMap<>(ProtocolVersion.class);
 
-    private boolean warned;
+    /** Whether its size is anybody's concern: not where all live members get version 2. */
+    private final BooleanSupplier isNeeded;
 
-    public OwnDigest(Members members, Effects effects, Counters counters, RandomGenerator random) {
+    private boolean warned;
+    private boolean wasPart;
+
+    public OwnDigest(
+            Members members, Effects effects, Counters counters, RandomGenerator random, BooleanSupplier isNeeded) {
+        this.isNeeded = isNeeded;
         this.members = members;
         this.effects = effects;
         this.counters = counters;
@@ -74,6 +81,7 @@ public final class OwnDigest {
             boolean answering,
             List<Member> speakers) {
         layOut();
+        wasPart = false;
         boolean roomy = maxBytes == members.config().maxDatagramBytes();
         int beyondMax = members.config().maxDatagramBytes() - maxBytes;
         if (mayFit(version, maxBytes)) {
@@ -82,7 +90,7 @@ public final class OwnDigest {
             }
             fill(image, laidOut);
             if (writer.digest(image, beyondMax + reserveBytes)) {
-                counters.digestBytes = writer.digestBytes();
+                measure(writer);
                 warnOfSize(writer.digestBytes());
                 if (roomy) {
                     partEntries.remove(version);
@@ -90,7 +98,8 @@ public final class OwnDigest {
                 return true;
             }
         }
-        counters.digestsPartial++;
+        wasPart = true;
+        counters.digestsPartial += isNeeded.getAsBoolean() ? 1 : 0;
         if (roomy) {
             warnOfSize(members.config().maxDatagramBytes());
         }
@@ -101,6 +110,17 @@ public final class OwnDigest {
             partEntries.put(version, named);
         }
         return named >= 0 || writePart(writer, 0, beyondMax + reserveBytes, answering) >= 0;
+    }
+
+    /** Whether the last one that was written left members out. */
+    public boolean wasPart() {
+        return wasPart;
+    }
+
+    private void measure(DatagramWriter writer) {
+        if (isNeeded.getAsBoolean() || counters.digestBytes == 0) {
+            counters.digestBytes = writer.digestBytes();
+        }
     }
 
     /** How many members a digest of ours names when there is no room for all; 0 while there is. */
@@ -154,7 +174,7 @@ public final class OwnDigest {
         for (int plainBytes = mostPlainBytes; ; plainBytes -= plainBytes / 16 + 1) {
             int count = fitting(plainBytes);
             if (writer.digest(imageOf(part(count)), reserveBytes)) {
-                counters.digestBytes = writer.digestBytes();
+                measure(writer);
                 return count + 1;
             }
             if (count == 0) {
@@ -204,12 +224,12 @@ public final class OwnDigest {
 
     private void warnOfSize(int bytes) {
         long percent = 100L * bytes / members.config().maxDatagramBytes();
-        if (!warned && percent >= WARN_PERCENT) {
+        if (!warned && percent >= WARN_PERCENT && isNeeded.getAsBoolean()) {
             warned = true;
             effects.notice(
                     Effect.Notice.Kind.DIGEST_SIZE,
                     "the digest of " + laidOut.size() + " members takes " + percent
-                            + " % of a datagram; beyond 100 % it is sent in part. Use protocol auto, shorter node ids, or a"
+                            + " % of a datagram; beyond 100 % it is sent in part. Use v2 everywhere, shorter node ids, or a"
                             + " shorter dead node grace period");
         } else if (warned && percent < CALM_PERCENT) {
             warned = false;

@@ -131,6 +131,7 @@ class CompactHandshakeTest {
             }
         }
         assertThat(asked.values().stream().mapToInt(count -> count).sum()).isEqualTo(1_000);
+        assertThat(node.with(ClusterAccess::stats).digestsPartial()).isPositive();
     }
 
     /** A member whose seed node has told it of so many that it lists this number, after one more round. */
@@ -269,6 +270,19 @@ class CompactHandshakeTest {
         assertThat(digestsAtRest()).anyMatch(digest -> digest.size() > 0);
         assertThat(late.valueOf(dead, "id")).isEqualTo("n3");
         assertThat(late.with(ClusterAccess::stats).deltaEntriesSent()).isEqualTo(sent);
+    }
+
+    @Test
+    void doesNotComplainOfTheSizeOfDigestsThatOnlyTheDeadGet() {
+        settings = b -> b.maxDatagramBytes(512);
+        startCluster(12);
+        nodes.remove(5).stop();
+        cluster.run(Duration.ofSeconds(20));
+
+        Node node = nodes.get(0);
+        assertThat(versionsOfSyns(node, 6)).contains(0);
+        assertThat(node.effects).noneMatch(Effect.Notice.class::isInstance);
+        assertThat(node.with(ClusterAccess::stats).digestsPartial()).isZero();
     }
 
     @Test

@@ -112,7 +112,7 @@ class LimitsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(ProtocolVersion.class)
+    @EnumSource(names = {"V0", "V1"}) // in V2 so many fit
     void aDigestBeyondADatagramIsSentInPartAndNeverStopsTheNode(ProtocolVersion version) {
         int count = version == ProtocolVersion.V0 ? 2_000 : 9_000;
         VirtualCluster.Outsider seed = cluster.outsider(9);
