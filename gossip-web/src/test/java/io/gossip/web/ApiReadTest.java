@@ -85,7 +85,7 @@ class ApiReadTest {
         assertThat(answer.bodyAsString())
                 .isEqualTo("{\"sequence\":0,\"cluster_id\":\"c\",\"self\":{\"node_id\":\"self\",\"generation_id\":7,"
                         + "\"gossip_advertise_addr\":\"127.0.0.1:10000\"},\"protocol_version\":\"v0\","
-                        + "\"protocol_versions\":[\"v0\",\"v1\"],\"members\":{\"live\":2,\"dead\":1,\"left\":1},"
+                        + "\"protocol_versions\":[\"v0\",\"v1\",\"v2\"],\"members\":{\"live\":2,\"dead\":1,\"left\":1},"
                         + "\"keys\":5}");
         assertThat(answer.getHeader("ETag")).isEqualTo("W/\"7-0-cluster\"");
     }
