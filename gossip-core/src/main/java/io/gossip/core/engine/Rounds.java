@@ -76,6 +76,7 @@ final class Rounds {
     private long peersVersion;
     private boolean isVerdictAwaited;
     private long verdictAtNanos;
+    private final List<GossipAddress> greeted = new ArrayList<>();
     private int greetedInRound;
     private long messagesInRound;
 
@@ -132,6 +133,7 @@ final class Rounds {
         GossipAddress reader = initiation.roundBegins();
         syns.clear();
         sendSyns(targets, nowNanos);
+        greetAgain(nowNanos);
         if (isQuick() && isOneOfFewNewcomers()) {
             greetMembers(targets.live(), nowNanos);
         }
@@ -259,13 +261,14 @@ final class Rounds {
 
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
-            if (greetedInRound < MOST_GREETED_PER_ROUND
+            if (greeted.size() < MOST_GREETED_PER_ROUND
                     && !member.greeted
                     && !member.unlisted
                     && members.canBeElsewhere(address)) {
                 member.greeted = true;
                 if (!written.contains(address)) {
                     greetedInRound++;
+                    greeted.add(address);
                     send(syn(initiation.towards(address)), address, Effect.Purpose.LIVE, nowNanos);
                 }
             }
@@ -284,6 +287,17 @@ final class Rounds {
         solicited.asked(target, nowNanos);
         catchUp.asked(target);
         effects.send(new Effect.Send(syn, target, purpose, EngineStats.DatagramType.SYN));
+    }
+
+    /** A question in version 2 names nobody: who was greeted so may have seen one heartbeat of ours, and no rise yet. */
+    private void greetAgain(long nowNanos) {
+        for (GossipAddress address : greeted) {
+            if (initiation.towards(address) == ProtocolVersion.V2) {
+                greetedInRound++;
+                send(syn(ProtocolVersion.V2), address, Effect.Purpose.LIVE, nowNanos);
+            }
+        }
+        greeted.clear();
     }
 
     /** A greeting raises a heartbeat. Where hundreds come at once, all would soon look older, and each would greet each. */
