@@ -30,7 +30,7 @@ final class ConfigCommandTest {
                     .hasSize(NodeSources.known().all().size())
                     .anyMatch(line -> line.matches("fanout +5 +.*gossip\\.yaml:2"))
                     .anyMatch(line -> line.matches("set +a=1 +--set"))
-                    .anyMatch(line -> line.matches("protocol +v0 +default"));
+                    .anyMatch(line -> line.matches("protocol +auto +default"));
         }
     }
 
