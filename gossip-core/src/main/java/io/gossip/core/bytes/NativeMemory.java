@@ -7,8 +7,8 @@ import java.io.UncheckedIOException;
 import java.lang.ref.Cleaner;
 
 /**
- * Gives the memory of zstd contexts back, which lies outside the heap: codecs live as long as their engine, and an
- * engine has no end that one could hook into; a simulation drops thousands of them.
+ * Gives the memory of zstd contexts back, which lies outside the heap: they live as long as their thread, which has
+ * no end that one could hook into.
  */
 public final class NativeMemory {
     private static final Cleaner CLEANER = Cleaner.create();

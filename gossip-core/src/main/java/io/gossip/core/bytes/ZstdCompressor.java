@@ -3,7 +3,8 @@ package io.gossip.core.bytes;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Compresses one block into one zstd frame with content size and without checksum. */
 public final class ZstdCompressor {
@@ -31,8 +32,10 @@ public final class ZstdCompressor {
     // processor's cache when several members share a machine. Digests and deltas do not come out longer.
     private static final int HASH_LOG = 11;
 
+    /** By level. A context keeps nothing from one block to the next, so all members on a thread use the same. */
+    private static final ThreadLocal<Map<Integer, ZstdCompressCtx>> CONTEXTS = ThreadLocal.withInitial(HashMap::new);
+
     private final int level;
-    private @Nullable ZstdCompressCtx context;
 
     /** A compressor of a level: {@link #THOROUGH} or {@link #QUICK}. Takes native memory when it is used first. */
     public ZstdCompressor(int level) {
@@ -50,10 +53,10 @@ public final class ZstdCompressor {
     }
 
     private ZstdCompressCtx context() {
-        if (context == null) {
-            context = NativeMemory.freedWith(
-                    this, new ZstdCompressCtx().setLevel(level).setHashLog(HASH_LOG));
-        }
-        return context;
+        Map<Integer, ZstdCompressCtx> contexts = CONTEXTS.get();
+        return contexts.computeIfAbsent(
+                level,
+                wanted -> NativeMemory.freedWith(
+                        contexts, new ZstdCompressCtx().setLevel(wanted).setHashLog(HASH_LOG)));
     }
 }

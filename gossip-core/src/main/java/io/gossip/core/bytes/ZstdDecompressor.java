@@ -17,20 +17,34 @@ public final class ZstdDecompressor {
     private static final int FRAME_MAGIC = 0xfd2fb528;
     private static final int SKIPPABLE_MAGIC = 0x184d2a50; // the last four bits are free
 
+    private static final ThreadLocal<ZstdDecompressor> OF_THREAD = ThreadLocal.withInitial(ZstdDecompressor::new);
+
+    private final byte[] content = new byte[WireNumbers.MAX_BLOCK_BYTES];
     private @Nullable ZstdDecompressCtx context;
+
+    private ZstdDecompressor() {}
+
+    /** The one that all members on this thread use: it takes more memory than what a member knows of a hundred others. */
+    public static ZstdDecompressor ofThread() {
+        return OF_THREAD.get();
+    }
+
+    /** Holds what was expanded last, from 0 on. */
+    public byte[] content() {
+        return content;
+    }
 
     /**
      * Expands a payload.
      *
-     * @param target receives at most 65,535 bytes from {@code at} on, and has room for them
-     * @return bytes written, or {@link #BAD}
+     * @return bytes of {@link #content}, or {@link #BAD}
      */
-    public int decompress(byte[] source, int from, int length, byte[] target, int at) {
+    public int decompress(byte[] source, int from, int length) {
         if (length == 0) return 0;
         if (context == null) ZstdLibrary.load();
         try {
             if (!hasOnlyCurrentFrames(source, from, length)) return BAD;
-            return context().decompressByteArray(target, at, WireNumbers.MAX_BLOCK_BYTES, source, from, length);
+            return context().decompressByteArray(content, 0, content.length, source, from, length);
         } catch (ZstdException e) {
             return BAD;
         }

@@ -47,7 +47,7 @@ public final class Outgoing {
         this.members = members;
         this.counters = counters;
         this.random = random;
-        this.writer = new DatagramWriter(members.config().maxDatagramBytes());
+        this.writer = DatagramWriter.borrowing(members.config().maxDatagramBytes());
         this.digest = new OwnDigest(members, effects, counters, random, needsNames);
         this.compact = new CompactDigests(members, effects, counters, random);
         this.standing = new DeltaStanding(members, counters);

@@ -17,7 +17,6 @@ final class BlockStreamReader {
     private static final int KEPT_BLOCKS = 256;
 
     private final int maxStreamBytes;
-    private final ZstdDecompressor decompressor = new ZstdDecompressor();
     private final ByteCursor content = new ByteCursor(this::datagramOffset);
     private byte[] buffer = new byte[0];
     private int length;
@@ -77,11 +76,13 @@ final class BlockStreamReader {
     }
 
     private int zstd(ByteCursor datagram, int offset, int wireLength) throws MalformedException {
-        makeRoom(WireNumbers.MAX_BLOCK_BYTES);
-        int added = decompressor.decompress(datagram.bytes(), datagram.position(), wireLength, buffer, length);
+        ZstdDecompressor decompressor = ZstdDecompressor.ofThread();
+        int added = decompressor.decompress(datagram.bytes(), datagram.position(), wireLength);
         if (added == ZstdDecompressor.BAD) {
             throw datagram.malformed(DecodeError.BAD_ZSTD, offset, "block does not decompress to at most 65535 bytes");
         }
+        makeRoom(added);
+        System.arraycopy(decompressor.content(), 0, buffer, length, added);
         return added;
     }
 

@@ -19,8 +19,12 @@ import java.util.Arrays;
  * <p><b>Threads:</b> confined.
  */
 public final class DatagramWriter {
+    private static final ThreadLocal<byte[]> BUFFER_OF_THREAD =
+            ThreadLocal.withInitial(() -> new byte[WireNumbers.MAX_DATAGRAM_BYTES + BlockStreamWriter.SLACK_BYTES]);
+
     private final int maxDatagramBytes;
-    private final byte[] buffer;
+    private final boolean borrows;
+    private byte[] buffer;
     private final BlockStreamWriter streams = new BlockStreamWriter();
     private final OpWriter ops = new OpWriter();
     private final DeltaStream delta = new DeltaStream(streams);
@@ -35,11 +39,27 @@ public final class DatagramWriter {
      * @throws IllegalArgumentException for another limit
      */
     public DatagramWriter(int maxDatagramBytes) {
+        this(maxDatagramBytes, false);
+    }
+
+    /**
+     * A writer that uses one scratch buffer with all others of its kind on the thread where a message is begun. So each
+     * message must be finished before any of them begins the next.
+     *
+     * @param maxDatagramBytes longest message it writes, bytes, 4 to 65,507
+     * @throws IllegalArgumentException for another limit
+     */
+    public static DatagramWriter borrowing(int maxDatagramBytes) {
+        return new DatagramWriter(maxDatagramBytes, true);
+    }
+
+    private DatagramWriter(int maxDatagramBytes, boolean borrows) {
         if (maxDatagramBytes < WireNumbers.HEADER_BYTES || maxDatagramBytes > WireNumbers.MAX_DATAGRAM_BYTES) {
             throw new IllegalArgumentException("maxDatagramBytes must be between 4 and 65507, was " + maxDatagramBytes);
         }
         this.maxDatagramBytes = maxDatagramBytes;
-        this.buffer = new byte[maxDatagramBytes + BlockStreamWriter.SLACK_BYTES];
+        this.borrows = borrows;
+        this.buffer = new byte[borrows ? 0 : maxDatagramBytes + BlockStreamWriter.SLACK_BYTES];
     }
 
     /**
@@ -49,6 +69,9 @@ public final class DatagramWriter {
      * @param type decides which parts must follow
      */
     public void begin(ProtocolVersion version, MessageType type) {
+        if (borrows) {
+            buffer = BUFFER_OF_THREAD.get();
+        }
         this.version = version;
         WireNumbers.putU16(buffer, 0, WireNumbers.MAGIC);
         buffer[2] = (byte) version.code();
