@@ -146,7 +146,7 @@ public final class LifePort implements Connection.Network {
         Wire wire = Wire.incoming(context, self, current, this::receive);
         wire.addTo(channel);
         security.incoming(channel);
-        channel.eventLoop()
+        var deadline = channel.eventLoop()
                 .schedule(
                         () -> {
                             if (!wire.hasOwner() && guests.contains(channel)) {
@@ -155,6 +155,8 @@ public final class LifePort implements Connection.Network {
                         },
                         GREETING_SECONDS,
                         TimeUnit.SECONDS);
+        // It would keep the connection in memory, and through it a node that is closed.
+        channel.closeFuture().addListener(closed -> deadline.cancel(false));
     }
 
     @Override

@@ -14,12 +14,15 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Which live members have a life line, and whom they found gone, as their keys say. Confined. */
 final class Roster {
     /** Most members that one names in its key, the last first. */
     static final int MOST_NAMED = 8;
+
+    private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
 
     private final NodeIdentity self;
     private final Map<NodeIdentity, Integer> ports = new HashMap<>();
@@ -65,8 +68,8 @@ final class Roster {
             } else if (reachable.add(member) && isFoundGone(member)) {
                 gone.add(member);
             }
-            if (isNewsOfOthers(event) && live.contains(member)) {
-                Set<String> names = foundGone.getOrDefault(member, Set.of());
+            Set<String> names = foundGone.get(member);
+            if (names != null && isNewsOfOthers(event) && live.contains(member)) {
                 reachable.stream()
                         .filter(other -> names.contains(other.toString()))
                         .forEach(gone::add);
@@ -76,6 +79,9 @@ final class Roster {
     }
 
     private boolean isFoundGone(NodeIdentity member) {
+        if (foundGone.isEmpty()) {
+            return false;
+        }
         String name = member.toString();
         return foundGone.entrySet().stream()
                 .anyMatch(found ->
@@ -115,7 +121,7 @@ final class Roster {
     }
 
     private static @Nullable Integer port(KeyChange change) {
-        if (change.kind() != KeyChange.Kind.SET || !change.value().matches("[1-9][0-9]{0,4}")) {
+        if (change.kind() != KeyChange.Kind.SET || !PORT.matcher(change.value()).matches()) {
             return null;
         }
         int port = Integer.parseInt(change.value());
