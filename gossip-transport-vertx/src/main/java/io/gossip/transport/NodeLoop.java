@@ -97,7 +97,7 @@ final class NodeLoop {
         this.seeds = seeds;
         this.rounds = new RoundClock(context, jitter, this::round, options.getGossipIntervalMillis());
         this.others = new OtherMembers(engine.config().self());
-        this.goodbye = new Goodbye(others);
+        this.goodbye = new Goodbye(engine.config().self(), others);
         this.timers = new PendingTimers(context);
         this.memory = memory;
         this.lifeLine = lifePort == null

@@ -81,7 +81,7 @@ public final class CompactDigests {
     /** The digest of a SYN. Who knows nobody says so by name, and is told everything in the first answer. */
     public Digest question(int roomBytes) {
         if (roster().size() == 1) {
-            return Digest.of(List.of(Draft.entryOf(members.self)));
+            return ownEntry();
         }
         Draft draft = new Draft(roster, roomBytes, random);
         for (HashRange range : roster.ranges()) {
@@ -90,6 +90,10 @@ public final class CompactDigests {
             }
         }
         return draft.finish(false);
+    }
+
+    public Digest ownEntry() {
+        return Digest.of(List.of(Draft.entryOf(members.self)));
     }
 
     // In turn, each member from another start: by lot, the longest silences would be half as long again.
@@ -154,7 +158,7 @@ public final class CompactDigests {
             draft.introduce(stranger.node);
         }
         Member sender = peer.size() == 0 ? null : members.find(peer.identity(0));
-        if (sender != null && sender.isInDigest() && members.index.isAt(sender.slot(), target)) {
+        if (sender != null && !sender.scheduledForDeletion) {
             draft.introduce(sender.node);
         }
     }

@@ -199,7 +199,12 @@ final class Rounds {
         PeerSelection targets = selector.select(peers(), members.config().fanout(), random);
         syns.clear();
         for (GossipAddress target : targets.live()) {
-            send(syn(initiation.towards(target)), target, Effect.Purpose.FAREWELL, nowNanos);
+            ProtocolVersion version = initiation.towards(target);
+            send(
+                    version == ProtocolVersion.V2 ? outgoing.synAboutSelf() : syn(version),
+                    target,
+                    Effect.Purpose.FAREWELL,
+                    nowNanos);
         }
     }
 

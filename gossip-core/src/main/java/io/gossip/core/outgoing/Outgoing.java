@@ -8,6 +8,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.life.Members;
 import io.gossip.core.member.Member;
+import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.DeltaBuilder;
@@ -63,6 +64,14 @@ public final class Outgoing {
         } else {
             digest.write(writer, version, members.config().maxDatagramBytes(), clusterIdBytes, false, List.of());
         }
+        writer.clusterId(members.config().clusterId());
+        return writer.finish();
+    }
+
+    /** A SYN of version 2 that asks one thing: how far its receiver knows us. The answer says that by name and number. */
+    public byte[] synAboutSelf() {
+        writer.begin(ProtocolVersion.V2, MessageType.SYN);
+        writer.compactDigest(compact.ownEntry().with(new Buckets(List.of(), false)));
         writer.clusterId(members.config().clusterId());
         return writer.finish();
     }

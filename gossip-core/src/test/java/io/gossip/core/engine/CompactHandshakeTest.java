@@ -4,6 +4,7 @@ package io.gossip.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.VirtualCluster.Node;
+import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Bucket;
@@ -283,6 +284,18 @@ class CompactHandshakeTest {
         assertThat(versionsOfSyns(node, 6)).contains(0);
         assertThat(node.effects).noneMatch(Effect.Notice.class::isInstance);
         assertThat(node.with(ClusterAccess::stats).digestsPartial()).isZero();
+    }
+
+    @Test
+    void aGoodbyeArrivesWithItsOwnHandshake() {
+        startCluster(2);
+        cluster.run(Duration.ofMillis(520));
+
+        nodes.get(0).handle(new Input.LeaveRequested());
+        cluster.run(Duration.ofMillis(3));
+
+        assertThat(nodes.get(1).events)
+                .contains(new ClusterEvent.MemberLeft(nodes.get(0).identity()));
     }
 
     @Test
