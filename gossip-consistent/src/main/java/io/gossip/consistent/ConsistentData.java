@@ -57,14 +57,14 @@ public final class ConsistentData implements GroupPart {
     /** Of each running node: if it took part twice, it could promise one vote to two others. */
     private static final Map<GossipNode, Future<ConsistentData>> JOINED = new ConcurrentHashMap<>();
 
-    private final NodeSurroundings surroundings;
+    private final NodeEnvironment environment;
     private final ContextInternal context;
     private final GroupMember member;
 
-    private ConsistentData(NodeSurroundings surroundings) {
-        this.surroundings = surroundings;
-        this.context = surroundings.context();
-        this.member = surroundings.member();
+    private ConsistentData(NodeEnvironment environment) {
+        this.environment = environment;
+        this.context = environment.context();
+        this.member = environment.member();
     }
 
     /**
@@ -98,7 +98,7 @@ public final class ConsistentData implements GroupPart {
     private static Future<ConsistentData> begin(GossipNode node, int expected) {
         boolean mayFound = expected > 1 || node.options().otherSeedNodes().isEmpty();
         GroupSettings settings = new GroupSettings(expected, mayFound, VOTERS, SESSION_MILLIS, SNAPSHOT_ENTRIES);
-        return NodeSurroundings.join(node, settings).map(joined -> {
+        return NodeEnvironment.join(node, settings).map(joined -> {
             node.termination()
                     .onComplete(ended ->
                             joined.context().runOnContext(now -> joined.member().stop()));
@@ -136,17 +136,17 @@ public final class ConsistentData implements GroupPart {
 
     @Override
     public Future<Void> leave() {
-        return onContext(surroundings::leave);
+        return onContext(environment::leave);
     }
 
     @Override
     public Future<Boolean> restart(boolean allowEmpty) {
-        return onContext(() -> CompletableFuture.completedFuture(surroundings.restart(allowEmpty)));
+        return onContext(() -> CompletableFuture.completedFuture(environment.restart(allowEmpty)));
     }
 
     @Override
     public Future<GroupStatus> status() {
-        return onContext(() -> CompletableFuture.completedFuture(surroundings.status()));
+        return onContext(() -> CompletableFuture.completedFuture(environment.status()));
     }
 
     <T> Future<T> ask(Command command, Function<Answer, T> reader) {

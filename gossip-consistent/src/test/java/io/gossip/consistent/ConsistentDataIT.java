@@ -220,7 +220,7 @@ class ConsistentDataIT {
         Path key = directory.resolve("identity.pem");
         String signer = createSigner(key);
         GossipNode node = await(GossipNode.start(vertx, options().setTrustedSigners(List.of(signer))));
-        NodeSurroundings reader = await(NodeSurroundings.join(node, new GroupSettings(3, true, 3, 5_000, 100)));
+        NodeEnvironment reader = await(NodeEnvironment.join(node, new GroupSettings(3, true, 3, 5_000, 100)));
         NodeIdentity unsigned = new NodeIdentity("unsigned", 1, GossipAddress.parse("127.0.0.1:1"));
 
         GroupStatus status = await(node.withState(access -> {

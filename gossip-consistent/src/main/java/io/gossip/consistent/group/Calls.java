@@ -47,7 +47,7 @@ final class Calls {
     }
 
     private final String self;
-    private final Surroundings surroundings;
+    private final Environment environment;
     private final BiConsumer<String, Message> sender;
     private final Runnable sessionEnd;
     private final TreeMap<Long, Call> open = new TreeMap<>();
@@ -68,12 +68,12 @@ final class Calls {
     private int silentTicks;
 
     /** {@code sessionEnd} is run when the session has ended, and all locks with it. */
-    Calls(String self, Surroundings surroundings, BiConsumer<String, Message> sender, Runnable sessionEnd) {
+    Calls(String self, Environment environment, BiConsumer<String, Message> sender, Runnable sessionEnd) {
         this.self = self;
-        this.surroundings = surroundings;
+        this.environment = environment;
         this.sender = sender;
         this.sessionEnd = sessionEnd;
-        this.answeredNanos = surroundings.nanoTime();
+        this.answeredNanos = environment.nanoTime();
     }
 
     /** Whom to ask from now on. */
@@ -99,7 +99,7 @@ final class Calls {
 
     /** {@return whether the group has answered lately, so that the session cannot have ended unnoticed} */
     boolean isFresh(long nanos) {
-        return surroundings.nanoTime() - answeredNanos < nanos;
+        return environment.nanoTime() - answeredNanos < nanos;
     }
 
     /** {@return whether a question is open, and none was answered while this member was awake for so long} */
@@ -109,7 +109,7 @@ final class Calls {
 
     /** Asks; {@code patienceNanos}: {@link #FOR_EVER} for what must not be given up. */
     CompletableFuture<Answer> call(Command command, long patienceNanos) {
-        long nowNanos = surroundings.nanoTime();
+        long nowNanos = environment.nanoTime();
         Call call = new Call(command, nextNumber++, patienceNanos == FOR_EVER ? FOR_EVER : nowNanos + patienceNanos);
         open.put(call.number, call);
         if (leader != null) {
@@ -129,7 +129,7 @@ final class Calls {
             call.session = session;
         }
         call.isDue = false;
-        call.sentNanos = surroundings.nanoTime();
+        call.sentNanos = environment.nanoTime();
         long settledBelow = open.firstKey();
         long asked = call.command.verb().needsSession() ? call.session : session;
         sender.accept(target, new Message.Call(group, new Request(asked, call.number, settledBelow, call.command)));
@@ -259,7 +259,7 @@ final class Calls {
         redirections = 0;
         isProbing = false;
         silentTicks = open.isEmpty() && session == 0 ? 0 : silentTicks + 1;
-        long nowNanos = surroundings.nanoTime();
+        long nowNanos = environment.nanoTime();
         for (Call call : List.copyOf(open.values())) {
             if (call.deadlineNanos != FOR_EVER && nowNanos - call.deadlineNanos >= 0) {
                 fail(call, whySilent());

@@ -25,13 +25,13 @@ final class Claims {
     private static final long FIRST_ANSWER_MILLIS = 2_000;
 
     private final Calls calls;
-    private final Surroundings surroundings;
+    private final Environment environment;
     private final Map<Long, Claim> claims = new HashMap<>();
     private long nextClaim = 1;
 
-    Claims(Calls calls, Surroundings surroundings) {
+    Claims(Calls calls, Environment environment) {
         this.calls = calls;
-        this.surroundings = surroundings;
+        this.environment = environment;
     }
 
     private final class Claim implements HeldLock {
@@ -51,12 +51,12 @@ final class Claims {
 
         void begin(long patienceMillis) {
             claims.put(number, this);
-            timeout = surroundings.setTimer(Math.max(1, patienceMillis), () -> {
+            timeout = environment.setTimer(Math.max(1, patienceMillis), () -> {
                 isOverdue = true;
                 if (isAnswered || patienceMillis >= FIRST_ANSWER_MILLIS) {
                     timeOut();
                 } else {
-                    timeout = surroundings.setTimer(FIRST_ANSWER_MILLIS - Math.max(1, patienceMillis), this::timeOut);
+                    timeout = environment.setTimer(FIRST_ANSWER_MILLIS - Math.max(1, patienceMillis), this::timeOut);
                 }
             });
             calls.call(Command.acquire(lock, number), GroupMember.PATIENCE_NANOS)
@@ -103,8 +103,8 @@ final class Claims {
                 stopWaiting();
                 held.complete(this);
             } else {
-                surroundings.cancelTimer(question);
-                question = surroundings.setTimer(given > 0 ? 1 : ASK_MILLIS, this::ask);
+                environment.cancelTimer(question);
+                question = environment.setTimer(given > 0 ? 1 : ASK_MILLIS, this::ask);
             }
         }
 
@@ -113,8 +113,8 @@ final class Claims {
         }
 
         private void stopWaiting() {
-            surroundings.cancelTimer(timeout);
-            surroundings.cancelTimer(question);
+            environment.cancelTimer(timeout);
+            environment.cancelTimer(question);
         }
 
         private void giveUp(Throwable reason) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member of a cluster as part of its one group: it founds or finds it, votes if it is asked to, and has it do things.
  *
- * <p>Confined to the thread that its surroundings call it on.
+ * <p>Confined to the thread that its environment call it on.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a sign of life that is lost is followed by another
 public final class GroupMember {
@@ -37,7 +37,7 @@ public final class GroupMember {
 
     private final String self;
     private final GroupSettings settings;
-    private final Surroundings surroundings;
+    private final Environment environment;
     private final Founding founding;
     private final Calls calls;
     private final Claims claims;
@@ -55,13 +55,13 @@ public final class GroupMember {
     private long refused;
 
     /** {@code self} is a name that no member had before it, not even an earlier run of the same program. */
-    public GroupMember(String self, GroupSettings settings, Surroundings surroundings) {
+    public GroupMember(String self, GroupSettings settings, Environment environment) {
         this.self = self;
         this.settings = settings;
-        this.surroundings = surroundings;
+        this.environment = environment;
         this.founding = new Founding(self, settings.expectedMembers(), settings.voters(), this::send);
-        this.calls = new Calls(self, surroundings, this::send, this::sessionEnded);
-        this.claims = new Claims(calls, surroundings);
+        this.calls = new Calls(self, environment, this::send, this::sessionEnded);
+        this.claims = new Claims(calls, environment);
     }
 
     private void sessionEnded() {
@@ -195,7 +195,7 @@ public final class GroupMember {
         VoterNode former = voter;
         List<List<Fact>> legacy = former == null ? List.of() : former.legacy();
         int restarts = group == null ? 0 : GroupName.restarts(group); // it belongs to the latest that it has heard of
-        vote(new Founders(GroupName.create(restarts + 1, surroundings.random()), List.of(self)), 0, legacy);
+        vote(new Founders(GroupName.create(restarts + 1, environment.random()), List.of(self)), 0, legacy);
         return legacy.stream().flatMap(List::stream).anyMatch(fact -> fact.kind() != Fact.Kind.TIME);
     }
 
@@ -206,7 +206,7 @@ public final class GroupMember {
         }
         lastAdmission = admission;
         stopVoting();
-        VoterNode node = new VoterNode(founders, new Voter(self, admission), settings, surroundings, this::send);
+        VoterNode node = new VoterNode(founders, new Voter(self, admission), settings, environment, this::send);
         voter = node;
         node.start(legacy);
         publish();
@@ -228,7 +228,7 @@ public final class GroupMember {
         String text = group == null ? "" : group + role;
         if (!text.equals(published)) {
             published = text;
-            surroundings.publish(text);
+            environment.publish(text);
         }
         tellCalls();
     }
@@ -239,22 +239,22 @@ public final class GroupMember {
         if (isStopped) {
             return;
         }
-        timer = surroundings.setTimer(TICK_MILLIS, this::tick);
+        timer = environment.setTimer(TICK_MILLIS, this::tick);
         boolean isTurn = ticks++ % TICKS == 0;
         TreeSet<String> members = new TreeSet<>(others.live().keySet());
         members.add(self);
         // One begins, so that attempts do not meet; the others only in case that it cannot reach enough of them.
         boolean isFirst = settings.expectedMembers() == 1
                 || members.first().equals(self)
-                || surroundings.random().nextInt(LATER) == 0;
+                || environment.random().nextInt(LATER) == 0;
         boolean isEarly = ticks < EARLY_TICKS && members.size() < settings.expectedMembers();
         if (group == null
                 && (isTurn || founding.isYoung())
                 && settings.mayFound()
                 && isFirst
                 && !isEarly
-                && !surroundings.awaitsGroup()) {
-            founding.attempt(members, GroupName.create(0, surroundings.random()));
+                && !environment.awaitsGroup()) {
+            founding.attempt(members, GroupName.create(0, environment.random()));
         }
         VoterNode node = voter;
         if (node != null) {
@@ -276,7 +276,7 @@ public final class GroupMember {
 
     private void stopWhenOut() {
         boolean isOut = (voter == null || others.live().isEmpty()) && calls.session() == 0;
-        if (departure != null && (isOut || departure.isOverdue(surroundings.nanoTime(), calls))) {
+        if (departure != null && (isOut || departure.isOverdue(environment.nanoTime(), calls))) {
             stop();
         }
     }
@@ -303,7 +303,7 @@ public final class GroupMember {
         if (member.equals(self)) {
             received(self, message);
         } else {
-            surroundings.send(member, MessageCodec.write(message));
+            environment.send(member, MessageCodec.write(message));
         }
     }
 
@@ -352,7 +352,7 @@ public final class GroupMember {
             return CompletableFuture.completedFuture(null);
         }
         if (left == null) {
-            left = new Departure(surroundings.nanoTime());
+            left = new Departure(environment.nanoTime());
             departure = left;
 
             long session = calls.session();
@@ -375,7 +375,7 @@ public final class GroupMember {
         if (!isStopped) {
             isStopped = true;
             stopVoting();
-            surroundings.cancelTimer(timer);
+            environment.cancelTimer(timer);
             calls.stop();
             sessionEnded();
         }

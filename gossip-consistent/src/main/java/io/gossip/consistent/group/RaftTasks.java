@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs the tasks of a Raft node at once, but never one within another. Confined. */
 final class RaftTasks implements RaftNodeExecutor {
-    private final Surroundings surroundings;
+    private final Environment environment;
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private boolean isRunning;
     private boolean isStopped;
 
-    RaftTasks(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    RaftTasks(Environment environment) {
+        this.environment = environment;
     }
 
     @Override
@@ -28,7 +28,7 @@ final class RaftTasks implements RaftNodeExecutor {
             try {
                 next.run();
             } catch (RuntimeException | Error bug) { // else nothing would ever run again
-                surroundings.failed(bug);
+                environment.failed(bug);
             }
         }
         isRunning = false;
@@ -41,7 +41,7 @@ final class RaftTasks implements RaftNodeExecutor {
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        surroundings.setTimer(1 + unit.toMillis(delay) / RaftClock.PACE, () -> {
+        environment.setTimer(1 + unit.toMillis(delay) / RaftClock.PACE, () -> {
             if (!isStopped) {
                 execute(task);
             }

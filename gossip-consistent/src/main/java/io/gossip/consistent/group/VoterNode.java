@@ -54,7 +54,7 @@ final class VoterNode implements StateMachine, Transport {
     private final Founders founders;
     private final Voter self;
     private final GroupSettings settings;
-    private final Surroundings surroundings;
+    private final Environment environment;
     private final BiConsumer<String, Message> sender;
     private final RaftClock clock;
     private final RaftTasks tasks;
@@ -72,15 +72,15 @@ final class VoterNode implements StateMachine, Transport {
             Founders founders,
             Voter self,
             GroupSettings settings,
-            Surroundings surroundings,
+            Environment environment,
             BiConsumer<String, Message> sender) {
         this.founders = founders;
         this.self = self;
         this.settings = settings;
-        this.surroundings = surroundings;
+        this.environment = environment;
         this.sender = sender;
-        this.clock = new RaftClock(surroundings::nanoTime);
-        this.tasks = new RaftTasks(surroundings);
+        this.clock = new RaftClock(environment::nanoTime);
+        this.tasks = new RaftTasks(environment);
         this.signsOfLife = new SignsOfLife(settings.sessionMillis());
         this.state = new SharedState((member, session, claim, token) -> {
             if (leads) {
@@ -102,11 +102,11 @@ final class VoterNode implements StateMachine, Transport {
                 .setExecutor(tasks)
                 .setTransport(this)
                 .setStateMachine(this)
-                .setRandom(new Random(surroundings.random().nextLong()))
+                .setRandom(new Random(environment.random().nextLong()))
                 .setClock(clock)
                 .setRaftNodeReportListener(this::changed)
                 .build();
-        this.changes = new VoterChanges(raft, surroundings, () -> review(live, gone));
+        this.changes = new VoterChanges(raft, environment, () -> review(live, gone));
     }
 
     /** {@code legacy}: what another group had; only for one who founds a group alone. */
@@ -230,7 +230,7 @@ final class VoterNode implements StateMachine, Transport {
 
     @Override
     public Object getNewTermOperation() {
-        return Entry.own(surroundings.wallMillis(), Command.tick());
+        return Entry.own(environment.wallMillis(), Command.tick());
     }
 
     // ---- what members ask for
@@ -240,7 +240,7 @@ final class VoterNode implements StateMachine, Transport {
             reply(from, request, Outcome.ASK_AGAIN, null);
             return;
         }
-        signsOfLife.heard(request.session(), surroundings.nanoTime());
+        signsOfLife.heard(request.session(), environment.nanoTime());
         if (request.command().verb() == Command.Verb.PRESENCE
                 && !request.command().key().isEmpty()) {
             leaving.add(from);
@@ -258,12 +258,12 @@ final class VoterNode implements StateMachine, Transport {
     }
 
     private CompletableFuture<Ordered<@Nullable Answer>> write(Request request) {
-        return raft.replicate(new Entry(surroundings.wallMillis(), request));
+        return raft.replicate(new Entry(environment.wallMillis(), request));
     }
 
     private CompletableFuture<Ordered<@Nullable Answer>> read(Request request) {
-        return state.isBehind(surroundings.wallMillis())
-                ? raft.replicate(Entry.own(surroundings.wallMillis(), Command.tick()))
+        return state.isBehind(environment.wallMillis())
+                ? raft.replicate(Entry.own(environment.wallMillis(), Command.tick()))
                         .thenCompose(done -> query(request))
                 : query(request);
     }
@@ -303,18 +303,18 @@ final class VoterNode implements StateMachine, Transport {
         leads = VoterRules.hasMajority(group.stream().filter(Standing::votes).toList());
         if (leads) {
             endSessions();
-            if (state.isBehind(surroundings.wallMillis())) {
-                raft.replicate(Entry.own(surroundings.wallMillis(), Command.tick()));
+            if (state.isBehind(environment.wallMillis())) {
+                raft.replicate(Entry.own(environment.wallMillis(), Command.tick()));
             }
             keepVoters(report, group);
         }
     }
 
     private void endSessions() {
-        Set<Long> silent = signsOfLife.silent(state.sessions(), surroundings.nanoTime());
+        Set<Long> silent = signsOfLife.silent(state.sessions(), environment.nanoTime());
         for (long session : List.copyOf(state.sessions())) {
             if (silent.contains(session) || gone.contains(state.owner(session))) {
-                raft.replicate(Entry.own(surroundings.wallMillis(), Command.end(session)));
+                raft.replicate(Entry.own(environment.wallMillis(), Command.end(session)));
             }
         }
     }

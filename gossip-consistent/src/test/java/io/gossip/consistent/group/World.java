@@ -50,7 +50,7 @@ final class World {
     }
 
     /** One process. */
-    final class Machine implements Surroundings {
+    final class Machine implements Environment {
         final String name;
         final GroupMember member;
         private final SplittableRandom own = random.split();

@@ -28,7 +28,7 @@ final class EngineAccess implements ClusterAccess {
     private final Members members;
     private final OwnState ownState;
     private final Rounds rounds;
-    private final Initiation initiation;
+    private final PeerVersions versions;
     private final Effects effects;
     private final EngineReport report;
     private final long nowNanos;
@@ -39,7 +39,7 @@ final class EngineAccess implements ClusterAccess {
             Members members,
             OwnState ownState,
             Rounds rounds,
-            Initiation initiation,
+            PeerVersions versions,
             Effects effects,
             EngineReport report,
             long nowNanos,
@@ -47,7 +47,7 @@ final class EngineAccess implements ClusterAccess {
         this.members = members;
         this.ownState = ownState;
         this.rounds = rounds;
-        this.initiation = initiation;
+        this.versions = versions;
         this.effects = effects;
         this.report = report;
         this.nowNanos = nowNanos;
@@ -77,7 +77,7 @@ final class EngineAccess implements ClusterAccess {
 
     @Override
     public ProtocolVersion protocolVersion() {
-        return initiation.version();
+        return versions.version();
     }
 
     @Override

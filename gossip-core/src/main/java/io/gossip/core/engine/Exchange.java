@@ -28,7 +28,7 @@ final class Exchange {
     private final Counters counters;
     private final ReplyLimit replyLimit;
     private final Solicited solicited;
-    private final Initiation initiation;
+    private final PeerVersions versions;
     private final CatchUp catchUp;
     private final RecentAddresses foreigners = new RecentAddresses(256);
     private final RecentAddresses askedBack = new RecentAddresses(1_024);
@@ -41,7 +41,7 @@ final class Exchange {
             Effects effects,
             Counters counters,
             Solicited solicited,
-            Initiation initiation,
+            PeerVersions versions,
             CatchUp catchUp) {
         this.members = members;
         this.digests = digests;
@@ -51,7 +51,7 @@ final class Exchange {
         this.counters = counters;
         this.replyLimit = new ReplyLimit(members::config, members.trust);
         this.solicited = solicited;
-        this.initiation = initiation;
+        this.versions = versions;
         this.catchUp = catchUp;
     }
 
@@ -97,7 +97,7 @@ final class Exchange {
             return;
         }
         counters.answered = true;
-        initiation.heard(version, source);
+        versions.heard(version, source);
         Reading reading = take(syn.digest(), version, source, nowNanos);
         int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
         byte[] answer = reading == null
@@ -140,7 +140,7 @@ final class Exchange {
             return;
         }
         counters.answered = true;
-        initiation.heard(version, source);
+        versions.heard(version, source);
         Reading reading = take(synAck.digest(), version, source, nowNanos);
         boolean broughtNews = take(synAck.delta(), source, nowNanos);
         if (reading != null && reading.isAllSaid() && !broughtNews) {

@@ -53,7 +53,7 @@ public final class Gossiper {
     private final OwnState ownState;
     private final OwnSignature signature;
     private final Beliefs beliefs;
-    private final Initiation initiation;
+    private final PeerVersions versions;
     private final Push push;
     private final Receipts receipts;
     private final Exchange exchange;
@@ -94,11 +94,11 @@ public final class Gossiper {
         Admission admission = new Admission(
                 members::config, members, members.strangers, members.deadNodes, effects, counters, random);
         LivenessSweep liveness = new LivenessSweep(members, effects);
-        this.initiation = new Initiation(members);
-        Outgoing outgoing = new Outgoing(members, effects, counters, random, initiation::needsNames);
+        this.versions = new PeerVersions(members);
+        Outgoing outgoing = new Outgoing(members, effects, counters, random, versions::needsNames);
 
-        this.push = new Push(members, outgoing, initiation, effects, random);
-        this.receipts = new Receipts(members, outgoing, initiation, push, effects);
+        this.push = new Push(members, outgoing, versions, effects, random);
+        this.receipts = new Receipts(members, outgoing, versions, push, effects);
         this.ownState = new OwnState(members::config, members.self, effects, counters, push);
         CatchUp catchUp = new CatchUp(members, outgoing, effects, solicited);
         this.exchange = new Exchange(
@@ -109,21 +109,11 @@ public final class Gossiper {
                 effects,
                 counters,
                 solicited,
-                initiation,
+                versions,
                 catchUp);
         this.rounds = new Rounds(
-                members,
-                ownState,
-                outgoing,
-                effects,
-                counters,
-                admission,
-                liveness,
-                bounds,
-                solicited,
-                initiation,
-                catchUp,
-                random);
+                members, ownState, outgoing, effects, counters, admission, liveness, bounds, solicited, versions,
+                catchUp, random);
         this.report = new EngineReport(members, admission, liveness, counters);
         this.signature = new OwnSignature(members, effects, identityKey, ownState::written);
         this.beliefs = new Beliefs(members, effects);
@@ -233,7 +223,7 @@ public final class Gossiper {
     }
 
     private EngineAccess access(long nowNanos, boolean closed) {
-        return new EngineAccess(members, ownState, rounds, initiation, effects, report, nowNanos, closed);
+        return new EngineAccess(members, ownState, rounds, versions, effects, report, nowNanos, closed);
     }
 
     private void reconfigure(GossipConfig wanted, long nowNanos) {

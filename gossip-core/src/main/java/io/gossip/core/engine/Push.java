@@ -80,7 +80,7 @@ final class Push {
 
     private final Members members;
     private final Outgoing outgoing;
-    private final Initiation initiation;
+    private final PeerVersions versions;
     private final Effects effects;
     private final RandomGenerator random;
     private final Map<NodeState, News> pending = new LinkedHashMap<>();
@@ -94,10 +94,10 @@ final class Push {
     private List<Member> ring = List.of();
     private long ringVersion = -1;
 
-    Push(Members members, Outgoing outgoing, Initiation initiation, Effects effects, RandomGenerator random) {
+    Push(Members members, Outgoing outgoing, PeerVersions versions, Effects effects, RandomGenerator random) {
         this.members = members;
         this.outgoing = outgoing;
-        this.initiation = initiation;
+        this.versions = versions;
         this.effects = effects;
         this.random = random;
     }
@@ -155,7 +155,7 @@ final class Push {
             // Nobody is told about itself: only then does a target need a datagram of its own.
             boolean isOwner = pending.values().stream().anyMatch(news -> news.isOwnedBy(target));
             last = isOwner || shared == null
-                    ? outgoing.news(initiation.version(), fromVersions, target, isCrowd ? CROWD_BYTES : MOST_BYTES)
+                    ? outgoing.news(versions.version(), fromVersions, target, isCrowd ? CROWD_BYTES : MOST_BYTES)
                     : shared;
             shared = isOwner ? shared : last;
             if (tellsSomething(last.delta())) {

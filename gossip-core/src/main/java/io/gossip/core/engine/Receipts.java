@@ -48,16 +48,16 @@ final class Receipts {
 
     private final Members members;
     private final Outgoing outgoing;
-    private final Initiation initiation;
+    private final PeerVersions versions;
     private final Push push;
     private final Effects effects;
     private final Map<GossipAddress, Reader> readers = new HashMap<>();
     private final List<Wait> waits = new ArrayList<>();
 
-    Receipts(Members members, Outgoing outgoing, Initiation initiation, Push push, Effects effects) {
+    Receipts(Members members, Outgoing outgoing, PeerVersions versions, Push push, Effects effects) {
         this.members = members;
         this.outgoing = outgoing;
-        this.initiation = initiation;
+        this.versions = versions;
         this.push = push;
         this.effects = effects;
     }
@@ -100,7 +100,7 @@ final class Receipts {
     /** Tells a member how far we know it. */
     void answer(Member member) {
         GossipAddress target = member.identity().gossipAddress();
-        send(outgoing.receipt(initiation.towards(target), member, 0, false), target);
+        send(outgoing.receipt(versions.towards(target), member, 0, false), target);
     }
 
     void stepEnds(long nowNanos) {
@@ -143,7 +143,7 @@ final class Receipts {
         // Whoever lacks more says so, and gets it with the next question.
         long from = reader.knows != 0 ? reader.knows : push.reachBack(members.self, version - 1);
         GossipAddress target = reader.member.identity().gossipAddress();
-        send(outgoing.receipt(initiation.towards(target), reader.member, from, true), target);
+        send(outgoing.receipt(versions.towards(target), reader.member, from, true), target);
     }
 
     private void send(byte[] datagram, GossipAddress target) {

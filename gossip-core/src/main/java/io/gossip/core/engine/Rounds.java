@@ -64,7 +64,7 @@ final class Rounds {
     private final LiveNodesWatch liveNodes;
     private final StateBounds bounds;
     private final Solicited solicited;
-    private final Initiation initiation;
+    private final PeerVersions versions;
     private final CatchUp catchUp;
     private final RandomGenerator random;
     private final PeerSelector selector = new PeerSelector();
@@ -90,7 +90,7 @@ final class Rounds {
             LivenessSweep liveness,
             StateBounds bounds,
             Solicited solicited,
-            Initiation initiation,
+            PeerVersions versions,
             CatchUp catchUp,
             RandomGenerator random) {
         this.members = members;
@@ -104,7 +104,7 @@ final class Rounds {
         this.liveNodes = new LiveNodesWatch(members, effects);
         this.bounds = bounds;
         this.solicited = solicited;
-        this.initiation = initiation;
+        this.versions = versions;
         this.catchUp = catchUp;
         this.random = random;
     }
@@ -130,7 +130,7 @@ final class Rounds {
         members.hearing.roundBegan(nowNanos, peers.live().size());
         ownState.beat();
         collectExpired(nowNanos);
-        GossipAddress reader = initiation.roundBegins();
+        GossipAddress reader = versions.roundBegins();
         syns.clear();
         sendSyns(targets, nowNanos);
         greetAgain(nowNanos);
@@ -199,7 +199,7 @@ final class Rounds {
         PeerSelection targets = selector.select(peers(), members.config().fanout(), random);
         syns.clear();
         for (GossipAddress target : targets.live()) {
-            ProtocolVersion version = initiation.towards(target);
+            ProtocolVersion version = versions.towards(target);
             send(
                     version == ProtocolVersion.V2 ? outgoing.synAboutSelf() : syn(version),
                     target,
@@ -212,7 +212,7 @@ final class Rounds {
         if (target.equals(members.config().self().gossipAddress())) {
             return;
         }
-        send(outgoing.syn(initiation.towards(target)), target, Effect.Purpose.REQUESTED, nowNanos);
+        send(outgoing.syn(versions.towards(target)), target, Effect.Purpose.REQUESTED, nowNanos);
     }
 
     private void collectExpired(long nowNanos) {
@@ -274,14 +274,14 @@ final class Rounds {
                 if (!written.contains(address)) {
                     greetedInRound++;
                     greeted.add(address);
-                    send(syn(initiation.towards(address)), address, Effect.Purpose.LIVE, nowNanos);
+                    send(syn(versions.towards(address)), address, Effect.Purpose.LIVE, nowNanos);
                 }
             }
         }
     }
 
     private void sendInTurn(GossipAddress target, Effect.Purpose purpose, long nowNanos) {
-        send(syn(initiation.inTurn(target)), target, purpose, nowNanos);
+        send(syn(versions.inTurn(target)), target, purpose, nowNanos);
     }
 
     private byte[] syn(ProtocolVersion version) {
@@ -297,7 +297,7 @@ final class Rounds {
     /** A question in version 2 names nobody: who was greeted so may have seen one heartbeat of ours, and no rise yet. */
     private void greetAgain(long nowNanos) {
         for (GossipAddress address : greeted) {
-            if (initiation.towards(address) == ProtocolVersion.V2) {
+            if (versions.towards(address) == ProtocolVersion.V2) {
                 greetedInRound++;
                 send(syn(ProtocolVersion.V2), address, Effect.Purpose.LIVE, nowNanos);
             }

@@ -62,7 +62,7 @@ public final class Member {
     public boolean sharesNodeId;
     /** Position in {@code Strangers}, or -1. */
     public int strangerPosition = -1;
-    /** Up to when it counts as a reader of protocol V1 because it was heard to speak it; see {@code Initiation}. */
+    /** Up to when it counts as a reader of protocol V1 because it was heard to speak it; see {@code PeerVersions}. */
     public long readsV1UntilRound;
 
     /** The best version that it announces in {@link ReservedKeys#PROTOCOL}; null as long as none is known. */

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.consistent.group.Environment;
 import io.gossip.consistent.group.GroupMember;
 import io.gossip.consistent.group.GroupSettings;
 import io.gossip.consistent.group.GroupView;
-import io.gossip.consistent.group.Surroundings;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** A gossip node as a member of a group needs it: gossip says who is there, letters go over TCP. Confined to its context. */
-final class NodeSurroundings implements Surroundings {
+final class NodeEnvironment implements Environment {
     private static final Logger LOG = System.getLogger(ConsistentData.class.getName());
 
     private final GossipNode node;
@@ -38,7 +38,7 @@ final class NodeSurroundings implements Surroundings {
     private @Nullable Mail mail;
     private boolean isLeaving;
 
-    private NodeSurroundings(GossipNode node, GroupSettings settings, ContextInternal context) {
+    private NodeEnvironment(GossipNode node, GroupSettings settings, ContextInternal context) {
         this.node = node;
         this.context = context;
         this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
@@ -47,10 +47,10 @@ final class NodeSurroundings implements Surroundings {
         this.member = new GroupMember(node.self().toString(), settings, this);
     }
 
-    /** Has a node take part; {@return its surroundings, when it does} */
-    static Future<NodeSurroundings> join(GossipNode node, GroupSettings settings) {
+    /** Has a node take part; {@return its environment, when it does} */
+    static Future<NodeEnvironment> join(GossipNode node, GroupSettings settings) {
         return node.withState(access ->
-                        new NodeSurroundings(node, settings, Objects.requireNonNull(ContextInternal.current())))
+                        new NodeEnvironment(node, settings, Objects.requireNonNull(ContextInternal.current())))
                 .compose(made -> node.openMail(made::received)
                         .compose(mail -> node.withState(access -> {
                             made.mail = mail;

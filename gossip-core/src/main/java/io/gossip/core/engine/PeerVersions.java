@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>What is known belongs to an identity: where nobody is live, any program may be. Such an address is asked in V2 and V0 by
  * turns. Everybody reads V0, but its digest has no room for a large cluster.
  */
-final class Initiation {
+final class PeerVersions {
     private static final int FIRST_PAUSE_ROUNDS = 2;
     private static final int LONGEST_PAUSE_ROUNDS = 512;
 
@@ -55,7 +55,7 @@ final class Initiation {
     private ProtocolVersion readByAll = ProtocolVersion.V2;
     private long round;
 
-    Initiation(Members members) {
+    PeerVersions(Members members) {
         this.members = members;
     }
 

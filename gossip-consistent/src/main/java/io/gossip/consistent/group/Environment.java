@@ -5,7 +5,7 @@ import io.gossip.transport.context.Timers;
 import java.util.random.RandomGenerator;
 
 /** What a member of a group needs from outside. All on one thread. */
-public interface Surroundings extends Timers {
+public interface Environment extends Timers {
     /** Sends bytes to another member, in order while the connection lasts; they may be lost. */
     void send(String member, byte[] message);
 
