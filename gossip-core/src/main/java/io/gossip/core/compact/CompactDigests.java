@@ -51,6 +51,7 @@ public final class CompactDigests {
 
     private boolean toldOfDifference;
 
+    /** For one engine, and confined like it. */
     public CompactDigests(Members members, Effects effects, Counters counters, RandomGenerator random) {
         this.members = members;
         this.effects = effects;
@@ -92,6 +93,7 @@ public final class CompactDigests {
         return draft.finish(false);
     }
 
+    /** A digest that names nobody but ourselves. */
     public Digest ownEntry() {
         return Digest.of(List.of(Draft.entryOf(members.self)));
     }

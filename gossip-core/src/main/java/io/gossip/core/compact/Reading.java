@@ -69,6 +69,7 @@ public final class Reading {
         return numbered.build();
     }
 
+    /** Whether its sender waits for a SYN-ACK in return. */
     public boolean asksBack() {
         return asksBack;
     }
@@ -83,14 +84,17 @@ public final class Reading {
         return heard;
     }
 
+    /** The slot of one of those who were {@link #heard}, counted from 0. */
     public int slot(int i) {
         return roster.slot(positions[i]);
     }
 
+    /** Who that is. */
     public NodeIdentity identity(int i) {
         return roster.node(positions[i]).identity();
     }
 
+    /** Its heartbeat, whole and unsigned. */
     public long heartbeat(int i) {
         return heartbeats[i];
     }
