@@ -17,6 +17,9 @@ import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.RegistrationInfo;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * that what the bus reads and what it is told of come in one order.
  */
 final class BusNode {
+    private static final Logger LOG = System.getLogger(GossipClusterManager.class.getName());
     private static final long SWEEP_MILLIS = 60_000;
 
     /** Whoever does not confirm in time is told by gossip all the same. */
@@ -136,12 +140,22 @@ final class BusNode {
         }
     }
 
-    private static void doChore(ClusterAccess access, String key, Optional<String> value) {
+    private void doChore(ClusterAccess access, String key, Optional<String> value) {
         try {
             access.setReserved(key, value);
         } catch (RefusedWriteException tooLarge) {
             // It fitted its writer's datagrams but not ours, and stays readable while that one is listed.
+            LOG.log(
+                    Level.WARNING,
+                    "cannot take over an entry of a shared map, which is lost when its writer is forgotten: "
+                            + sizes(key, value.orElse("")));
         }
+    }
+
+    private String sizes(String key, String entry) {
+        return "key and value take " + (key + entry).getBytes(StandardCharsets.UTF_8).length
+                + " bytes, and with headers they have to fit one datagram of "
+                + node.options().getMaxDatagramBytes() + " bytes (max-datagram)";
     }
 
     /** Waits until this member knows who is there and what they have; not at all if it has nobody to ask. */
@@ -194,14 +208,13 @@ final class BusNode {
     Future<@Nullable SharedEntry> write(String key, Function<@Nullable SharedEntry, SharedEntry> change) {
         return begin(access -> {
             SharedEntry former = maps.latest(key);
+            String entry = change.apply(former).write();
             try {
-                String entry = change.apply(former).write();
                 return writes.of(access.setReserved(key, Optional.of(entry)).version())
                         .map(former);
             } catch (RefusedWriteException tooLarge) {
                 // Its message quotes the key, and that of a web session is a secret.
-                throw new IllegalArgumentException(
-                        "key and value are too large for a shared map: they have to fit one datagram");
+                throw new IllegalArgumentException("the entry is too large for a shared map: " + sizes(key, entry));
             }
         });
     }

@@ -5,16 +5,18 @@ import io.vertx.core.Future;
 
 /** What gossip alone cannot promise, with what to add. */
 final class Refusals {
-    private static final String REMEDY = " needs members that agree: put gossip-consistent on the class path,"
+    private static final String REMEDY = " put gossip-consistent on the class path,"
             + " and set expectedMembers to how many members the first start has";
 
     private Refusals() {}
 
     static UnsupportedOperationException of(String what) {
-        return new UnsupportedOperationException(what + REMEDY);
+        return new UnsupportedOperationException(what + " needs members that agree:" + REMEDY);
     }
 
     static <T> Future<T> comparing(String method) {
-        return Future.failedFuture(of("AsyncMap." + method));
+        return Future.failedFuture(new UnsupportedOperationException(
+                "AsyncMap." + method + " needs members that agree, and this map is eventual: if consistent data is on,"
+                        + " leave the map out of setEventualMaps; else" + REMEDY));
     }
 }

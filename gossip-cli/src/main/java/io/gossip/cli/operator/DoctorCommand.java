@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.operator;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,8 +17,10 @@ import io.gossip.transport.seal.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -59,8 +62,9 @@ public final class DoctorCommand extends OperatorCommand {
 
     @Override
     int run(NodeClient node) {
-        List<Finding> findings =
-                Examination.of(new EvidenceCollector(node, tokenForPeers, patience, secrets()).collect());
+        List<Finding> findings = new ArrayList<>(
+                Examination.of(new EvidenceCollector(node, tokenForPeers, patience, secrets()).collect()));
+        findings.addAll(groupTrouble(node));
         boolean healthy = findings.stream().allMatch(finding -> finding.level() == Finding.Level.NOTE);
         if (json) {
             streams.line(json(findings, healthy));
@@ -71,6 +75,22 @@ public final class DoctorCommand extends OperatorCommand {
             }
         }
         return healthy ? DONE : SOMETHING_IS_WRONG;
+    }
+
+    private static List<Finding> groupTrouble(NodeClient node) {
+        try {
+            JsonNode group = node.get("/api/v1/group", Map.of());
+            return group.path("takes_part").asBoolean() && group.hasNonNull("trouble")
+                    ? List.of(new Finding(
+                            Finding.Level.PROBLEM,
+                            "consistent data fails here: "
+                                    + group.path("trouble").asText(),
+                            "see gossip group status, and start the members that are missing"))
+                    : List.of();
+        } catch (RunException unanswered) {
+            // Older nodes have no such route.
+            return List.of();
+        }
     }
 
     private List<Secret> secrets() {

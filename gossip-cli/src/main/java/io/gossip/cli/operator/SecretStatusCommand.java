@@ -30,12 +30,21 @@ public final class SecretStatusCommand extends OperatorCommand {
     @Override
     int run(NodeClient node) {
         List<Holder> holders = new ArrayList<>();
+        List<Holder> unknown = new ArrayList<>();
+        List<String> notBelieved = node.get("/api/v1/vitals", Map.of()).findParents("not_believed").stream()
+                .map(member -> member.findPath("node_id").asText())
+                .toList();
         for (JsonNode member :
                 node.get("/api/v1/members", Map.of("state", "live")).path("members")) {
             String name = member.path("id").path("node_id").asText();
-            holders.add(Holder.of(name, told(node, name)));
+            Holder holder = Holder.of(name, told(node, name));
+            holders.add(holder);
+            if (notBelieved.contains(name)
+                    || member.path("max_version").asText().equals("0")) {
+                unknown.add(holder);
+            }
         }
-        List<Step> steps = SecretSteps.next(holders);
+        List<Step> steps = SecretSteps.doubted(SecretSteps.next(holders), unknown);
         if (json) {
             streams.line(json(holders, steps));
         } else {

@@ -81,6 +81,16 @@ final class SecretSteps {
         return steps;
     }
 
+    /** {@return the steps, none of them safe while the state of a live member is unknown} */
+    static List<Step> doubted(List<Step> steps, List<Holder> unknown) {
+        String why = "state not believed or not arrived: " + names(unknown, holder -> true);
+        return unknown.isEmpty()
+                ? steps
+                : steps.stream()
+                        .map(step -> step.isSafe() ? new Step(step.what(), false, why) : step)
+                        .toList();
+    }
+
     private static void addPlain(List<Holder> holders, List<Step> steps) {
         String senders = names(holders, holder -> holder.plain().equals(SEND));
         if (!senders.isEmpty()) {

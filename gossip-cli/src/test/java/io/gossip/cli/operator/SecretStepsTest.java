@@ -6,10 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cli.operator.SecretSteps.Holder;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SecretStepsTest {
+    @Test
+    void noStepIsSafeWhileAStateIsUnknown() {
+        Holder unknown = Holder.of("b", "");
+        List<SecretSteps.Step> steps = SecretSteps.next(List.of(Holder.of("a", "A,B"), unknown));
+        assertThat(SecretSteps.doubted(steps, List.of(unknown)))
+                .noneMatch(SecretSteps.Step::isSafe)
+                .contains(new SecretSteps.Step("remove B", false, "state not believed or not arrived: b"));
+    }
+
     /** What each member tells, a blank between two of them; and what may be done then. */
     @ParameterizedTest
     @CsvSource(
