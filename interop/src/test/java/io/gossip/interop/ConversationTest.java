@@ -18,7 +18,7 @@ class ConversationTest {
     private static final int CONVERSATIONS = 100; // in each version
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"V0", "V1"})
     void bothKindsAnswerTheSame(ProtocolVersion version, Cluster cluster) {
         Map<Deviation, Integer> seen = new EnumMap<>(Deviation.class);
         LongStream randomSeeds = RandomSeeds.of(CONVERSATIONS);

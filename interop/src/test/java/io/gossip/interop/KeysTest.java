@@ -109,8 +109,8 @@ class KeysTest {
         for (Peer writer : List.of(java, rust)) {
             Fingerprint written = writer.fingerprintOf(writer.identity());
             assertThat(written.keys())
-                    .as("with the key in which ours tells what it can")
-                    .isEqualTo(writer == java ? 1_001 : 1_000);
+                    .as("with the keys in which ours tells what it can")
+                    .isEqualTo(writer == java ? 1_002 : 1_000);
             for (Peer reader : List.of(java, rust, lateJava, lateRust)) {
                 Await.until(
                         Duration.ofSeconds(40),
