@@ -62,10 +62,13 @@ final class DeltaIntake {
     }
 
     // Our own identity is no member in this sense, so deltas about ourselves never get here.
-    private static boolean maySpeakFor(Member member, GossipAddress source, SourceTrust.Level level) {
+    private boolean maySpeakFor(Member member, GossipAddress source, SourceTrust.Level level) {
+        GossipAddress advertised = member.identity().gossipAddress();
+        // Who is behind an address translator speaks from elsewhere; who had our address before us does not speak.
         return level != SourceTrust.Level.STRANGER
-                || member.origin == Member.Origin.RISEN
-                || member.identity().gossipAddress().equals(source);
+                || (member.origin == Member.Origin.RISEN
+                        && !advertised.equals(members.self.identity().gossipAddress()))
+                || advertised.equals(source);
     }
 
     private boolean apply(Member member, NodeDelta nodeDelta, GossipAddress source, long nowNanos) {

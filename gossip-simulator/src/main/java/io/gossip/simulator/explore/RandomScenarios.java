@@ -126,8 +126,17 @@ public final class RandomScenarios {
         return switch (random.nextInt(3)) {
             case 0 -> new Latency.Constant(some);
             case 1 -> new Latency.Uniform(some, some.plusMillis(random.nextInt(300)));
-            default -> new Latency.LogNormal(some, random.nextInt(20) / 10.0);
+            default -> logNormal(some, random.nextInt(20) / 10.0);
         };
+    }
+
+    private Latency logNormal(Duration median, double sigma) {
+        if (median.toMillis() * Math.exp(3 * sigma) > 1_000) {
+            // Datagrams that outlive their sender by seconds are its own voice, which nobody can tell from a living
+            // one.
+            builder.excuse(LawBook.NO_RESURRECTION_OF_MEMBERS);
+        }
+        return new Latency.LogNormal(median, sigma);
     }
 
     private void fault(Duration at) {
