@@ -88,6 +88,7 @@ final class GroupCommandIT {
 
         await(two.abort());
         await("it fails", () -> group("status").err().contains("no majority"));
+        assertThat(Run.of("doctor", "--url", url).out()).contains("consistent data fails here", "no majority");
         assertThat(send("GET", "/health/group", url).statusCode()).isEqualTo(503);
         assertThat(send("GET", "/health/ready", url).statusCode()).isEqualTo(200);
         String restart = "/api/v1/group/restart?node_id=one";
