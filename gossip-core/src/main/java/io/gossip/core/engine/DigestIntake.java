@@ -144,6 +144,26 @@ final class DigestIntake {
         }
         boolean ownVoice = members.index.isAt(slot, speaker.address());
         boolean ordinary = members.index.isOrdinary(slot);
+        if (ordinary
+                && !ownVoice
+                && speaker.level() != SourceTrust.Level.STRANGER
+                && members.heartbeats.isPlainRise(slot, heartbeat)) {
+            hearPlainRise(slot, heartbeat, speaker);
+        } else {
+            weigh(slot, heartbeat, ownVoice, ordinary, speaker);
+        }
+    }
+
+    /** What {@link #weigh} comes to for nearly all news, short enough to be compiled in one piece. */
+    private void hearPlainRise(int slot, long heartbeat, Speaker speaker) {
+        members.heartbeats.rise(
+                slot, heartbeat, members.detector.phi(slot, speaker.listenedNanos()), speaker.nowNanos());
+        members.relay.hearsay(slot, heartbeat, speaker.usualPerSecond(), speaker.nowNanos());
+        members.cluster.heartbeat(slot, members.relay.value(slot));
+        SignsOfLife.heard(members, slot, speaker.listenedNanos());
+    }
+
+    private void weigh(int slot, long heartbeat, boolean ownVoice, boolean ordinary, Speaker speaker) {
         if (!ordinary) {
             hearAsStranger(members.index.at(slot), ownVoice, speaker.level());
         }

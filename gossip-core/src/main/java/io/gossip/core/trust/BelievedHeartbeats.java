@@ -250,6 +250,18 @@ public final class BelievedHeartbeats {
         if (byMuch) {
             learnPace(member, rise, elapsedNanos);
         }
+        return rise(member, heartbeat, phi, nowNanos);
+    }
+
+    /** Whether {@link #observe} would believe a heartbeat from anybody: a little greater, and nothing is in doubt. */
+    public boolean isPlainRise(int member, long heartbeat) {
+        long before = believed[member];
+        return before > 0 && heartbeat > before && heartbeat - before <= ALLOWANCE && doubts[member] == null;
+    }
+
+    /** Believes a greater heartbeat. */
+    public Verdict rise(int member, long heartbeat, double phi, long nowNanos) {
+        long rise = heartbeat - believed[member];
         leapt[member] = isLeap(rise, usualRise[member], phi, hearsayPhi);
         learnUsualRise(member, rise);
         return believe(member, heartbeat, nowNanos, Verdict.RISE);
