@@ -33,10 +33,13 @@ class TwoNamesIT {
         List<String> heardByA = inbox(a);
         List<String> heardByB = inbox(b);
         talkers.awaitPeers(1);
+        int whileJoining = wire.connections(); // refused until gossip has brought the keys
 
         talkForAWhile(a, b);
 
-        assertThat(wire.connections()).as("connections under the second name").isLessThanOrEqualTo(2);
+        assertThat(wire.connections() - whileJoining)
+                .as("connections under the second name")
+                .isLessThanOrEqualTo(2);
         assertThat(heardByA).hasSize(ROUNDS).doesNotHaveDuplicates();
         assertThat(heardByB).hasSize(ROUNDS).doesNotHaveDuplicates();
     }
@@ -52,11 +55,14 @@ class TwoNamesIT {
         List<String> heardByC = inbox(c);
         inbox(a);
         talkers.awaitPeers(2);
+        int whileJoining = wire.connections(); // refused until gossip has brought the keys
 
         talkForAWhile(a, b);
         talkForAWhile(a, c);
 
-        assertThat(wire.connections()).as("of a and b, under the second name").isLessThanOrEqualTo(4);
+        assertThat(wire.connections() - whileJoining)
+                .as("of a and b, under the second name")
+                .isLessThanOrEqualTo(4);
         assertThat(heardByB).hasSize(ROUNDS).doesNotHaveDuplicates();
         assertThat(heardByC).hasSize(ROUNDS).doesNotHaveDuplicates();
     }
@@ -92,10 +98,13 @@ class TwoNamesIT {
         inbox(a);
         inbox(b);
         talkers.awaitPeers(1);
+        int whileJoining = wire.connections(); // refused until gossip has brought the keys
 
         talkForAWhile(a, b);
 
-        assertThat(wire.connections()).as("of a, and of the proxy once").isLessThanOrEqualTo(2);
+        assertThat(wire.connections() - whileJoining)
+                .as("of a, and of the proxy once")
+                .isLessThanOrEqualTo(2);
     }
 
     private static final int ROUNDS = 40;
