@@ -55,7 +55,9 @@ final class Mirror {
                 verdicts.broken(LawBook.SNAPSHOT_PLUS_EVENTS, self + " lists " + identity + " twice");
             }
             Long removed = removedAt.remove(identity);
-            if (removed != null) {
+            // Who runs now is rightly listed, even if it has ended by the time of the next look.
+            // Who never ran was forged, and so was the heartbeat that it was removed with.
+            if (removed != null && histories.of(identity) != null && !histories.isRunning(identity)) {
                 returned.put(identity, removed);
             }
         } else if (event instanceof ClusterEvent.MemberAlive) {
