@@ -83,29 +83,22 @@ final class SealedTransport implements Transport {
                 };
     }
 
-    private final class SealedSocket implements GossipSocket {
-        private final GossipSocket socket;
+    private final class SealedSocket extends GossipSocket.Forwarding {
         private Handler<Datagram> owner = datagram -> {};
 
         SealedSocket(GossipSocket socket) {
-            this.socket = socket;
-        }
-
-        @Override
-        public GossipAddress localAddress() {
-            return socket.localAddress();
+            super(socket);
         }
 
         @Override
         public Future<Void> send(byte[] datagram, GossipAddress target) {
-            return socket.send(plain == PlainDatagrams.SEND ? datagram : seal.seal(datagram), target);
+            return super.send(plain == PlainDatagrams.SEND ? datagram : seal.seal(datagram), target);
         }
 
         @Override
         public GossipSocket datagramHandler(Handler<Datagram> handler) {
             owner = handler;
-            socket.datagramHandler(this::received);
-            return this;
+            return super.datagramHandler(this::received);
         }
 
         private void received(Datagram datagram) {
@@ -116,17 +109,6 @@ final class SealedTransport implements Transport {
             } else {
                 owner.handle(datagram);
             }
-        }
-
-        @Override
-        public GossipSocket brokenHandler(Handler<Throwable> handler) {
-            socket.brokenHandler(handler);
-            return this;
-        }
-
-        @Override
-        public Future<Void> close() {
-            return socket.close();
         }
 
         /** What comes of one datagram. */
@@ -144,7 +126,7 @@ final class SealedTransport implements Transport {
 
             @Override
             public void send(byte[] sealed, GossipAddress target) {
-                socket.send(sealed, target); // who is not reached is asked again
+                SealedSocket.super.send(sealed, target); // who is not reached is asked again
             }
 
             @Override
