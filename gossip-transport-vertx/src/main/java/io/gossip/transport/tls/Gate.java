@@ -111,8 +111,13 @@ final class Gate extends ChannelInboundHandlerAdapter {
         channel.pipeline().addFirst(limit, handler);
     }
 
-    private void admit(SslHandler handler) throws SSLPeerUnverifiedException {
-        peer = (X509Certificate) handler.engine().getSession().getPeerCertificates()[0];
+    private void admit(SslHandler handler) {
+        try {
+            peer = (X509Certificate) handler.engine().getSession().getPeerCertificates()[0];
+        } catch (SSLPeerUnverifiedException brokenOff) {
+            close(); // Netty calls it a success, too, when the other end says goodbye in the middle
+            return;
+        }
         state = State.PROVEN;
         // The secrets may have changed meanwhile, and in a resumed session nobody was asked.
         checkPeer(Set.of());

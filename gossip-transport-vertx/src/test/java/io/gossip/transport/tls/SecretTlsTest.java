@@ -2,6 +2,7 @@
 package io.gossip.transport.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.gossip.transport.seal.Secret;
 import io.netty.buffer.Unpooled;
@@ -13,6 +14,11 @@ import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.parsetools.RecordParser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyFactory;
 import java.security.PublicKey;
@@ -26,6 +32,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -94,6 +101,33 @@ class SecretTlsTest {
         assertThat(channel.config().isAutoRead()).isFalse();
         limit.lift();
         assertThat(channel.config().isAutoRead()).isTrue();
+    }
+
+    /** Netty calls it a success when the other end says goodbye in the middle. */
+    @Test
+    void aHandshakeThatIsBrokenOffEndsItsConnection() throws Exception {
+        SSLEngine engine = member(CLUSTER, OLD).credentials().engine(true);
+        try (Socket socket = new Socket(InetAddress.getByName(HOST), serve(server))) {
+            socket.setSoTimeout(20_000);
+            InputStream in = socket.getInputStream();
+            sendAll(engine, socket);
+            byte[] head = in.readNBytes(5);
+            byte[] hello = in.readNBytes(ByteBuffer.wrap(head).getShort(3));
+            engine.unwrap(ByteBuffer.allocate(1 << 16).put(head).put(hello).flip(), ByteBuffer.allocate(1 << 16));
+            engine.getDelegatedTask().run();
+
+            engine.closeOutbound();
+            sendAll(engine, socket);
+
+            assertThatCode(in::readAllBytes).doesNotThrowAnyException();
+        }
+    }
+
+    private static void sendAll(SSLEngine engine, Socket socket) throws IOException {
+        ByteBuffer records = ByteBuffer.allocate(1 << 16);
+        while (engine.wrap(ByteBuffer.allocate(0), records.clear()).bytesProduced() > 0) {
+            socket.getOutputStream().write(records.array(), 0, records.position());
+        }
     }
 
     @Test
