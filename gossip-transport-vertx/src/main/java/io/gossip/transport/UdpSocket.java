@@ -34,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  * in silence after an exception. Together that took more time than the protocol does.
  */
 final class UdpSocket extends AbstractSocket {
-    /** Datagrams taken from the kernel before those who wait on the same event loop get their turn. */
-    private static final int READS_IN_A_ROW = 16;
 
     private final ContextInternal context;
     private final DatagramChannel channel;
@@ -76,7 +74,7 @@ final class UdpSocket extends AbstractSocket {
     private static void configure(DatagramChannel channel, int receiveBufferBytes) {
         channel.config()
                 .setReceiveBufferSize(receiveBufferBytes)
-                .setRecvByteBufAllocator(new LoopReceiveAllocator(READS_IN_A_ROW));
+                .setRecvByteBufAllocator(new LoopReceiveAllocator(System::nanoTime));
     }
 
     @SuppressWarnings("deprecation") // the SPI of Vert.x asks for this very type
