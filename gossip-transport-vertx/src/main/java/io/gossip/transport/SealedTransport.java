@@ -92,7 +92,7 @@ final class SealedTransport implements Transport {
 
         @Override
         public Future<Void> send(byte[] datagram, GossipAddress target) {
-            return super.send(plain == PlainDatagrams.SEND ? datagram : seal.seal(datagram), target);
+            return super.send(plain == PlainDatagrams.SEND ? datagram : seal.seal(datagram, target), target);
         }
 
         @Override

@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Seals and opens with the secrets of one cluster. Each start of a member has keys of its own, so that its counter alone makes
- * every nonce new. Confined: a cipher belongs to one thread.
+ * every nonce new. Confined, and always opens on the same thread: a cipher belongs to one.
  */
 final class Ciphers {
     /** So many known starts keep a cipher, which takes some 2 kB. Who has to give it back gets another one when it speaks. */
     private static final int MOST_KEPT = 2_048;
 
     private static final String AES = "AES";
-    private static final String MODE = "AES/GCM/NoPadding";
+
     private static final String PURPOSE = "gossip datagram of ";
 
     private final byte[] purpose;
     private final RandomNumber self;
-    private final Cipher forAnyKey = cipher();
+    private final Cipher forAnyKey = KeyedCipher.newCipher();
     private final Deque<KnownStart> keepers = new ArrayDeque<>();
     private List<Secret> secrets;
     private KeyedCipher sealing;
@@ -36,13 +36,13 @@ final class Ciphers {
         this.purpose = (PURPOSE + clusterId).getBytes(StandardCharsets.UTF_8);
         this.self = self;
         this.secrets = List.copyOf(secrets);
-        this.sealing = keyed(secrets.get(0), self, cipher());
+        this.sealing = keyed(secrets.get(0), self, KeyedCipher.newCipher());
     }
 
     /** The counter goes on, for a secret may come back. */
     void use(List<Secret> others) {
         secrets = List.copyOf(others);
-        sealing = keyed(secrets.get(0), self, cipher());
+        sealing = keyed(secrets.get(0), self, KeyedCipher.newCipher());
         keepers.forEach(keeper -> keeper.cipher = null);
         keepers.clear();
     }
@@ -82,22 +82,28 @@ final class Ciphers {
      *     was recorded, may name any
      */
     byte @Nullable [] open(Header header, byte[] sealed, @Nullable KnownStart sender) {
+        KeyedCipher kept = sender == null ? null : sender.cipher;
+        if (kept != null && kept.secret() == header.secret()) {
+            return openWith(kept, header, sealed); // none is kept beyond a change of the secrets
+        }
         Secret secret = find(header.secret());
         if (secret == null) {
             return null;
         }
-        KeyedCipher kept = sender == null ? null : sender.cipher;
-        boolean isKept = kept != null && kept.secret() == header.secret();
-        KeyedCipher opening = kept != null && isKept ? kept : keyed(secret, header.start(), forAnyKey);
+        KeyedCipher opening = keyed(secret, header.start(), forAnyKey);
+        byte[] content = openWith(opening, header, sealed);
+        if (sender != null && content != null) {
+            keep(sender, opening.ofThread());
+        }
+        return content;
+    }
+
+    private static byte @Nullable [] openWith(KeyedCipher opening, Header header, byte[] sealed) {
         try {
             Cipher cipher = opening.cipher();
             cipher.init(Cipher.DECRYPT_MODE, opening.key(), header.nonce());
             cipher.updateAAD(sealed, 0, Header.BYTES);
-            byte[] content = cipher.doFinal(sealed, Header.BYTES, sealed.length - Header.BYTES);
-            if (sender != null && !isKept) {
-                keep(sender, new KeyedCipher(opening.secret(), cipher(), opening.key()));
-            }
-            return content;
+            return cipher.doFinal(sealed, Header.BYTES, sealed.length - Header.BYTES);
         } catch (AEADBadTagException forged) {
             return null;
         } catch (GeneralSecurityException e) {
@@ -117,13 +123,5 @@ final class Ciphers {
 
     private KeyedCipher keyed(Secret secret, RandomNumber start, Cipher cipher) {
         return new KeyedCipher(secret.number(), cipher, new SecretKeySpec(secret.key(start.bytes(), purpose), AES));
-    }
-
-    private static Cipher cipher() {
-        try {
-            return Cipher.getInstance(MODE);
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError("every JVM has " + MODE, e);
-        }
     }
 }

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A start of another member that has shown that it is alive: all that is looked up for each of its datagrams. Confined. */
 final class KnownStart {
+    /** The half of its number that it is not found by. */
+    final long last;
+
     final Window counters;
 
     /** Where it has answered last. */
@@ -16,7 +19,8 @@ final class KnownStart {
     KeyedCipher cipher;
 
     /** {@code counter} and {@code source} are those by which it has shown that. */
-    KnownStart(long counter, GossipAddress source) {
+    KnownStart(RandomNumber start, long counter, GossipAddress source) {
+        this.last = start.last();
         this.counters = new Window(counter);
         this.source = source;
     }

@@ -2,10 +2,12 @@
 package io.gossip.transport.seal;
 
 import io.gossip.core.identity.GossipAddress;
+import io.netty.util.collection.LongObjectHashMap;
+import io.netty.util.collection.LongObjectMap;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class KnownStarts {
     private final int most;
     private final RandomGenerator random;
-    private final Map<RandomNumber, KnownStart> starts = new LinkedHashMap<>();
+
+    /** By the first half of their numbers: a map of objects would have each datagram wait for memory twice more. */
+    private final LongObjectMap<KnownStart> starts = new LongObjectHashMap<>();
+
+    private final Deque<Long> byAge = new ArrayDeque<>();
     private Mac numbers;
 
     KnownStarts(int most, RandomGenerator random) {
@@ -32,7 +38,8 @@ final class KnownStarts {
     /** {@return null if a start is not known} */
     @Nullable
     KnownStart find(RandomNumber start) {
-        return starts.get(start);
+        KnownStart found = starts.get(start.first());
+        return found != null && found.last == start.last() ? found : null;
     }
 
     /** {@return what to ask a start for that seems to be at an address} */
@@ -44,13 +51,25 @@ final class KnownStarts {
 
     /** A start has answered. The one known for longest may have to go: if it lives, it is asked again. */
     KnownStart met(RandomNumber start, long counter, GossipAddress source) {
-        KnownStart met = starts.computeIfAbsent(start, added -> new KnownStart(counter, source));
-        met.source = source;
-        if (starts.size() > most) {
-            starts.remove(starts.keySet().iterator().next());
-            numbers = numbers(random);
+        KnownStart met = find(start);
+        if (met == null) {
+            if (starts.containsKey(start.first())) {
+                forget(start.first());
+            } else if (starts.size() == most) {
+                forget(byAge.getFirst());
+            }
+            met = new KnownStart(start, counter, source);
+            starts.put(start.first(), met);
+            byAge.addLast(start.first());
         }
+        met.source = source;
         return met;
+    }
+
+    private void forget(long first) {
+        starts.remove(first);
+        byAge.remove(first);
+        numbers = numbers(random);
     }
 
     private static Mac numbers(RandomGenerator random) {

@@ -4,6 +4,7 @@ package io.gossip.transport.seal;
 import io.gossip.core.identity.GossipAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * said to somebody else. It waits while its sender is asked for a number there, and counts when that was answered; both know each
  * other then. The layout stands in {@code docs/protocol.md}.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> confined; {@link #open} to the same thread for life.
  */
 public final class Seal {
     /** So many bytes are added to each message. */
@@ -30,6 +31,7 @@ public final class Seal {
 
     private static final int MOST_HELD_BYTES = 1 << 20;
 
+    private static final int MOST_TARGETS = 8;
     private static final int WARM_UP_ROUNDS = 2_000;
 
     /** Who is told what came of a datagram. */
@@ -48,6 +50,9 @@ public final class Seal {
     private final RandomNumber self;
     private final KnownStarts known;
     private final HeldMessages held = new HeldMessages(MOST_HELD_BYTES);
+    private final List<GossipAddress> lastTargets = new ArrayList<>();
+    private byte @Nullable [] lastMessage;
+    private byte[] lastSealed = {};
 
     /**
      * The seal of one start.
@@ -73,7 +78,7 @@ public final class Seal {
     public static void warmUp() {
         SecureRandom random = new SecureRandom();
         Ciphers ciphers = new Ciphers("", RandomNumber.of(random), List.of(Secret.of(Secret.create(random))));
-        KnownStart sender = new KnownStart(0, GossipAddress.of(new byte[Integer.BYTES], 0));
+        KnownStart sender = new KnownStart(RandomNumber.NONE, 0, GossipAddress.of(new byte[Integer.BYTES], 0));
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
             byte[] sealed = ciphers.seal(MESSAGE, new byte[Header.BYTES]);
             ciphers.open(Header.read(sealed), sealed, sender);
@@ -83,6 +88,7 @@ public final class Seal {
     /** Goes over to other secrets: the first seals, all open. */
     public void use(List<Secret> secrets) {
         ciphers.use(secrets);
+        lastMessage = null;
     }
 
     /** {@return whether a datagram says that it is sealed} */
@@ -100,6 +106,20 @@ public final class Seal {
         return ciphers.seal(MESSAGE, message);
     }
 
+    /**
+     * {@return a message, sealed for a target} The SYN of a round and a push go to several, one after the other: these get the same
+     * bytes, each of them once. The message must not be changed afterwards.
+     */
+    public byte[] seal(byte[] message, GossipAddress target) {
+        if (message != lastMessage || lastTargets.size() == MOST_TARGETS || lastTargets.contains(target)) {
+            lastSealed = seal(message);
+            lastMessage = message;
+            lastTargets.clear();
+        }
+        lastTargets.add(target);
+        return lastSealed;
+    }
+
     /** Opens a datagram that {@linkplain #isSealed is sealed}. */
     public void open(byte[] datagram, GossipAddress source, Outlet outlet) {
         if (datagram.length < BYTES) {
@@ -107,14 +127,11 @@ public final class Seal {
             return;
         }
         Header header = Header.read(datagram);
-        if (!ciphers.knows(header.secret())) {
-            outlet.refused(Refusal.UNKNOWN_SECRET);
-            return;
-        }
+
         KnownStart sender = known.find(header.start());
         byte[] content = ciphers.open(header, datagram, sender);
         if (content == null) {
-            outlet.refused(Refusal.NOT_OPENED);
+            outlet.refused(ciphers.knows(header.secret()) ? Refusal.NOT_OPENED : Refusal.UNKNOWN_SECRET);
         } else if (header.start().equals(self)) {
             outlet.refused(Refusal.REPLAYED); // somebody sends us our own
         } else if (header.kind() == MESSAGE && sender != null && sender.source.equals(source)) {

@@ -116,6 +116,62 @@ class SealTest {
     }
 
     @Test
+    void oneMessageIsSealedOnceForSeveralAndAnewForWhoHasItOrWithAnotherSecret() {
+        Member a = member(old);
+        Member b = member(old);
+        Member c = member(old);
+        byte[] message = "all".getBytes(StandardCharsets.UTF_8);
+
+        for (Member to : List.of(b, c, b)) {
+            a.send(a.seal.seal(message, to.address), to.address);
+        }
+        deliver();
+        a.seal.use(List.of(next));
+
+        assertThat(recorded.get(1).datagram()).isEqualTo(recorded.get(0).datagram());
+        assertThat(b.heard).containsExactly("all", "all");
+        assertThat(c.heard).containsExactly("all");
+        assertThat(Seal.secretOf(a.seal.seal(message, c.address))).isEqualTo(next.name());
+    }
+
+    @Test
+    void theCipherOfAnotherMemberOnTheThreadOpensNothingForWhoHasRemovedItsSecret() {
+        Member former = member(old);
+        Member lagging = member(old);
+        Member rotated = member(old);
+        for (String text : List.of("one", "two")) {
+            former.say(text, lagging);
+            former.say(text, rotated);
+            deliver();
+        }
+
+        rotated.seal.use(List.of(next));
+        former.say("three", lagging);
+        former.say("three", rotated);
+        deliver();
+
+        assertThat(lagging.heard).containsExactly("one", "two", "three");
+        assertThat(rotated.heard).containsExactly("one", "two");
+        assertThat(rotated.refused).containsExactly(Refusal.UNKNOWN_SECRET);
+    }
+
+    @Test
+    void aStartThatBeginsLikeAKnownOneIsNotTakenForIt() {
+        KnownStarts starts = new KnownStarts(10, random);
+        GossipAddress address = GossipAddress.parse("10.0.0.1:1");
+        RandomNumber known = new RandomNumber(1, 1);
+        RandomNumber alike = new RandomNumber(1, 2);
+        RandomNumber answered = starts.number(known, address);
+        starts.met(known, 1, address);
+        assertThat(starts.find(alike)).isNull();
+
+        starts.met(alike, 1, address);
+
+        assertThat(starts.find(known)).isNull();
+        assertThat(starts.number(known, address)).isNotEqualTo(answered);
+    }
+
+    @Test
     void theFirstWordsCountWhenTheirSenderHasAnswered() {
         Member a = member(old);
         Member b = member(old);
