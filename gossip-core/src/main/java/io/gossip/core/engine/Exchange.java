@@ -141,30 +141,42 @@ final class Exchange {
         }
         counters.answered = true;
         versions.heard(version, source);
-        Reading reading = take(synAck.digest(), version, source, nowNanos);
+        if (version == ProtocolVersion.V2) {
+            compactSynAck(synAck, requestBytes, source, nowNanos);
+            return;
+        }
+        digests.take(synAck.digest(), null, source, nowNanos);
         boolean broughtNews = take(synAck.delta(), source, nowNanos);
-        if (reading != null && reading.isAllSaid() && !broughtNews) {
-            catchUp.answered(source, version, reading.numbered(), false, nowNanos);
-            return;
-        }
-        Digest shown = reading == null ? synAck.digest() : reading.numbered();
         int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
-        byte[] back = reading != null && reading.asksBack() ? outgoing.compactSynAckBack(reading, source, most) : null;
-        if (back != null) {
-            charge(back.length, requestBytes, most, source, nowNanos);
-            reply(back, DatagramType.SYN_ACK, source, nowNanos);
-            catchUp.answeredBack(source, shown);
-            return;
+        ack(outgoing.ack(version, synAck.digest(), source, most), requestBytes, most, source, nowNanos);
+        catchUp.answered(source, version, synAck.digest(), broughtNews, nowNanos);
+    }
+
+    private void compactSynAck(Message.SynAck synAck, int requestBytes, GossipAddress source, long nowNanos) {
+        Reading reading = outgoing.read(synAck.digest());
+        Digest shown = reading.numbered();
+        digests.take(shown, reading, source, nowNanos);
+        boolean broughtNews = take(synAck.delta(), source, nowNanos);
+        if (broughtNews || !reading.isAllSaid()) {
+            int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
+            byte[] back = reading.asksBack() ? outgoing.compactSynAckBack(reading, source, most) : null;
+            if (back != null) {
+                charge(back.length, requestBytes, most, source, nowNanos);
+                reply(back, DatagramType.SYN_ACK, source, nowNanos);
+                catchUp.answeredBack(source, shown);
+                return;
+            }
+            ack(outgoing.compactAck(reading, source, most), requestBytes, most, source, nowNanos);
         }
-        byte[] answer = reading == null
-                ? outgoing.ack(version, shown, source, most)
-                : outgoing.compactAck(reading, source, most);
-        charge(answer.length, requestBytes, most, source, nowNanos);
+        catchUp.answered(source, ProtocolVersion.V2, shown, broughtNews, nowNanos);
+    }
+
+    private void ack(byte[] ack, int requestBytes, int most, GossipAddress target, long nowNanos) {
+        charge(ack.length, requestBytes, most, target, nowNanos);
         // Nobody waits for an empty one, and a third of all datagrams would be such.
         if (!outgoing.toldNothing() || members.config().pushPause().isZero()) {
-            reply(answer, DatagramType.ACK, source, nowNanos);
+            reply(ack, DatagramType.ACK, target, nowNanos);
         }
-        catchUp.answered(source, version, shown, broughtNews, nowNanos);
     }
 
     /** Returns how it was read if it is of version 2. */

@@ -36,17 +36,6 @@ final class Rounds {
 
     private static final int TIMES_AS_FAST = 10;
 
-    /**
-     * Whose heartbeat is beyond this was there before us. Quick rounds bring a member to about a hundred, so a cluster that
-     * takes seconds to start does not greet itself: that would be a storm when there is the least time for it.
-     */
-    private static final int HEARTBEATS_OF_A_START = 130;
-
-    private static final int MOST_GREETED_PER_ROUND = 50;
-
-    /** So many, or one member in so many. */
-    private static final int FEW_NEWCOMERS = 10;
-
     /** The clock on which silence is measured may stand still. */
     private static final double MOST_LOOKS_PER_ROUND = 10;
 
@@ -66,6 +55,7 @@ final class Rounds {
     private final Solicited solicited;
     private final PeerVersions versions;
     private final CatchUp catchUp;
+    private final Greetings greetings;
     private final RandomGenerator random;
     private final PeerSelector selector = new PeerSelector();
     /** Nothing changes between the SYNs of one round. */
@@ -76,7 +66,7 @@ final class Rounds {
     private long peersVersion;
     private boolean isVerdictAwaited;
     private long verdictAtNanos;
-    private final List<GossipAddress> greeted = new ArrayList<>();
+
     private int greetedInRound;
     private long messagesInRound;
 
@@ -106,6 +96,7 @@ final class Rounds {
         this.solicited = solicited;
         this.versions = versions;
         this.catchUp = catchUp;
+        this.greetings = new Greetings(members, versions);
         this.random = random;
     }
 
@@ -122,7 +113,6 @@ final class Rounds {
 
     void run(long nowNanos) {
         counters.rounds++;
-        greetedInRound = 0;
         messagesInRound = 0;
         catchUp.roundBegins();
         Peers peers = peers();
@@ -133,10 +123,7 @@ final class Rounds {
         GossipAddress reader = versions.roundBegins();
         syns.clear();
         sendSyns(targets, nowNanos);
-        greetAgain(nowNanos);
-        if (isQuick() && isOneOfFewNewcomers()) {
-            greetMembers(targets.live(), nowNanos);
-        }
+        greet(targets.live(), nowNanos);
         if (reader != null) {
             send(syn(ProtocolVersion.V1), reader, Effect.Purpose.LIVE, nowNanos);
         }
@@ -258,25 +245,11 @@ final class Rounds {
         }
     }
 
-    /**
-     * Writes once to each member of a cluster that ran before we came: else each would have to hear of us from others. Members
-     * that all start together meet in the rounds.
-     */
-    private void greetMembers(List<GossipAddress> written, long nowNanos) {
-
-        for (Member member : members.inOrder()) {
-            GossipAddress address = member.identity().gossipAddress();
-            if (greeted.size() < MOST_GREETED_PER_ROUND
-                    && !member.greeted
-                    && !member.unlisted
-                    && members.canBeElsewhere(address)) {
-                member.greeted = true;
-                if (!written.contains(address)) {
-                    greetedInRound++;
-                    greeted.add(address);
-                    send(syn(versions.towards(address)), address, Effect.Purpose.LIVE, nowNanos);
-                }
-            }
+    private void greet(List<GossipAddress> written, long nowNanos) {
+        List<GossipAddress> due = greetings.due(isQuick(), written);
+        greetedInRound = due.size();
+        for (GossipAddress address : due) {
+            send(syn(versions.towards(address)), address, Effect.Purpose.LIVE, nowNanos);
         }
     }
 
@@ -292,28 +265,6 @@ final class Rounds {
         solicited.asked(target, nowNanos);
         catchUp.asked(target);
         effects.send(new Effect.Send(syn, target, purpose, EngineStats.DatagramType.SYN));
-    }
-
-    /** A question in version 2 names nobody: who was greeted so may have seen one heartbeat of ours, and no rise yet. */
-    private void greetAgain(long nowNanos) {
-        for (GossipAddress address : greeted) {
-            if (versions.towards(address) == ProtocolVersion.V2) {
-                greetedInRound++;
-                send(syn(ProtocolVersion.V2), address, Effect.Purpose.LIVE, nowNanos);
-            }
-        }
-        greeted.clear();
-    }
-
-    /** A greeting raises a heartbeat. Where hundreds come at once, all would soon look older, and each would greet each. */
-    private boolean isOneOfFewNewcomers() {
-        List<Member> all = members.inOrder();
-        long young = all.stream().filter(member -> !isOlder(member)).count();
-        return young < all.size() && young <= Math.max(FEW_NEWCOMERS, all.size() / FEW_NEWCOMERS);
-    }
-
-    private boolean isOlder(Member member) {
-        return Long.compareUnsigned(members.heartbeats.believed(member.slot()), HEARTBEATS_OF_A_START) > 0;
     }
 
     /** Whom to choose from; collected anew when someone came, went, lived or died. */
