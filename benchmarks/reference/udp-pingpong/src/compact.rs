@@ -5,7 +5,7 @@ use chitwire::{Entry, MAGIC, SYN};
 
 pub const VERSION: u8 = 2;
 const BUCKETS: u8 = 1;
-const BUCKET_MEMBERS: usize = 48;
+const BUCKET_MEMBERS: usize = 64;
 const PLACE_BITS: u32 = 30;
 
 struct Member {

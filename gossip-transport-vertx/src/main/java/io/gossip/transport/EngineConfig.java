@@ -6,6 +6,7 @@ import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.signature.SignatureRules;
 import io.gossip.core.signature.TrustedSigner;
+import io.gossip.core.state.SharedInstances;
 import io.gossip.transport.option.OptionException;
 import java.time.Duration;
 
@@ -19,6 +20,9 @@ final class EngineConfig {
 
     private static final int STATE_SHARE = 4;
 
+    /** Members in one process mostly know the same others, with the same keys. */
+    private static final SharedInstances SHARED = new SharedInstances(2_048);
+
     private EngineConfig() {}
 
     static GossipConfig of(GossipNodeOptions options, NodeIdentity self, Transport transport) {
@@ -29,6 +33,7 @@ final class EngineConfig {
                 .gossipInterval(Duration.ofMillis(options.getGossipIntervalMillis()))
                 .fanout(options.getFanout())
                 .quickStart(true)
+                .sharedInstances(SHARED)
                 .pushPause(Duration.ofMillis(options.getPushPauseMillis()))
                 .detector(new DetectorSettings(
                         options.getPhiThreshold(),

@@ -5,7 +5,6 @@ import io.gossip.core.engine.Effect;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.life.Members;
-import io.gossip.core.member.Columns;
 import io.gossip.core.member.Member;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.HashRange;
@@ -41,8 +40,7 @@ public final class CompactDigests {
 
     private Roster roster;
     private long rosterVersion;
-    private int[] positions = {};
-    private long[] heartbeats = {};
+
     private int turn;
     private boolean wasCut;
 
@@ -70,13 +68,9 @@ public final class CompactDigests {
         return roster;
     }
 
-    /** The reading is valid until the next one. */
+    /** The reading is valid until the next one on this thread. */
     public Reading read(Digest digest) {
-        if (positions.length < roster().size()) {
-            positions = new int[Columns.roomFor(roster.size())];
-            heartbeats = new long[positions.length];
-        }
-        return new Reading(digest, roster, positions, heartbeats);
+        return new Reading(digest, roster());
     }
 
     /** The digest of a SYN. Who knows nobody says so by name, and is told everything in the first answer. */

@@ -2,6 +2,7 @@
 package io.gossip.core.compact;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.member.Columns;
 import io.gossip.core.reconcile.Bucket;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Digest;
@@ -15,6 +16,30 @@ import java.util.List;
  * bucket whose check fails. It is read before anything that it tells is taken in, for that may change the roster.
  */
 public final class Reading {
+    private static final int NOWHERE = -1;
+
+    /** A reading ends within the step that began it, so all engines on a thread fill the same arrays. */
+    private static final ThreadLocal<Room> ROOM = ThreadLocal.withInitial(() -> new Room(0));
+
+    private static final class Room {
+        final int[] positions;
+        final long[] heartbeats;
+
+        Room(int members) {
+            positions = new int[members];
+            heartbeats = new long[members];
+        }
+
+        static Room of(int members) {
+            Room room = ROOM.get();
+            if (room.positions.length < members) {
+                room = new Room(Columns.roomFor(members));
+                ROOM.set(room);
+            }
+            return room;
+        }
+    }
+
     private final Roster roster;
     private final Digest.Builder numbered;
     private final int[] positions;
@@ -40,11 +65,11 @@ public final class Reading {
     /** Where the peer names all that it lists. */
     final List<HashRange> named = new ArrayList<>();
 
-    /** The arrays are lent until the next reading, and have room for the whole roster. */
-    Reading(Digest digest, Roster roster, int[] positions, long[] heartbeats) {
+    Reading(Digest digest, Roster roster) {
+        Room room = Room.of(roster.size());
         this.roster = roster;
-        this.positions = positions;
-        this.heartbeats = heartbeats;
+        this.positions = room.positions;
+        this.heartbeats = room.heartbeats;
         this.hasEntries = digest.size() > 0;
         this.numbered = new Digest.Builder(digest.size());
         for (int i = 0; i < digest.size(); i++) {
@@ -133,16 +158,23 @@ public final class Reading {
     private boolean brief(Bucket.Brief brief, int start) {
         char[] lowBits = brief.heartbeats();
         int check = 0;
+        long lagging = 0;
         for (int i = 0; i < lowBits.length; i++) {
-            check += guess(i, start + i, lowBits[i]);
+            int lead = roster.lead(start + i, lowBits[i]);
+            // Without a branch: it would be taken for every other member, and no processor foresees for which.
+            lagging |= (long) (lead >>> (Integer.SIZE - 1)) << i;
+            check += guess(i, start + i, lead);
         }
         if (check != brief.check()) {
             return false;
         }
         boolean sameVersions = brief.versionCheck() == roster.versionCheck(start, start + lowBits.length);
-        showsOwnVersion |= keep(lowBits.length, sameVersions) && sameVersions;
+        long own = roster.ownBit(start, lowBits.length);
+        keep(lowBits.length, own == 0 ? NOWHERE : Long.numberOfTrailingZeros(own), sameVersions);
         if (sameVersions) {
-            news.add(roster.news(brief, start));
+            showsOwnVersion |= own != 0;
+            // Our own heartbeat is told even if it is lower: that refutes a lie about it.
+            news.add(roster.news(brief, start, lagging | own));
         } else {
             otherVersions.add(brief.range());
         }
@@ -154,37 +186,35 @@ public final class Reading {
         int count = 0;
         for (long left = answer.told(); left != 0; left &= left - 1) {
             int at = start + Long.numberOfTrailingZeros(left);
-            check += guess(count, at, answer.heartbeats()[count]) - roster.check(at, 0);
+            check += guess(count, at, roster.lead(at, answer.heartbeats()[count])) - roster.memberCheck(at, at + 1);
             count++;
         }
         if (check != answer.check()) {
             return false;
         }
-        keep(count, true);
+        long own = roster.ownBit(start, answer.members()) & answer.told();
+        keep(count, own == 0 ? NOWHERE : Long.bitCount(answer.told() & (own - 1)), true);
         return true;
     }
 
     /** Notes a heartbeat behind those that count; returns what it adds to the check. */
-    private int guess(int i, int at, char lowBits) {
-        long heartbeat = roster.completed(at, lowBits);
+    private int guess(int i, int at, int lead) {
+        long heartbeat = roster.heartbeat(at) + lead;
         positions[heard + i] = at;
         heartbeats[heard + i] = heartbeat;
         return roster.check(at, heartbeat);
     }
 
-    /** Lets the guesses count, and takes ours out of them; returns whether there was one. */
-    private boolean keep(int guesses, boolean sameVersions) {
+    /** Lets the guesses count, and takes the one about ourselves out of them. */
+    private void keep(int guesses, int ownGuess, boolean sameVersions) {
+        int own = heard + ownGuess;
         heard += guesses;
-        for (int i = heard - guesses; i < heard; i++) {
-            if (slot(i) == Roster.SELF) {
-                ownHeartbeat = sameVersions ? heartbeats[i] : 0;
-                heard--;
-                positions[i] = positions[heard];
-                heartbeats[i] = heartbeats[heard];
-                return true;
-            }
+        if (ownGuess != NOWHERE) {
+            ownHeartbeat = sameVersions ? heartbeats[own] : 0;
+            heard--;
+            positions[own] = positions[heard];
+            heartbeats[own] = heartbeats[heard];
         }
-        return false;
     }
 
     private boolean numbers(Bucket.Numbers bucket, int start) {

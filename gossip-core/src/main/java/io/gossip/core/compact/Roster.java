@@ -12,19 +12,27 @@ import io.gossip.core.state.NodeStates;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The members of our digest in the order of their places, in columns: what buckets are made from and read with. */
 final class Roster {
     /** Stands for our own slot. */
     static final int SELF = -1;
 
-    /** Larger buckets save few bytes, and cost more when they have to be sent by name. */
-    private static final int BUCKET_MEMBERS = 48;
-
     private final Members members;
     private final NodeStates nodes;
     private final long[] fingerprints;
     private final int[] slots;
+    private final int ownPosition;
+
+    /** By position: the check of zeros of all who stand before it. */
+    private final int[] checksBefore;
+
+    /** The same of their max versions, as they were after so many changes of versions and members. */
+    private final int[] versionChecksBefore;
+
+    private long checkedChanges = -1;
+
     private final List<HashRange> ranges = new ArrayList<>();
 
     Roster(Members members) {
@@ -32,10 +40,13 @@ final class Roster {
         this.nodes = NodeStates.copyOf(byPlace(members.index.inDigest()));
         this.fingerprints = new long[nodes.size()];
         this.slots = new int[nodes.size()];
+        this.ownPosition = nodes.indexOf(members.self);
+        this.versionChecksBefore = new int[nodes.size() + 1];
+        this.checksBefore = new int[nodes.size() + 1];
         for (int at = 0; at < slots.length; at++) {
             fingerprints[at] = nodes.identity(at).fingerprint();
-            slots[at] =
-                    nodes.get(at).equals(members.self) ? SELF : nodes.get(at).slot();
+            slots[at] = at == ownPosition ? SELF : nodes.get(at).slot();
+            checksBefore[at + 1] = checksBefore[at] + check(at, 0);
         }
         divide(HashRange.ALL);
     }
@@ -56,7 +67,7 @@ final class Roster {
     }
 
     private void divide(HashRange range) {
-        if (end(range) - start(range) <= BUCKET_MEMBERS) {
+        if (end(range) - start(range) <= Bucket.MOST_MEMBERS) {
             ranges.add(range);
         } else {
             range.halves().forEach(this::divide);
@@ -108,10 +119,9 @@ final class Roster {
         return nodes.heartbeat(at);
     }
 
-    /** The heartbeat with these low bits that is nearest to the one we have: a guess, until a check has confirmed it. */
-    long completed(int at, char lowBits) {
-        long own = nodes.heartbeat(at);
-        return own + (short) (lowBits - own);
+    /** How far the nearest heartbeat with these low bits is ahead of the one we have: a guess, until a check has confirmed it. */
+    int lead(int at, char lowBits) {
+        return (short) (lowBits - nodes.heartbeat(at));
     }
 
     /** What a member with a number adds to a check. */
@@ -119,21 +129,31 @@ final class Roster {
         return (int) Fingerprints.mix(fingerprints[at] + number);
     }
 
+    /** Our own bit among those of so many members from a position on; 0 if we are not one of them. */
+    long ownBit(int start, int count) {
+        return ownPosition >= start && ownPosition < start + count ? 1L << (ownPosition - start) : 0;
+    }
+
     int memberCheck(int start, int end) {
-        int check = 0;
-        for (int at = start; at < end; at++) {
-            check += check(at, 0);
-        }
-        return check;
+        return checksBefore[end] - checksBefore[start];
     }
 
     /** Last GC versions are not in it: they may differ for good between copies that lack nothing. */
     int versionCheck(int start, int end) {
-        int check = 0;
-        for (int at = start; at < end; at++) {
-            check += check(at, isReplaced(slots[at]) ? 0 : nodes.maxVersion(at));
+        long changes = members.cluster.maxVersionChanges() + members.index.updates();
+        if (checkedChanges != changes) {
+            checkedChanges = changes;
+            for (int at = 0; at < slots.length; at++) {
+                versionChecksBefore[at + 1] = versionChecksBefore[at] + versionCheck(at);
+            }
         }
+        int check = versionChecksBefore[end] - versionChecksBefore[start];
+        assert check == IntStream.range(start, end).map(this::versionCheck).sum() : "a change was not counted";
         return check;
+    }
+
+    private int versionCheck(int at) {
+        return check(at, isReplaced(slots[at]) ? 0 : nodes.maxVersion(at));
     }
 
     /**
@@ -162,23 +182,18 @@ final class Roster {
         return new Bucket.Brief(range, check, versionCheck(start, start + heartbeats.length), heartbeats);
     }
 
-    /** Answers a question that we could read. Our own heartbeat is told even if it is lower: that refutes a lie about it. */
-    Bucket.News news(Bucket.Brief question, int start) {
-        char[] theirs = question.heartbeats();
-        char[] heartbeats = new char[theirs.length];
-        int count = 0;
-        int check = 0;
-        long told = 0;
-        for (int i = 0; i < theirs.length; i++) {
-            long heartbeat = nodes.heartbeat(start + i);
-            // 1 or 0, without a branch: it would be taken for every other member, and no processor foresees for which.
-            int isTold = slots[start + i] == SELF ? 1 : (short) (theirs[i] - heartbeat) >>> (Integer.SIZE - 1);
-            heartbeats[count] = (char) heartbeat;
-            count += isTold;
-            told |= (long) isTold << i;
-            check += check(start + i, heartbeat * isTold);
+    /** Answers a question that we could read, with the heartbeats of those who have a bit in {@code told}. */
+    Bucket.News news(Bucket.Brief question, int start, long told) {
+        int count = question.heartbeats().length;
+        char[] heartbeats = new char[Long.bitCount(told)];
+        int check = memberCheck(start, start + count);
+        long left = told;
+        for (int i = 0; i < heartbeats.length; i++, left &= left - 1) {
+            int at = start + Long.numberOfTrailingZeros(left);
+            heartbeats[i] = (char) heartbeat(at);
+            check += check(at, heartbeat(at)) - memberCheck(at, at + 1);
         }
-        return new Bucket.News(question.range(), theirs.length, check, told, Arrays.copyOf(heartbeats, count));
+        return new Bucket.News(question.range(), count, check, told, heartbeats);
     }
 
     Bucket.Numbers numbers(HashRange range) {

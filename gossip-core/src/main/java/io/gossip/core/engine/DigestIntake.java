@@ -5,8 +5,8 @@ import io.gossip.core.compact.Reading;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.life.Members;
+import io.gossip.core.life.PlainRises;
 import io.gossip.core.life.SignsOfLife;
-import io.gossip.core.member.Columns;
 import io.gossip.core.member.Member;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.report.Counters;
@@ -24,11 +24,10 @@ final class DigestIntake {
     private final Counters counters;
     private final Effects effects;
     private final Receipts receipts;
-    private int[] sifted = {};
 
     /**
      * Who speaks, and when: the same for all entries of a digest. So are the time on the clock of {@link Members#hearing} and
-     * the pace to assume of members.
+     * the pace to assume of members. Its plain rises are entered when it has ended.
      */
     private record Speaker(
             GossipAddress address,
@@ -37,7 +36,8 @@ final class DigestIntake {
             SourceTrust.Level level,
             long nowNanos,
             long listenedNanos,
-            int usualPerSecond) {}
+            int usualPerSecond,
+            PlainRises rises) {}
 
     DigestIntake(
             Members members,
@@ -74,24 +74,18 @@ final class DigestIntake {
                 level,
                 nowNanos,
                 members.hearing.listenedNanos(nowNanos),
-                usualPerSecond(members.config()));
+                usualPerSecond(members.config()),
+                PlainRises.begin(members.index.size()));
         if (reading != null) {
             takeBuckets(reading, speaker); // first: whom an entry introduces may get the slot of a stranger
         }
         takeEntries(digest, speaker);
+        speaker.rises().enter(members, speaker.usualPerSecond(), speaker.listenedNanos(), nowNanos);
     }
 
     private void takeBuckets(Reading reading, Speaker speaker) {
-        if (sifted.length < reading.heard()) {
-            sifted = new int[Columns.roomFor(reading.heard())];
-        }
-        int count = 0;
         for (int i = 0; i < reading.heard(); i++) {
-            sifted[count] = i;
-            count += mayMatter(reading.slot(i), reading.heartbeat(i), speaker);
-        }
-        for (int i = 0; i < count; i++) {
-            hear(reading.slot(sifted[i]), reading.heartbeat(sifted[i]), speaker);
+            hear(reading.slot(i), reading.heartbeat(i), speaker);
         }
         if (speaker.level() == SourceTrust.Level.VOUCHES) {
             if (reading.showsOwnVersion()) {
@@ -99,13 +93,6 @@ final class DigestIntake {
             }
             ownState.heardOfSelf(reading.ownHeartbeat(), 0, 0, speaker.nowNanos());
         }
-    }
-
-    /** 0 for what most of a question is: hearsay that lags behind, of a member that is heard anyway. Else 1. */
-    private int mayMatter(int slot, long heartbeat, Speaker speaker) {
-        return members.index.isOrdinary(slot) && !members.index.isAt(slot, speaker.address())
-                ? members.heartbeats.mayMatter(slot, heartbeat, members.detector.phi(slot, speaker.listenedNanos()))
-                : 1;
     }
 
     /** From last to first, because the last of two about one identity counts. */
@@ -144,23 +131,14 @@ final class DigestIntake {
         }
         boolean ownVoice = members.index.isAt(slot, speaker.address());
         boolean ordinary = members.index.isOrdinary(slot);
-        if (ordinary
-                && !ownVoice
-                && speaker.level() != SourceTrust.Level.STRANGER
-                && members.heartbeats.isPlainRise(slot, heartbeat)) {
-            hearPlainRise(slot, heartbeat, speaker);
-        } else {
+        if (!ordinary || ownVoice || speaker.level() == SourceTrust.Level.STRANGER) {
             weigh(slot, heartbeat, ownVoice, ordinary, speaker);
-        }
-    }
+        } else if (members.heartbeats.isPlainRise(slot, heartbeat)) {
+            speaker.rises().add(slot, heartbeat);
 
-    /** What {@link #weigh} comes to for nearly all news, short enough to be compiled in one piece. */
-    private void hearPlainRise(int slot, long heartbeat, Speaker speaker) {
-        members.heartbeats.rise(
-                slot, heartbeat, members.detector.phi(slot, speaker.listenedNanos()), speaker.nowNanos());
-        members.relay.hearsay(slot, heartbeat, speaker.usualPerSecond(), speaker.nowNanos());
-        members.cluster.heartbeat(slot, members.relay.value(slot));
-        SignsOfLife.heard(members, slot, speaker.listenedNanos());
+        } else if (members.heartbeats.mayMatter(slot, heartbeat, members.detector.phi(slot, speaker.listenedNanos()))) {
+            weigh(slot, heartbeat, false, true, speaker);
+        }
     }
 
     private void weigh(int slot, long heartbeat, boolean ownVoice, boolean ordinary, Speaker speaker) {
@@ -202,6 +180,10 @@ final class DigestIntake {
     private void relay(
             int slot, long heartbeat, boolean ownVoice, BelievedHeartbeats.Verdict verdict, Speaker speaker) {
         long believed = members.heartbeats.believed(slot);
+        if (members.config().authenticated()) {
+            members.cluster.heartbeat(slot, believed);
+            return;
+        }
         switch (verdict) {
             case FIRST, REFUTED, OUTVOTED -> members.relay.start(slot, believed);
             case RISE, ADOPTED_JUMP, OLD, HELD, DISOWNED -> {

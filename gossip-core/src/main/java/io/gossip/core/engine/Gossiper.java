@@ -87,7 +87,7 @@ public final class Gossiper {
             Map<String, String> initialKeyValues,
             RandomGenerator random,
             long nowNanos) {
-        this.codec = new MessageCodec(config.maxStreamBytes(), identities);
+        this.codec = MessageCodec.borrowing(config.maxStreamBytes(), identities);
         this.members = new Members(config, effects);
         Solicited solicited = new Solicited(members::config);
         StateBounds bounds = new StateBounds(members::config, members.cluster, effects, counters);
@@ -229,7 +229,7 @@ public final class Gossiper {
     private void reconfigure(GossipConfig wanted, long nowNanos) {
         config().requireSameForLife(wanted);
         if (wanted.maxStreamBytes() != config().maxStreamBytes()) {
-            codec = new MessageCodec(wanted.maxStreamBytes(), identities);
+            codec = MessageCodec.borrowing(wanted.maxStreamBytes(), identities);
         }
         members.reconfigure(wanted, nowNanos);
         beliefs.reconfigured(nowNanos);

@@ -4,13 +4,12 @@ package io.gossip.core.engine;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.life.Members;
 import io.gossip.core.member.Member;
+import io.gossip.core.member.MembersByAddress;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ final class PeerVersions {
     private final Members members;
 
     /** A live member if there is one at the address. */
-    private final Map<GossipAddress, Member> byAddress = new HashMap<>();
+    private MembersByAddress byAddress = new MembersByAddress(List.of(), this::decisive);
 
     /** The live members that announce nothing: only they are looked at in each round. */
     private final List<Member> unannounced = new ArrayList<>();
@@ -186,17 +185,18 @@ final class PeerVersions {
     }
 
     private void collect() {
-        byAddress.clear();
+        List<Member> reachable = new ArrayList<>();
         unannounced.clear();
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
             if (!member.unlisted && members.canBeElsewhere(address)) {
-                byAddress.merge(address, member, this::decisive);
+                reachable.add(member);
                 if (member.isLive()) {
                     unannounced.add(member);
                 }
             }
         }
+        byAddress = new MembersByAddress(reachable, this::decisive);
         isAlone = unannounced.isEmpty();
         leastAnnounced = ProtocolVersion.V2;
     }

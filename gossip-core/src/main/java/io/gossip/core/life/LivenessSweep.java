@@ -52,7 +52,11 @@ public final class LivenessSweep {
             Member member = inOrder.get(i);
             NodeIdentity identity = member.identity();
             boolean mayBeOld = member.sharesNodeId;
-            member.retired = mayBeOld && (isOlderThan(identity, successor) || isOlderThan(identity, self));
+            boolean retired = mayBeOld && (isOlderThan(identity, successor) || isOlderThan(identity, self));
+            if (member.retired != retired) {
+                member.retired = retired;
+                members.index.update(member);
+            }
             judge(member, phi, phi <= phiThreshold, nowNanos);
             if (mayBeOld && member.isLive() && member.maySucceed()) {
                 successor = identity;

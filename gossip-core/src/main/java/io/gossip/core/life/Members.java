@@ -92,6 +92,9 @@ public final class Members implements Admission.Roster {
             detector.stretchIntervals((double) newNanos / oldNanos);
         }
         deadNodes.resize(wanted.deadNodeMemory());
+        if (config.authenticated() && !wanted.authenticated()) {
+            inOrder().forEach(member -> relay.start(member.slot(), member.node.heartbeat()));
+        }
         config = wanted;
         index.inOrder().forEach(this::noticePace);
     }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.life;
 
+import io.gossip.core.detection.PhiAccrualDetector;
+
 /** Tells the detector of signs of life, and which of them say something about a member's rhythm. */
 public final class SignsOfLife {
     private static final int FEW_GAPS = 5;
@@ -16,19 +18,26 @@ public final class SignsOfLife {
             long intervalNanos = members.config().gossipInterval().toNanos();
             members.detector.signOutOfRhythm(slot, listenedNanos - intervalNanos);
         }
-        if (members.hearing.isWaking() || isTooSoon(members, slot, listenedNanos)) {
-            members.detector.signOutOfRhythm(slot, listenedNanos);
-        } else {
-            members.detector.signOfLife(slot, listenedNanos);
-        }
+        heard(members, new int[] {slot}, 1, listenedNanos);
     }
 
-    private static boolean isTooSoon(Members members, int slot, long listenedNanos) {
-        int gaps = members.detector.samples(slot);
-        long shortestGapNanos =
-                gaps < FEW_GAPS ? members.hearing.shortestEarlyGapNanos() : members.hearing.shortestGapNanos();
-        return shortestGapNanos > 0
-                && gaps > 0
-                && members.detector.silenceNanos(slot, listenedNanos) < shortestGapNanos;
+    /** The same of the first {@code count} of some members, all of them live and so heard before. */
+    static void heard(Members members, int[] slots, int count, long listenedNanos) {
+        PhiAccrualDetector detector = members.detector;
+        boolean isWaking = members.hearing.isWaking();
+        long shortestEarlyNanos = members.hearing.shortestEarlyGapNanos();
+        long shortestNanos = members.hearing.shortestGapNanos();
+        for (int i = 0; i < count; i++) {
+            int slot = slots[i];
+            int gaps = detector.samples(slot);
+            boolean isTooSoon = gaps > 0
+                    && detector.silenceNanos(slot, listenedNanos)
+                            < (gaps < FEW_GAPS ? shortestEarlyNanos : shortestNanos);
+            if (isWaking || isTooSoon) {
+                detector.signOutOfRhythm(slot, listenedNanos);
+            } else {
+                detector.signOfLife(slot, listenedNanos);
+            }
+        }
     }
 }

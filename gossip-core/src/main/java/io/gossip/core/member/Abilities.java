@@ -20,8 +20,21 @@ public record Abilities(boolean passesOn, boolean givesReceipts, long intervalMi
     private static final String INTERVAL = "interval=";
     private static final int MOST_DIGITS = 9;
 
-    // Every member reads this of every other one while all join at once: no place for regular expressions.
+    private record Read(String said, Abilities abilities) {}
+
+    /** The members of a cluster mostly say the same, and each reads it of each. */
+    private static volatile Read last = new Read("", NONE);
+
     static Abilities of(String said) {
+        Read read = last;
+        if (!read.said.equals(said)) {
+            read = new Read(said, parse(said));
+            last = read;
+        }
+        return read.abilities;
+    }
+
+    private static Abilities parse(String said) {
         boolean passesOn = false;
         boolean givesReceipts = false;
         long intervalMillis = 0;
@@ -38,9 +51,10 @@ public record Abilities(boolean passesOn, boolean givesReceipts, long intervalMi
     /** {@return the number that begins at an index; 0 if there is none, or a longer one than anybody means} */
     private static long number(String word, int from) {
         int digits = word.length() - from;
-        boolean isNumber = digits > 0
-                && digits <= MOST_DIGITS
-                && word.chars().skip(from).allMatch(letter -> letter >= '0' && letter <= '9');
+        boolean isNumber = digits > 0 && digits <= MOST_DIGITS;
+        for (int i = from; isNumber && i < word.length(); i++) {
+            isNumber = word.charAt(i) >= '0' && word.charAt(i) <= '9';
+        }
         return isNumber ? Long.parseLong(word.substring(from)) : 0;
     }
 

@@ -30,13 +30,13 @@ public final class MemberIndex {
     private int[] slots = {};
     private long inOrderVersion = -1;
     private int found;
-    private long digests;
+    private long updates;
 
     // by slot
     private @Nullable Member[] bySlot = {};
     private int[] addressHashes = {};
     private boolean[] ordinary = {};
-    private long[] mentionedIn = {};
+    private boolean[] mentioned = {};
 
     public MemberIndex(ClusterState cluster) {
         this.cluster = cluster;
@@ -51,14 +51,14 @@ public final class MemberIndex {
         bySlot[slot] = member;
         addressHashes[slot] = member.identity().gossipAddress().hashCode();
         ordinary[slot] = false;
-        mentionedIn[slot] = 0;
+        mentioned[slot] = false;
     }
 
     private void makeRoom(int length) {
         bySlot = Arrays.copyOf(bySlot, length);
         addressHashes = Arrays.copyOf(addressHashes, length);
         ordinary = Arrays.copyOf(ordinary, length);
-        mentionedIn = Arrays.copyOf(mentionedIn, length);
+        mentioned = Arrays.copyOf(mentioned, length);
     }
 
     public void remove(Member member) {
@@ -179,22 +179,28 @@ public final class MemberIndex {
     /** To be called after each transition of a member, whether or not {@link Member#isOrdinary} can have changed by it. */
     public void update(Member member) {
         ordinary[member.slot()] = member.isOrdinary();
+        updates++;
+    }
+
+    /** Grows with each {@link #update}. */
+    public long updates() {
+        return updates;
     }
 
     /** From now on the members are mentioned by another digest. */
     public void digestBegins() {
-        digests++;
+        Arrays.fill(mentioned, false);
     }
 
     /** Takes note that the digest mentions a member; returns whether it did not before: an identity counts once. */
     public boolean mention(int slot) {
-        boolean first = mentionedIn[slot] != digests;
-        mentionedIn[slot] = digests;
+        boolean first = !mentioned[slot];
+        mentioned[slot] = true;
         return first;
     }
 
     /** Whether the last digest mentions a member. */
     public boolean isMentioned(Member member) {
-        return mentionedIn[member.slot()] == digests;
+        return mentioned[member.slot()];
     }
 }

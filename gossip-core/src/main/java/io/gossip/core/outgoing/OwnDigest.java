@@ -43,12 +43,17 @@ public final class OwnDigest {
     private static final int WARN_PERCENT = 70;
     private static final int CALM_PERCENT = 60;
 
+    /** An image of less is quickly laid out again, and not kept for the rare first contact. */
+    private static final int WORTH_KEEPING_BYTES = 16 * 1024;
+
+    private static final NodeStates NOBODY = NodeStates.copyOf(List.of());
+
     private final Members members;
     private final Effects effects;
     private final Counters counters;
     private final DigestSelection selection;
-    private final DigestImage image = new DigestImage();
-    private NodeStates laidOut = NodeStates.copyOf(List.of());
+    private DigestImage image = new DigestImage();
+    private NodeStates laidOut = NOBODY;
     private long laidOutVersion = -1;
     /** By version: how many members the last digest named that had a whole datagram and yet no room for all; absent while there is. */
     private final Map<ProtocolVersion, Integer> partEntries = new EnumMap<>(ProtocolVersion.class);
@@ -81,6 +86,22 @@ public final class OwnDigest {
             boolean answering,
             List<Member> speakers) {
         layOut();
+        boolean fits = writeLaidOut(writer, version, maxBytes, reserveBytes, answering, speakers);
+        if (image.plainBytes() < WORTH_KEEPING_BYTES && !isNeeded.getAsBoolean()) {
+            image = new DigestImage();
+            laidOut = NOBODY;
+            laidOutVersion = -1;
+        }
+        return fits;
+    }
+
+    private boolean writeLaidOut(
+            DatagramWriter writer,
+            ProtocolVersion version,
+            int maxBytes,
+            int reserveBytes,
+            boolean answering,
+            List<Member> speakers) {
         wasPart = false;
         boolean roomy = maxBytes == members.config().maxDatagramBytes();
         int beyondMax = members.config().maxDatagramBytes() - maxBytes;

@@ -16,10 +16,10 @@ import java.util.random.RandomGenerator;
  * <p>One pass over the digest and one over the numbers of all node states; only members that the peer knows less of are looked
  * at themselves, are sorted or cost an object.
  *
- * <p><b>Threads:</b> confined; keeps its working arrays between calls.
+ * <p><b>Threads:</b> confined; keeps its working lists between calls.
  */
 public final class DeltaBuilder {
-    private final PeerKnowledge knowledge = new PeerKnowledge();
+
     private final StaleNodes staleNodes = new StaleNodes();
     private final List<NodeDelta> filled = new ArrayList<>();
     private boolean wasCut;
@@ -92,7 +92,7 @@ public final class DeltaBuilder {
         if (PeerKnowledge.lacksNothing(nodes, peer)) {
             return;
         }
-        knowledge.read(nodes, peer);
+        PeerKnowledge knowledge = new PeerKnowledge(nodes, peer);
         for (int at = 0; at < nodes.size(); at++) {
             if (knowledge.lacksSomething(at, nodes)) {
                 offer(nodes.get(at), knowledge.fromVersion(at, nodes), policy, random);
@@ -136,6 +136,8 @@ public final class DeltaBuilder {
     }
 
     private Delta end() {
-        return filled.isEmpty() ? Delta.EMPTY : new Delta(filled);
+        Delta delta = filled.isEmpty() ? Delta.EMPTY : new Delta(filled);
+        filled.clear();
+        return delta;
     }
 }

@@ -3,7 +3,6 @@ package io.gossip.core.reconcile;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeStates;
-import java.util.Arrays;
 
 /**
  * What a digest says of each of our node states, by position in identity order. Both sides are sorted as a rule, so
@@ -11,8 +10,8 @@ import java.util.Arrays;
  * identity nothing but that it is the one we keep.
  */
 final class PeerKnowledge {
-    private long[] lastGcVersions = new long[0];
-    private long[] maxVersions = new long[0];
+    private final long[] lastGcVersions;
+    private final long[] maxVersions;
 
     /**
      * Whether the digest names exactly our members, in order, and lacks nothing. So it is most of the time, and this is found
@@ -31,8 +30,9 @@ final class PeerKnowledge {
         return true;
     }
 
-    void read(NodeStates nodes, Digest digest) {
-        clear(nodes.size());
+    PeerKnowledge(NodeStates nodes, Digest digest) {
+        lastGcVersions = new long[nodes.size()];
+        maxVersions = new long[nodes.size()];
         int next = 0;
         for (int i = 0; i < digest.size(); i++) {
             NodeIdentity named = digest.identity(i);
@@ -44,16 +44,6 @@ final class PeerKnowledge {
             } else {
                 next = -at - 1;
             }
-        }
-    }
-
-    private void clear(int size) {
-        if (maxVersions.length < size) {
-            lastGcVersions = new long[size];
-            maxVersions = new long[size];
-        } else {
-            Arrays.fill(lastGcVersions, 0, size, 0);
-            Arrays.fill(maxVersions, 0, size, 0);
         }
     }
 

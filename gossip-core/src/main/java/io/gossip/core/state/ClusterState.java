@@ -224,4 +224,9 @@ public final class ClusterState {
         });
         return collected;
     }
+
+    /** {@return a number that grows whenever the max version of a node state changes} */
+    public long maxVersionChanges() {
+        return tables.numbers().maxVersionChanges();
+    }
 }

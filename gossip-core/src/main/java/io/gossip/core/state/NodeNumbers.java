@@ -15,6 +15,7 @@ final class NodeNumbers {
     private static final int WIDTH = 3;
 
     private long[] rows = new long[WIDTH];
+    private long maxVersionChanges;
 
     /** A table with a row of zeros at 0. */
     NodeNumbers() {}
@@ -57,5 +58,10 @@ final class NodeNumbers {
 
     void maxVersion(int row, long value) {
         rows[row * WIDTH + MAX_VERSION] = value;
+        maxVersionChanges++;
+    }
+
+    long maxVersionChanges() {
+        return maxVersionChanges;
     }
 }

@@ -65,15 +65,10 @@ public final class BelievedHeartbeats {
     private static final int WEAK_HEARSAY = 1;
     private static final int PATIENCE = 8;
 
-    /** Assumed of a member that was not heard rise yet; members raise theirs by about ten in a round. */
-    private static final int FIRST_USUAL_RISE = 16;
-
-    /** The last rise moves the usual one by an eighth; one rise counts for this many usual ones at most. */
-    private static final float RISES_REMEMBERED = 8;
-
-    private static final float MOST_LEARNT = 4;
+    private final UsualRises usualRises = new UsualRises();
 
     private float hearsayPhi;
+    private int hearsayGaps; // the same, rounded down
 
     // by slot
     private long[] believed = {};
@@ -82,7 +77,7 @@ public final class BelievedHeartbeats {
     private long[] riseNanos = {};
     private boolean[] leapt = {};
     private int[] perSecond = {};
-    private float[] usualRise = {};
+
     private @Nullable Doubts[] doubts = {};
 
     /** What speaks against the believed heartbeat. Nothing does, as a rule: so it is made when something does. */
@@ -145,12 +140,13 @@ public final class BelievedHeartbeats {
 
     /** Half of the phi above which a member counts as dead makes hearsay count against the believed heartbeat. */
     public BelievedHeartbeats(double phiThreshold) {
-        this.hearsayPhi = (float) (phiThreshold / 2);
+        reconfigure(phiThreshold);
     }
 
     /** Judges by another threshold from now on; what was heard is kept. */
     public void reconfigure(double phiThreshold) {
         hearsayPhi = (float) (phiThreshold / 2);
+        hearsayGaps = (int) hearsayPhi;
     }
 
     /** The heartbeat to believe; 0 for none yet. */
@@ -171,7 +167,7 @@ public final class BelievedHeartbeats {
         timed[member] = false;
         leapt[member] = true;
         perSecond[member] = (int) ALLOWANCE;
-        usualRise[member] = FIRST_USUAL_RISE;
+        usualRises.start(member);
         doubts[member] = null;
     }
 
@@ -182,7 +178,7 @@ public final class BelievedHeartbeats {
         riseNanos = Arrays.copyOf(riseNanos, slots);
         leapt = Arrays.copyOf(leapt, slots);
         perSecond = Arrays.copyOf(perSecond, slots);
-        usualRise = Arrays.copyOf(usualRise, slots);
+
         doubts = Arrays.copyOf(doubts, slots);
     }
 
@@ -194,16 +190,9 @@ public final class BelievedHeartbeats {
         return heartbeat == believed[member] && timed[member];
     }
 
-    /**
-     * Whether {@link #observe} could make anything of a heartbeat by hearsay: 1 if it is greater, or the member is silent, else 0. A number,
-     * so that those who sift many need no branch, which no processor would foresee.
-     */
-    public int mayMatter(int member, long heartbeat, double phi) {
-        long lag = believed[member] - heartbeat;
-        // Numbers with the highest bit set are left to observe().
-        return timed[member] && !isSilent(phi, hearsayPhi)
-                ? (int) ((lag | heartbeat | believed[member]) >>> (Long.SIZE - 1))
-                : 1;
+    /** Whether {@link #observe} could make anything of a heartbeat by hearsay: it is greater, or the member is silent. */
+    public boolean mayMatter(int member, long heartbeat, double phi) {
+        return !timed[member] || isSilent(phi, hearsayPhi) || isAbove(heartbeat, believed[member]);
     }
 
     /**
@@ -253,17 +242,31 @@ public final class BelievedHeartbeats {
         return rise(member, heartbeat, phi, nowNanos);
     }
 
-    /** Whether {@link #observe} would believe a heartbeat from anybody: a little greater, and nothing is in doubt. */
+    /** Whether {@link #observe} would believe a heartbeat from anybody, whatever phi is: greater, no leap, and nothing is in doubt. */
     public boolean isPlainRise(int member, long heartbeat) {
         long before = believed[member];
-        return before > 0 && heartbeat > before && heartbeat - before <= ALLOWANCE && doubts[member] == null;
+        return before > 0
+                && heartbeat > before
+                && heartbeat - before <= ALLOWANCE
+                && doubts[member] == null
+                && usualRises.isWithin(member, heartbeat - before, hearsayGaps);
     }
 
-    /** Believes a greater heartbeat. */
-    public Verdict rise(int member, long heartbeat, double phi, long nowNanos) {
+    /** Believes a {@linkplain #isPlainRise plain rise} of each of the first {@code count} members. */
+    public void risePlainly(int[] members, long[] heartbeats, int count, long nowNanos) {
+        for (int i = 0; i < count; i++) {
+            usualRises.learn(members[i], heartbeats[i] - believed[members[i]]);
+        }
+        for (int i = 0; i < count; i++) {
+            leapt[members[i]] = false;
+            advance(members[i], heartbeats[i], nowNanos);
+        }
+    }
+
+    private Verdict rise(int member, long heartbeat, double phi, long nowNanos) {
         long rise = heartbeat - believed[member];
-        leapt[member] = isLeap(rise, usualRise[member], phi, hearsayPhi);
-        learnUsualRise(member, rise);
+        leapt[member] = isLeap(rise, usualRises.of(member), phi, hearsayPhi);
+        usualRises.learn(member, rise);
         return believe(member, heartbeat, nowNanos, Verdict.RISE);
     }
 
@@ -313,18 +316,8 @@ public final class BelievedHeartbeats {
         return rise < 0 || rise > usualRise * (gaps + hearsayPhi);
     }
 
-    // No single rise counts for many usual ones, so that a lie does not make the next one look usual.
-    private void learnUsualRise(int member, long rise) {
-        float most = MOST_LEARNT * usualRise[member];
-        float learnt = rise < 0 || rise > most ? most : (float) rise;
-        // Never below 1, as no rise is.
-        usualRise[member] += (learnt - usualRise[member]) / RISES_REMEMBERED;
-    }
-
     private Verdict believe(int member, long heartbeat, long nowNanos, Verdict verdict) {
-        floor[member] = believed[member];
-        believed[member] = heartbeat;
-        startClock(member, nowNanos);
+        advance(member, heartbeat, nowNanos);
         if (doubts[member] != null) {
             long disowned = disowned(member);
             doubtAnew(member, isAbove(disowned, heartbeat) ? disowned : 0);
@@ -332,12 +325,18 @@ public final class BelievedHeartbeats {
         return verdict;
     }
 
+    private void advance(int member, long heartbeat, long nowNanos) {
+        floor[member] = believed[member];
+        believed[member] = heartbeat;
+        startClock(member, nowNanos);
+    }
+
     private void refute(int member, long heartbeat, long nowNanos) {
         doubtAnew(member, believed[member]);
         believed[member] = heartbeat;
         floor[member] = heartbeat;
         perSecond[member] = (int) ALLOWANCE;
-        usualRise[member] = FIRST_USUAL_RISE;
+        usualRises.start(member);
         startClock(member, nowNanos);
     }
 

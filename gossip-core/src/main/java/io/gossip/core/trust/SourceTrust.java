@@ -37,7 +37,7 @@ public final class SourceTrust {
 
         Standing plus(int moreLive, int moreEverLive) {
             Standing sum = new Standing(live + moreLive, everLive + moreEverLive);
-            return sum.equals(MEMBER) ? MEMBER : sum.equals(ACQUAINTANCE) ? ACQUAINTANCE : sum;
+            return sum.everLive != 1 ? sum : sum.live == 1 ? MEMBER : sum.live == 0 ? ACQUAINTANCE : sum;
         }
     }
 

@@ -17,6 +17,8 @@ import java.util.Arrays;
  * here and there, so they take it for alive for longer. More than twice gains nothing. The price: a lie that is kept
  * alive by ever greater ones gets ahead by as many beats as the member makes meanwhile.
  *
+ * <p>Not asked where senders are authenticated: there is neither a forger nor a reference peer, and what is believed is told.
+ *
  * <p>Members are named by their slots, as in {@link BelievedHeartbeats}.
  */
 public final class ToldHeartbeats {
@@ -32,7 +34,7 @@ public final class ToldHeartbeats {
 
     // by slot
     private long[] heartbeat = {};
-    private int[] room = {};
+    private byte[] room = {}; // what is left of a step
     private long[] roomNanos = {};
     private boolean[] timed = {};
 
@@ -91,14 +93,22 @@ public final class ToldHeartbeats {
     public void hearsay(int member, long believed, int usualPerSecond, long nowNanos) {
         int pace = perSecond[member] == 0 ? usualPerSecond : perSecond[member];
         long grown = timed[member] ? grown(HEADROOM * (long) pace, nowNanos - roomNanos[member]) : 0;
-        long most = Math.min(room[member], STEP) + grown;
-        int roomNow = (int) Math.max(1, Math.min(Integer.MAX_VALUE, most));
+        long roomNow = Math.max(1, room[member] + grown);
         long gap = believed - heartbeat[member];
-        long step = Long.compareUnsigned(gap, roomNow) <= 0 ? gap : roomNow;
+        long step = gap >= 0 && gap <= roomNow ? gap : roomNow;
         heartbeat[member] += step;
-        room[member] = roomNow - (int) step;
+        room[member] = (byte) Math.min(roomNow - step, STEP);
         roomNanos[member] = nowNanos;
         timed[member] = true;
+    }
+
+    /** The same of the first {@code count} of some members; replaces what is believed of each by what to tell. */
+    public void hearsay(int[] members, long[] heartbeats, int count, int usualPerSecond, long nowNanos) {
+        for (int i = 0; i < count; i++) {
+            int member = members[i];
+            hearsay(member, heartbeats[i], usualPerSecond, nowNanos);
+            heartbeats[i] = heartbeat[member];
+        }
     }
 
     private static long grown(long perSecond, long elapsedNanos) {

@@ -16,25 +16,23 @@ final class BlockStreamReader {
     private static final int KEPT_BYTES = 512 * 1024;
     private static final int KEPT_BLOCKS = 256;
 
-    private final int maxStreamBytes;
     private final ByteCursor content = new ByteCursor(this::datagramOffset);
     private byte[] buffer = new byte[0];
+    private int maxStreamBytes;
     private int length;
     private int[] blocks = new int[8]; // per block: start of its content, its offset in the datagram
     private int blockCount;
     private int endOffset;
 
-    BlockStreamReader(int maxStreamBytes) {
-        this.maxStreamBytes = maxStreamBytes;
-    }
-
     /**
      * Reads the stream at the cursor and leaves the cursor behind its end byte.
      *
+     * @param mostBytes the content limit
      * @return the content, valid until the next call
      */
-    ByteCursor read(ByteCursor datagram, ReadObserver observer) throws MalformedException {
+    ByteCursor read(ByteCursor datagram, int mostBytes, ReadObserver observer) throws MalformedException {
         forget();
+        maxStreamBytes = mostBytes;
         while (true) {
             int offset = datagram.position();
             int type = datagram.u8("the block type");

@@ -25,7 +25,7 @@ public final class DatagramDissector {
      * @throws IllegalArgumentException if the limit is negative or close to 2^31
      */
     public DatagramDissector(int maxStreamBytes) {
-        this.reader = new MessageReader(maxStreamBytes, new IdentityTable());
+        this.reader = new MessageReader(maxStreamBytes, new IdentityTable(), false);
     }
 
     /**

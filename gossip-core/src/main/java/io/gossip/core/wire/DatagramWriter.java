@@ -19,15 +19,24 @@ import java.util.Arrays;
  * <p><b>Threads:</b> confined.
  */
 public final class DatagramWriter {
-    private static final ThreadLocal<byte[]> BUFFER_OF_THREAD =
-            ThreadLocal.withInitial(() -> new byte[WireNumbers.MAX_DATAGRAM_BYTES + BlockStreamWriter.SLACK_BYTES]);
+    private static final ThreadLocal<Scratch> OF_THREAD =
+            ThreadLocal.withInitial(() -> new Scratch(WireNumbers.MAX_DATAGRAM_BYTES));
+
+    /** What is needed from the beginning of a message to its end, and no longer. */
+    private static final class Scratch {
+        final byte[] buffer;
+        final BlockStreamWriter streams = new BlockStreamWriter();
+        final OpWriter ops = new OpWriter();
+        final DeltaStream delta = new DeltaStream(streams);
+
+        Scratch(int datagramBytes) {
+            buffer = new byte[datagramBytes + BlockStreamWriter.SLACK_BYTES];
+        }
+    }
 
     private final int maxDatagramBytes;
     private final boolean borrows;
-    private byte[] buffer;
-    private final BlockStreamWriter streams = new BlockStreamWriter();
-    private final OpWriter ops = new OpWriter();
-    private final DeltaStream delta = new DeltaStream(streams);
+    private Scratch scratch;
     private ProtocolVersion version = ProtocolVersion.V0;
     private int length;
     private int digestBytes;
@@ -59,7 +68,7 @@ public final class DatagramWriter {
         }
         this.maxDatagramBytes = maxDatagramBytes;
         this.borrows = borrows;
-        this.buffer = new byte[borrows ? 0 : maxDatagramBytes + BlockStreamWriter.SLACK_BYTES];
+        this.scratch = borrows ? OF_THREAD.get() : new Scratch(maxDatagramBytes);
     }
 
     /**
@@ -70,12 +79,12 @@ public final class DatagramWriter {
      */
     public void begin(ProtocolVersion version, MessageType type) {
         if (borrows) {
-            buffer = BUFFER_OF_THREAD.get();
+            scratch = OF_THREAD.get();
         }
         this.version = version;
-        WireNumbers.putU16(buffer, 0, WireNumbers.MAGIC);
-        buffer[2] = (byte) version.code();
-        buffer[3] = (byte) type.code();
+        WireNumbers.putU16(scratch.buffer, 0, WireNumbers.MAGIC);
+        scratch.buffer[2] = (byte) version.code();
+        scratch.buffer[3] = (byte) type.code();
         length = WireNumbers.HEADER_BYTES;
         digestBytes = 0;
     }
@@ -90,8 +99,9 @@ public final class DatagramWriter {
         int limit = maxDatagramBytes - reserveBytes;
         int end = switch (version) {
             case V0 -> plainDigest(image, limit);
-            case V1 -> streams.writeDigest(image.bytes(), image.plainBytes(), buffer, length, limit);
-            case V2 -> limit < length ? -1 : new CompactDigestWriter(buffer).write(image.toDigest(), length, limit);
+            case V1 -> scratch.streams.writeDigest(image.bytes(), image.plainBytes(), scratch.buffer, length, limit);
+            case V2 ->
+                limit < length ? -1 : new CompactDigestWriter(scratch.buffer).write(image.toDigest(), length, limit);
         };
         return digestEnds(end);
     }
@@ -103,7 +113,7 @@ public final class DatagramWriter {
      * @return whether it fits; if not, the writer is as before
      */
     public boolean compactDigest(Digest digest) {
-        return digestEnds(new CompactDigestWriter(buffer).write(digest, length, maxDatagramBytes));
+        return digestEnds(new CompactDigestWriter(scratch.buffer).write(digest, length, maxDatagramBytes));
     }
 
     private boolean digestEnds(int end) {
@@ -130,7 +140,7 @@ public final class DatagramWriter {
             throw new IllegalArgumentException(
                     "a cluster id of " + bytes + " bytes does not fit the " + remaining() + " bytes left");
         }
-        length = OpWriter.string(clusterId, bytes, buffer, length);
+        length = OpWriter.string(clusterId, bytes, scratch.buffer, length);
     }
 
     /**
@@ -140,13 +150,13 @@ public final class DatagramWriter {
      * @return takes what fits, valid until {@link #endDelta}
      */
     public ByteBudget beginDelta(int maxBytes) {
-        delta.begin(buffer, length, Math.min(maxBytes, remaining()));
-        return delta;
+        scratch.delta.begin(scratch.buffer, length, Math.min(maxBytes, remaining()));
+        return scratch.delta;
     }
 
     /** Ends the delta that was begun. At least one byte must have been left for it. */
     public void endDelta() {
-        length = delta.finish();
+        length = scratch.delta.finish();
     }
 
     /**
@@ -156,8 +166,9 @@ public final class DatagramWriter {
      * @throws IllegalArgumentException if it does not fit or holds text that cannot be written; the writer is as before
      */
     public void delta(Delta delta) {
-        ops.write(delta);
-        int end = streams.write(ops.bytes(), ops.length(), buffer, length, maxDatagramBytes);
+        scratch.ops.write(delta);
+        int end = scratch.streams.write(
+                scratch.ops.bytes(), scratch.ops.length(), scratch.buffer, length, maxDatagramBytes);
         if (end < 0) {
             throw new IllegalArgumentException(
                     "the delta does not fit the " + remaining() + " bytes left of a datagram of " + maxDatagramBytes);
@@ -172,7 +183,7 @@ public final class DatagramWriter {
 
     /** {@return the message, a fresh array of exactly its length} */
     public byte[] finish() {
-        return Arrays.copyOf(buffer, length);
+        return Arrays.copyOf(scratch.buffer, length);
     }
 
     private int remaining() {
@@ -182,8 +193,8 @@ public final class DatagramWriter {
     private int plainDigest(DigestImage image, int limit) {
         long end = (long) length + Short.BYTES + image.plainBytes();
         if (end > limit) return BlockStreamWriter.DOES_NOT_FIT;
-        WireNumbers.putU16(buffer, length, image.size());
-        System.arraycopy(image.bytes(), 0, buffer, length + Short.BYTES, image.plainBytes());
+        WireNumbers.putU16(scratch.buffer, length, image.size());
+        System.arraycopy(image.bytes(), 0, scratch.buffer, length + Short.BYTES, image.plainBytes());
         return (int) end;
     }
 }

@@ -22,11 +22,6 @@ public final class IdentityTable {
 
     private NodeIdentity[] entries = new NodeIdentity[0];
 
-    // The wire forms one behind the other, so that trying the next entry reads on where the last one ended: form i lies
-    // from ends[i] to ends[i + 1].
-    private byte[] forms = new byte[0];
-    private int[] ends = new int[1];
-
     private int[] slots = new int[1]; // 1 + index of an entry, 0 where empty; linear probing
     private int mask;
     private int next;
@@ -42,7 +37,7 @@ public final class IdentityTable {
      */
     public void replaceAll(List<NodeIdentity> sorted) {
         entries = sorted.toArray(NodeIdentity[]::new);
-        layOut();
+
         int capacity = Integer.highestOneBit(Math.max(1, entries.length)) * 4;
         slots = new int[capacity];
         mask = capacity - 1;
@@ -66,8 +61,8 @@ public final class IdentityTable {
         if (next == entries.length) {
             return 0;
         }
-        int length = ends[next + 1] - ends[next];
-        if (length > limit - from || !Arrays.equals(forms, ends[next], ends[next + 1], bytes, from, from + length)) {
+        int length = entries[next].wireLength();
+        if (length > limit - from || !entries[next].hasWireForm(bytes, from, from + length)) {
             return 0;
         }
         hit(next);
@@ -105,17 +100,6 @@ public final class IdentityTable {
     /** {@return the number of identities known} */
     public int size() {
         return entries.length;
-    }
-
-    private void layOut() {
-        ends = new int[entries.length + 1];
-        for (int i = 0; i < entries.length; i++) {
-            ends[i + 1] = Math.addExact(ends[i], entries[i].wireLength());
-        }
-        forms = new byte[ends[entries.length]];
-        for (int i = 0; i < entries.length; i++) {
-            entries[i].writeTo(forms, ends[i]);
-        }
     }
 
     private NodeIdentity hit(int index) {

@@ -38,7 +38,19 @@ public final class MessageCodec {
      * @throws IllegalArgumentException if the limit is negative or close to 2^31
      */
     public MessageCodec(int maxStreamBytes, IdentityTable known) {
-        this.reader = new MessageReader(maxStreamBytes, known);
+        this(new MessageReader(maxStreamBytes, known, false));
+    }
+
+    private MessageCodec(MessageReader reader) {
+        this.reader = reader;
+    }
+
+    /**
+     * A codec that decodes into the same buffers as all others of its kind on the calling thread. So a digest that was {@linkplain
+     * #decodeInPassing decoded in passing} is valid until any of them decodes there again. Else as {@link #MessageCodec(int, IdentityTable)}.
+     */
+    public static MessageCodec borrowing(int maxStreamBytes, IdentityTable known) {
+        return new MessageCodec(new MessageReader(maxStreamBytes, known, true));
     }
 
     /**

@@ -14,19 +14,33 @@ final class MessageReader {
     /** Bytes of a digest entry with a node id of usual length; a guess for the first allocation. */
     private static final int USUAL_ENTRY_BYTES = 56;
 
+    /** How a sealed datagram begins: 5e a1. */
+    private static final int SEALED = 0xa15e;
+
+    private static final ThreadLocal<Scratch> OF_THREAD = ThreadLocal.withInitial(Scratch::new);
+
+    /** What grows with the messages, and is needed no longer than until the next one. */
+    private static final class Scratch {
+        final BlockStreamReader streams = new BlockStreamReader();
+        final Digest.Builder entries = new Digest.Builder(0);
+    }
+
+    private final int maxStreamBytes;
     private final IdentityTable known;
-    private final BlockStreamReader streams;
+    private final boolean borrows;
     private final ByteCursor datagram = new ByteCursor(position -> position);
-    private final Digest.Builder reused = new Digest.Builder(0);
+    private Scratch scratch = new Scratch();
     private boolean inPassing;
 
-    MessageReader(int maxStreamBytes, IdentityTable known) {
+    /** One that {@code borrows} has its buffers in common with all others that do on the thread where it reads. */
+    MessageReader(int maxStreamBytes, IdentityTable known, boolean borrows) {
         if (maxStreamBytes < 0 || maxStreamBytes > Integer.MAX_VALUE - 2 * WireNumbers.MAX_BLOCK_BYTES) {
             throw new IllegalArgumentException(
                     "maxStreamBytes must be between 0 and 2147352577, was " + maxStreamBytes);
         }
         this.known = known;
-        this.streams = new BlockStreamReader(maxStreamBytes);
+        this.maxStreamBytes = maxStreamBytes;
+        this.borrows = borrows;
     }
 
     /** The digest is valid until the next message is read. */
@@ -40,12 +54,21 @@ final class MessageReader {
     }
 
     Envelope read(byte[] bytes, ReadObserver observer) throws MalformedException {
+        if (borrows) {
+            scratch = OF_THREAD.get();
+        }
         datagram.reset(bytes, 0, bytes.length);
         if (bytes.length < WireNumbers.HEADER_BYTES) {
             throw datagram.malformed(DecodeError.SHORT_HEADER, 0, "a header has 4 bytes, got " + bytes.length);
         }
-        if (datagram.u16("magic") != WireNumbers.MAGIC) {
-            throw datagram.malformed(DecodeError.BAD_MAGIC, 0, "does not begin with 53 b0");
+        int magic = datagram.u16("magic");
+        if (magic != WireNumbers.MAGIC) {
+            throw datagram.malformed(
+                    DecodeError.BAD_MAGIC,
+                    0,
+                    magic == SEALED
+                            ? "is sealed, only a member with the secret can read it"
+                            : "does not begin with 53 b0");
         }
         ProtocolVersion version = version(datagram.u8("version"));
         Message message = message(version, type(datagram.u8("type")), observer);
@@ -95,7 +118,7 @@ final class MessageReader {
     private Digest digest(ProtocolVersion version, ReadObserver observer) throws MalformedException {
         return switch (version) {
             case V0 -> countedDigest();
-            case V1 -> streamedDigest(streams.read(datagram, observer));
+            case V1 -> streamedDigest(scratch.streams.read(datagram, maxStreamBytes, observer));
             case V2 -> new CompactDigestReader(datagram, known).read(builder(0));
         };
     }
@@ -125,8 +148,8 @@ final class MessageReader {
         if (!inPassing) {
             return new Digest.Builder(expectedEntries);
         }
-        reused.restart();
-        return reused;
+        scratch.entries.restart();
+        return scratch.entries;
     }
 
     static void addEntry(ByteCursor source, IdentityTable known, Digest.Builder entries) throws MalformedException {
@@ -137,7 +160,7 @@ final class MessageReader {
     }
 
     private Delta delta(ReadObserver observer) throws MalformedException {
-        ByteCursor content = streams.read(datagram, observer);
+        ByteCursor content = scratch.streams.read(datagram, maxStreamBytes, observer);
         if (content.remaining() == 0) {
             return Delta.EMPTY;
         }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
@@ -69,6 +70,27 @@ class StrangersTest {
         cluster.outsider(9).syn(node, entry(new NodeIdentity("named", 1, VirtualCluster.address(77)), 5));
 
         assertThat(idsListedBy(node)).containsExactly("a", "named");
+    }
+
+    @Test
+    void hearsayIsToldAsItIsBelievedOnlyWhileDatagramsAreAuthenticated() {
+        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.authenticated(true), 9);
+        NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
+        seed.syn(node, entry(named, 5));
+        seed.syn(node, entry(named, 505));
+        assertThat(toldOf(named, seed)).isEqualTo(505);
+
+        node.reconfigure(b -> b.authenticated(false));
+        seed.syn(node, entry(named, 1_005));
+
+        assertThat(toldOf(named, seed)).isEqualTo(505 + 16);
+    }
+
+    private static long toldOf(NodeIdentity member, VirtualCluster.Outsider asker) {
+        Digest told = asker.last(Message.SynAck.class).digest();
+        assertThat(told.identity(1)).isEqualTo(member);
+        return told.heartbeat(1);
     }
 
     @Test

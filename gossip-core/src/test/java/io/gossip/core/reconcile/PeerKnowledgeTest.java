@@ -22,13 +22,13 @@ class PeerKnowledgeTest {
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
     void theShortLookAgreesWithTheLongOne(long randomSeed) {
         Random random = new Random(randomSeed);
-        PeerKnowledge knowledge = new PeerKnowledge();
+
         int nothing = 0;
         for (int run = 0; run < 5_000; run++) {
             NodeStates nodes = members(random);
             List<NodeDigest> entries = entries(nodes, random);
             Digest digest = Digest.of(entries);
-            knowledge.read(nodes, digest);
+            PeerKnowledge knowledge = new PeerKnowledge(nodes, digest);
             boolean lacking = false;
             for (int at = 0; at < nodes.size(); at++) {
                 lacking |= knowledge.lacksSomething(at, nodes);

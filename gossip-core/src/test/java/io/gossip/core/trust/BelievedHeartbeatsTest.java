@@ -13,7 +13,9 @@ import static io.gossip.core.trust.WatchedMember.MEMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.trust.BelievedHeartbeats.Verdict;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The rules one by one; how they work together stands in {@link BelievedHeartbeatsScenarioTest}. */
@@ -264,5 +266,33 @@ class BelievedHeartbeatsTest {
 
     private Verdict ownVoice(long heartbeat, double phi) {
         return ledger.observe(MEMBER, heartbeat, true, phi, nowNanos);
+    }
+
+    @Test
+    void aPlainRiseLeavesTheSameAsOneThatIsWeighed() {
+        RandomGenerator random = new SplittableRandom(7);
+        BelievedHeartbeats weighed = new BelievedHeartbeats(8);
+        BelievedHeartbeats quick = new BelievedHeartbeats(8);
+        int plain = 0;
+        for (long step = 0; step < 20_000; step++) {
+            if (step % 50 == 0) {
+                weighed.start(0, 10_000);
+                quick.start(0, 10_000);
+            }
+            long heartbeat = weighed.believed(0) + random.nextInt(-20, random.nextInt(8) == 0 ? 3_000 : 40);
+            boolean ownVoice = random.nextInt(5) == 0;
+            double phi = random.nextDouble(6);
+            long nowNanos = TimeUnit.MILLISECONDS.toNanos(300 * step);
+            Verdict expected = weighed.observe(0, heartbeat, ownVoice, phi, nowNanos);
+            if (quick.isPlainRise(0, heartbeat)) {
+                plain++;
+                quick.risePlainly(new int[] {0}, new long[] {heartbeat}, 1, nowNanos);
+                assertThat(expected).isEqualTo(RISE);
+            } else {
+                assertThat(quick.observe(0, heartbeat, ownVoice, phi, nowNanos)).isEqualTo(expected);
+            }
+            assertThat(quick.believed(0)).isEqualTo(weighed.believed(0));
+        }
+        assertThat(plain).isGreaterThan(5_000);
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /** The buckets of protocol version 2, made of what a modelled member knows. */
 final class ModelBuckets {
-    private static final int BUCKET_MEMBERS = 48;
+    private static final int BUCKET_MEMBERS = Bucket.MOST_MEMBERS;
 
     private final Model model;
     private final long[] fingerprints;

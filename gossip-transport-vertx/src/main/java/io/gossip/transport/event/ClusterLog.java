@@ -33,7 +33,7 @@ public final class ClusterLog {
     private final Logger logger;
     private final NodeIdentity self;
     private final LongSupplier nanoTime;
-    private final Set<NodeIdentity> beenLive = new HashSet<>();
+    private final Set<NodeIdentity> neverLive = new HashSet<>();
     private long minuteBeganNanos;
     private int changesThisMinute;
 
@@ -42,7 +42,6 @@ public final class ClusterLog {
         this.self = self;
         this.nanoTime = nanoTime;
         this.minuteBeganNanos = nanoTime.getAsLong();
-        beenLive.add(self);
     }
 
     public void started(String clusterId) {
@@ -71,9 +70,10 @@ public final class ClusterLog {
     private void changed(ClusterEvent event) {
         NodeIdentity member = event.identity();
         if (event instanceof ClusterEvent.MemberJoined) {
+            neverLive.add(member);
             tell(member, "is heard of");
         } else if (event instanceof ClusterEvent.MemberAlive) {
-            tell(member, beenLive.add(member) ? "joined, is alive" : "is alive again");
+            tell(member, neverLive.remove(member) ? "joined, is alive" : "is alive again");
         } else if (event instanceof ClusterEvent.MemberDead dead) {
             tell(
                     member,
@@ -85,23 +85,25 @@ public final class ClusterLog {
             tell(member, "left");
         } else if (event instanceof ClusterEvent.MemberRemoved) {
             tell(member, "removed");
-            beenLive.remove(member);
+            neverLive.remove(member);
         } else if (event instanceof ClusterEvent.KeysChanged keys) {
             if (keys.reset()) {
                 tell(member, "reset, its keys are taken over anew");
             }
-            tellKeys(
-                    member,
-                    keys.changes().stream()
-                            .filter(change -> !ReservedKeys.isSecret(change.key()))
-                            .toList());
+            if (logger.isLoggable(Level.DEBUG)) {
+                tellKeys(
+                        member,
+                        keys.changes().stream()
+                                .filter(change -> !ReservedKeys.isSecret(change.key()))
+                                .toList());
+            }
         } else {
             throw new AssertionError("unhandled event: " + event);
         }
     }
 
     private void tell(NodeIdentity member, String what) {
-        if (!beenLive.contains(member)) {
+        if (neverLive.contains(member)) {
             write(Level.DEBUG, member, what);
         } else if (isWithinLimit() || logger.isLoggable(Level.DEBUG)) {
             write(Level.INFO, member, what);
@@ -122,7 +124,7 @@ public final class ClusterLog {
     }
 
     private void tellKeys(NodeIdentity member, List<KeyChange> changes) {
-        if (!changes.isEmpty() && logger.isLoggable(Level.DEBUG)) {
+        if (!changes.isEmpty()) {
             String named = changes.stream()
                     .limit(KEYS_A_LINE)
                     .map(change -> verb(change.kind()) + " '" + change.key() + "'")

@@ -4,16 +4,18 @@ package io.gossip.transport.event;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Which other members may be running: those that are live, and new ones that are not yet judged. Confined. */
 public final class OtherMembers {
     private final NodeIdentity self;
-    private final Set<NodeIdentity> live = new HashSet<>();
-    private final Set<NodeIdentity> running = new HashSet<>();
+
+    /** Whether each is live. */
+    private final Map<NodeIdentity, Boolean> running = new HashMap<>();
 
     public OtherMembers(NodeIdentity self) {
         this.self = self;
@@ -26,22 +28,20 @@ public final class OtherMembers {
                 continue;
             }
             if (event instanceof ClusterEvent.MemberJoined) {
-                running.add(member);
+                running.putIfAbsent(member, false);
             } else if (event instanceof ClusterEvent.MemberAlive) {
-                running.add(member);
-                live.add(member);
+                running.put(member, true);
             } else {
                 running.remove(member);
-                live.remove(member);
             }
         }
     }
 
     public boolean noneIsLive() {
-        return live.isEmpty();
+        return !running.containsValue(true);
     }
 
     public Set<GossipAddress> addresses() {
-        return running.stream().map(NodeIdentity::gossipAddress).collect(Collectors.toSet());
+        return running.keySet().stream().map(NodeIdentity::gossipAddress).collect(Collectors.toSet());
     }
 }
