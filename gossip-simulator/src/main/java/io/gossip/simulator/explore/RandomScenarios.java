@@ -5,6 +5,7 @@ import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.law.LawBook;
 import io.gossip.simulator.scenario.Action;
 import io.gossip.simulator.scenario.Action.Attack;
+import io.gossip.simulator.scenario.EngineSettings;
 import io.gossip.simulator.scenario.Expectation;
 import io.gossip.simulator.scenario.MemberSet;
 import io.gossip.simulator.scenario.NetworkSettings.Change;
@@ -32,6 +33,7 @@ public final class RandomScenarios {
 
     private final RandomGenerator random;
     private final int members;
+    private final boolean maySeal;
     private final ScenarioBuilder builder;
     private Duration tombstoneGrace = Duration.ZERO;
     private boolean lies;
@@ -58,6 +60,7 @@ public final class RandomScenarios {
         if (ages.nextInt(12) == 0) {
             builder.at(Duration.ofSeconds(5), new Action.Hostile(Attack.ANSWER, 10, Duration.ofSeconds(10)));
         }
+        maySeal = ages.nextBoolean();
     }
 
     /**
@@ -77,7 +80,15 @@ public final class RandomScenarios {
             fault(Duration.ofMillis(random.nextInt(FAULT_MILLIS)));
         }
         peace();
-        return builder.build();
+        Scenario open = builder.build();
+        return maySeal && allHaveTheSecret(open) ? builder.sealed(true).build() : open;
+    }
+
+    private static boolean allHaveTheSecret(Scenario scenario) {
+        EngineSettings engine = scenario.engine();
+        return engine.older().equals(EngineSettings.DEFAULT.older())
+                && engine.rustLike().equals(EngineSettings.DEFAULT.rustLike())
+                && scenario.steps().stream().noneMatch(step -> step.action() instanceof Action.Hostile);
     }
 
     private void settings() {

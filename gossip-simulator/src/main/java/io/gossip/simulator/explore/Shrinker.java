@@ -98,6 +98,7 @@ final class Shrinker {
                 s -> s.toBuilder().protocol(ProtocolVersion.V0).build(),
                 s -> s.toBuilder().older(new MemberSet(List.of())).build(),
                 s -> s.toBuilder().rustLike(new MemberSet(List.of())).build(),
+                s -> s.toBuilder().sealed(false).build(),
                 s -> s.toBuilder().lifeLine(Duration.ZERO).build(),
                 s -> s.toBuilder().pushPause(Duration.ZERO).build(),
                 s -> s.toBuilder().limits(65_507, 10_000).build(),

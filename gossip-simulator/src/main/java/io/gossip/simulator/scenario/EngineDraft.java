@@ -21,6 +21,7 @@ final class EngineDraft {
     MemberSet older;
     MemberSet rustLike;
     Duration lifeLine;
+    boolean sealed;
 
     EngineDraft(EngineSettings from) {
         interval = from.interval();
@@ -37,6 +38,7 @@ final class EngineDraft {
         older = from.older();
         rustLike = from.rustLike();
         lifeLine = from.lifeLine();
+        sealed = from.sealed();
     }
 
     EngineSettings settings() {
@@ -54,6 +56,7 @@ final class EngineDraft {
                 pushPause,
                 older,
                 rustLike,
-                lifeLine);
+                lifeLine,
+                sealed);
     }
 }

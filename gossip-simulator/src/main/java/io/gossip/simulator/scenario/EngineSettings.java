@@ -27,6 +27,7 @@ import java.util.Locale;
  * @param older members of the first release, which push nothing
  * @param rustLike members that behave as the reference does, which judge by its rule besides
  * @param lifeLine how soon members know that a process has ended; zero: silence tells
+ * @param sealed whether members take every sender for one that knows their secret
  */
 public record EngineSettings(
         Duration interval,
@@ -42,7 +43,8 @@ public record EngineSettings(
         Duration pushPause,
         MemberSet older,
         MemberSet rustLike,
-        Duration lifeLine) {
+        Duration lifeLine,
+        boolean sealed) {
     /** The defaults of the product. */
     public static final EngineSettings DEFAULT = new EngineSettings(
             Duration.ofSeconds(1),
@@ -58,7 +60,8 @@ public record EngineSettings(
             Duration.ofMillis(20),
             new MemberSet(List.of()),
             new MemberSet(List.of()),
-            Duration.ZERO);
+            Duration.ZERO,
+            false);
 
     /**
      * Settings of which all members push news as they do by default.
@@ -99,7 +102,8 @@ public record EngineSettings(
                 DEFAULT.pushPause,
                 DEFAULT.older,
                 DEFAULT.rustLike,
-                DEFAULT.lifeLine);
+                DEFAULT.lifeLine,
+                DEFAULT.sealed);
     }
 
     /**
@@ -116,6 +120,7 @@ public record EngineSettings(
                 .fanout(fanout)
                 .pushPause(pushPause)
                 .quickStart(true)
+                .authenticated(sealed)
                 .detector(new DetectorSettings(
                         phiThreshold, 1_000, Duration.ofSeconds(10), initialInterval, detectorRule))
                 .tombstoneGrace(tombstoneGrace)

@@ -198,6 +198,12 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /** Whether members take every sender for one that knows their secret, attackers too: the rules for strangers are off. */
+    public ScenarioBuilder sealed(boolean value) {
+        engine.sealed = value;
+        return this;
+    }
+
     /** How the network behaves from the start. */
     public ScenarioBuilder network(NetworkSettings.Change change) {
         network = network.with(change);

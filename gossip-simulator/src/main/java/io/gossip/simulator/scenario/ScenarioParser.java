@@ -87,6 +87,7 @@ final class ScenarioParser {
             case "push-pause" -> builder.pushPause(words.duration());
             case "older" -> builder.older(words.members());
             case "rust-like" -> builder.rustLike(words.members());
+            case "sealed" -> builder.sealed(true);
             case "life-line" -> builder.lifeLine(words.duration());
             case "detector" -> builder.detector(words.number(), words.duration());
             case "detector-rule" -> builder.detectorRule(words.oneOf(DetectorRule.values(), DetectorRule::word));
@@ -99,7 +100,7 @@ final class ScenarioParser {
             default ->
                 throw new ScenarioException(
                         "expected about, members, seed-nodes, start-every, keys, node-id-bytes, duration, at-most, random-seed, "
-                                + "interval, protocol, fanout, push-pause, older, rust-like, life-line, detector, detector-rule, grace, limits, "
+                                + "interval, protocol, fanout, push-pause, older, rust-like, life-line, sealed, detector, detector-rule, grace, limits, "
                                 + "network, excuse, expect or at, got '"
                                 + first + "'");
         }

@@ -44,6 +44,9 @@ final class ScenarioText {
         unlessDefault(engine, standard, e -> "older " + e.older());
         unlessDefault(engine, standard, e -> "rust-like " + e.rustLike());
         unlessDefault(engine, standard, e -> "life-line " + Quantity.text(e.lifeLine()));
+        if (engine.sealed()) {
+            line("sealed");
+        }
         unlessDefault(
                 engine,
                 standard,
