@@ -91,6 +91,11 @@ final class DecodeCommandTest {
     }
 
     @Test
+    void recognisesWhatIsSealed() {
+        assertThat(Run.of(new byte[] {0x5e, (byte) 0xa1, 0, 0}, "decode").err()).contains("is sealed");
+    }
+
+    @Test
     void saysWhatIsMalformed() {
         Run run = Run.of("decode", "--hex", "");
 

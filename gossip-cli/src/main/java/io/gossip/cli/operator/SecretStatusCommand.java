@@ -48,7 +48,7 @@ public final class SecretStatusCommand extends OperatorCommand {
         if (json) {
             streams.line(json(holders, steps));
         } else {
-            streams.print(table(holders) + (steps.isEmpty() ? "" : "\n" + next(steps)));
+            streams.print(table(holders, unknown) + (steps.isEmpty() ? "" : "\n" + next(steps)));
         }
         return DONE;
     }
@@ -62,10 +62,14 @@ public final class SecretStatusCommand extends OperatorCommand {
                 .asText();
     }
 
-    private static String table(List<Holder> holders) {
+    private static String table(List<Holder> holders, List<Holder> unknown) {
         TextTable table = new TextTable("NODE", "SEALS WITH", "OPENS, TOO", "PLAIN DATAGRAMS");
         for (Holder holder : holders) {
-            table.row(holder.name(), shown(holder.sealing()), shown(holder.others()), holder.plain());
+            if (unknown.contains(holder)) {
+                table.row(holder.name(), "?", "?", "?");
+            } else {
+                table.row(holder.name(), shown(holder.sealing()), shown(holder.others()), holder.plain());
+            }
         }
         return table.toString();
     }
