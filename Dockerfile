@@ -25,6 +25,8 @@ WORKDIR /opt/gossip
 # Half of the container's memory for the heap; the rest is for buffers, classes, compression and threads. Replace it to
 # change it: -XX options given twice, the last wins.
 ENV JDK_JAVA_OPTIONS="-XX:MaxRAMPercentage=50 -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError -XX:SharedArchiveFile=/opt/gossip/runtime.jsa -Xlog:cds*=off"
+# So glibc gives back what the JVM's compiler has freed.
+ENV MALLOC_MMAP_THRESHOLD_=30000
 ENV LC_ALL=C.UTF-8
 USER 10001:10001
 VOLUME /var/lib/gossip

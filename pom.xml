@@ -429,6 +429,8 @@
               -->
               <arg>-Xlint:all,-processing,-requires-automatic,-classfile</arg>
               <arg>-Werror</arg>
+              <!-- Else the JVM makes classes for each "+" of strings when it first runs, which costs a start time and memory. -->
+              <arg>-XDstringConcat=inline</arg>
               <!-- Both are what Error Prone asks for. -->
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# Becomes java with the program in it. Read by bin/gossip of the tarball, and by ./gossip of a source tree.
+# Becomes java with the program in it. Read by bin/gossip of the tarball, and by ./gossip and benchmarks/bench of a source tree.
 #
 #   JAVA_HOME   the java to use, otherwise the one on the PATH
 #   JAVA_OPTS   options for the JVM, separated by blanks
@@ -28,20 +28,31 @@ find_java() {
     command -v -- "$java" >/dev/null || fail "no java to run: install Java 17 or later, or set JAVA_HOME"
 }
 
+# Sets "jvm_options", and the environment. Ours stand in front, so that JAVA_OPTS counts.
+choose_jvm_options() { # COMMAND
+    local given all=" ${JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}"
+    read -r -a given <<<"${JAVA_OPTS:-}" || true
+
+    # A large machine gives a JVM a large heap to begin with, and all of it is used before anything is collected.
+    jvm_options=(-XX:InitialRAMPercentage=0.2)
+    if [[ ! $all =~ -XX:\+Use[A-Za-z0-9]*GC([[:space:]]|$) ]]; then
+        # A member is small and mostly idle: the collector with the fewest threads and the smallest footprint will do.
+        jvm_options+=(-XX:+UseSerialGC)
+        # Its heap stays close to what it holds, for some collections more while it grows. A simulation grows all the time.
+        if [[ $1 != simulate && ! $all =~ -Xm[sn]|-XX:(Initial(RAM|Heap)|(Max)?New|M..Heap(Free|Size)) ]]; then
+            jvm_options+=(-XX:InitialRAMPercentage=0 -XX:NewSize=8m -XX:NewRatio=4 -XX:MinHeapFreeRatio=20)
+        fi
+    fi
+    jvm_options+=(${given[@]+"${given[@]}"})
+
+    # The JVM's compiler works in pieces of 32 kB, tens of MB of them. glibc gives them back only if each was mapped by itself.
+    export MALLOC_MMAP_THRESHOLD_=${MALLOC_MMAP_THRESHOLD_:-30000}
+}
+
 launch() { # JAR ARCHIVE ARGUMENT...
     local jar=$1 archive=$2 jvm_options launcher=()
     shift 2
-
-    read -r -a jvm_options <<<"${JAVA_OPTS:-}" || true
-    case " ${JAVA_OPTS:-} " in
-        *' -XX:+Use'*GC*) ;;
-        # A member is small and mostly idle: the collector with the fewest threads and the smallest footprint will do.
-        *) jvm_options=(-XX:+UseSerialGC ${jvm_options[@]+"${jvm_options[@]}"}) ;;
-    esac
-
-    # A large machine gives a JVM a large heap to begin with, and all of it is used before anything is collected, needed or
-    # not. Beginning small costs a few collections more; -Xms and -Xmx say otherwise. In front, so that JAVA_OPTS counts.
-    jvm_options=(-XX:InitialRAMPercentage=0.2 "${jvm_options[@]}")
+    choose_jvm_options "${1:-}"
 
     # The JVM itself refuses an archive of another JVM or of another jar, and need not say so.
     if [[ $archive -nt $jar && " ${JAVA_OPTS:-}" != *SharedArchiveFile* ]]; then
