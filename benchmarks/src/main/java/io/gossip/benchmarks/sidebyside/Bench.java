@@ -28,6 +28,8 @@ public final class Bench {
               member   one more member of such a cluster, until standard input ends: --number 1 --base 20000 --life-line 1
               sockets  --n sockets without an engine; with an --interval each asks three others, which answer
                        --n 100 --base 20000 --interval 0 --bytes 200 --settle 3 --seconds 15
+              seal     --n members at rest, plain and sealed in turns: the median ratio of processor time in eight phases
+                       --n 100 --base 20000 --interval 100 --seconds 1 (of a turn)
               bulk     a newcomer fetches one member's keys
                        --keys 10000 --value-len 100 --version 0 --interval 100 --base 20000 --timeout 90 --warm-up 0 (keys)
             --event-loops and --native (1 or 0) go with each. Everything on loopback. The names and defaults are those of the Rust chitchat-bench.
@@ -54,6 +56,7 @@ public final class Bench {
             Set.of("n", "base", "warm-up", "settle", "age", "loss-seconds", "burst-seconds");
     private static final Set<String> MEMBER = Set.of("number", "base", "life-line");
     private static final Set<String> SOCKETS = Set.of("n", "base", "interval", "bytes", "settle");
+    private static final Set<String> SEAL = Set.of("n", "base", "interval");
     private static final Set<String> BULK = Set.of("keys", "value-len", "interval", "base", "timeout", "warm-up");
 
     /** A hundred members tell of a hundred others: that would be measured, too. Kept, or its level would be forgotten. */
@@ -89,6 +92,7 @@ public final class Bench {
             case "news" -> new NewsRun(options(args, NEWS)).run();
             case "member" -> Victim.run(options(args, MEMBER));
             case "sockets" -> SocketsRun.run(options(args, SOCKETS));
+            case "seal" -> SealRun.run(options(args, SEAL));
             case "bulk" -> BulkRun.run(options(args, BULK));
             case "help", "--help", "-h" -> System.out.print(HELP);
             default -> throw new IllegalArgumentException("there is no command '" + command + "'");

@@ -11,9 +11,8 @@ import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -25,18 +24,32 @@ final class BenchCluster {
 
     /** What one member sees of the others, kept on its context and read by the thread that measures. */
     private static final class Observer {
-        private final Set<NodeIdentity> live = ConcurrentHashMap.newKeySet();
+        private final BitSet live =
+                new BitSet(); // by number: sets of all pairs would show in the memory that is measured
         private final AtomicInteger losses = new AtomicInteger();
         private volatile boolean gone;
 
-        void changed(List<ClusterEvent> events) {
+        synchronized void changed(List<ClusterEvent> events) {
             for (ClusterEvent event : events) {
                 if (event instanceof ClusterEvent.MemberAlive) {
-                    live.add(event.identity());
-                } else if (!(event instanceof ClusterEvent.KeysChanged) && live.remove(event.identity())) {
+                    live.set(number(event.identity()));
+                } else if (!(event instanceof ClusterEvent.KeysChanged) && sees(event.identity())) {
+                    live.clear(number(event.identity()));
                     losses.incrementAndGet();
                 }
             }
+        }
+
+        synchronized boolean sees(NodeIdentity member) {
+            return live.get(number(member));
+        }
+
+        synchronized int seen() {
+            return live.cardinality();
+        }
+
+        private static int number(NodeIdentity member) {
+            return Math.toIntExact(member.generation() - BenchNodes.FIRST_GENERATION);
         }
     }
 
@@ -91,7 +104,7 @@ final class BenchCluster {
 
     /** Whether every member sees so many live, itself included. */
     boolean allSee(int members) {
-        return observers.stream().allMatch(observer -> observer.live.size() == members - 1);
+        return observers.stream().allMatch(observer -> observer.seen() == members - 1);
     }
 
     int losses() {
@@ -99,7 +112,7 @@ final class BenchCluster {
     }
 
     int seenPairs() {
-        return observers.stream().mapToInt(observer -> observer.live.size()).sum();
+        return observers.stream().mapToInt(observer -> observer.seen()).sum();
     }
 
     /** Members that come one after the other: how long until all see all. */
@@ -124,9 +137,7 @@ final class BenchCluster {
             long killed = System.nanoTime();
             victim.abort();
             first.add(BenchNodes.millisUntil(
-                    killed,
-                    TIMEOUT_SECONDS,
-                    () -> running().anyMatch(observer -> !observer.live.contains(victim.self()))));
+                    killed, TIMEOUT_SECONDS, () -> running().anyMatch(observer -> !observer.sees(victim.self()))));
             all.add(deadForAll(victim.self(), killed));
             TimeUnit.MILLISECONDS.sleep(500);
         }
@@ -136,7 +147,7 @@ final class BenchCluster {
     /** Waits until nobody takes a member for live; returns the time since it was killed, ms, or NaN. */
     double deadForAll(NodeIdentity victim, long killedNanos) throws InterruptedException {
         return BenchNodes.millisUntil(
-                killedNanos, TIMEOUT_SECONDS, () -> running().noneMatch(observer -> observer.live.contains(victim)));
+                killedNanos, TIMEOUT_SECONDS, () -> running().noneMatch(observer -> observer.sees(victim)));
     }
 
     private Stream<Observer> running() {

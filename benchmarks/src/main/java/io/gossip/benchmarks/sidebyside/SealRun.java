@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sidebyside;
+
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.PlainDatagrams;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** What the seal costs a cluster at rest: members in one process are plain and closed in turns. */
+final class SealRun {
+    private static final int PHASES = 8;
+
+    /** Until the JVM has compiled both ways; only its last compiler uses the processor's instructions for AES. */
+    private static final int WARM_UP_PHASES = 3;
+
+    /** Of each kind in a phase. The speed of a machine drifts by more than the seal costs, so they are short and alternate. */
+    private static final int TURNS = 5;
+
+    /** Each member tells all of its change. */
+    private static final int SETTLING_MILLIS = 400;
+
+    private SealRun() {}
+
+    static void run(Options options) throws Exception {
+        int base = options.number("base", 20_000);
+        Path secrets = Files.createTempFile("gossip", "secrets");
+        secrets.toFile().deleteOnExit();
+        Files.writeString(secrets, "0123456789abcdef0123456789abcdef");
+        BenchCluster cluster = new BenchCluster(
+                BenchNodes.vertx(options),
+                options.count("n", 100),
+                base,
+                i -> BenchNodes.untouched(i, base + i)
+                        .setGossipIntervalMillis(options.count("interval", 100))
+                        .setSecretFile(secrets.toString())
+                        .setPlain(PlainDatagrams.SEND),
+                new CountingTransport(true));
+        if (Double.isNaN(cluster.converged(60))) {
+            throw new IllegalStateException("the members did not find each other");
+        }
+        System.out.println(measure(cluster, options.count("seconds", 1)).encode());
+    }
+
+    private static JsonObject measure(BenchCluster cluster, int seconds) throws Exception {
+        JsonArray phases = new JsonArray();
+        double[] ratios = new double[PHASES];
+        int warmUpLosses = 0;
+        for (int phase = -WARM_UP_PHASES; phase < PHASES; phase++) {
+            double plain = 0;
+            double sealed = 0;
+            for (int turn = 0; turn < TURNS; turn++) {
+                plain += percentOfACore(cluster, PlainDatagrams.SEND, seconds) / TURNS;
+                sealed += percentOfACore(cluster, PlainDatagrams.REFUSE, seconds) / TURNS;
+            }
+            if (phase >= 0) {
+                ratios[phase] = sealed / plain;
+                phases.add(JsonArray.of(Samples.rounded(plain), Samples.rounded(sealed)));
+            } else {
+                warmUpLosses = cluster.losses();
+            }
+        }
+        Arrays.sort(ratios);
+        double median = (ratios[PHASES / 2 - 1] + ratios[PHASES / 2]) / 2;
+        return JsonObject.of(
+                "bench",
+                "gossip-seal",
+                "cpu_pct_plain_sealed",
+                phases,
+                "ratio",
+                Math.round(1_000 * median) / 1_000.0,
+                "warm_up_false_positives",
+                warmUpLosses,
+                "false_positives",
+                cluster.losses() - warmUpLosses);
+    }
+
+    private static double percentOfACore(BenchCluster cluster, PlainDatagrams mode, int seconds) throws Exception {
+        for (PlainDatagrams step : List.of(PlainDatagrams.ACCEPT, mode)) {
+            for (GossipNode node : cluster.nodes) {
+                BenchNodes.await(node.reconfigure(node.options().setPlain(step)));
+            }
+        }
+        TimeUnit.MILLISECONDS.sleep(SETTLING_MILLIS);
+        return Rest.measure(cluster.transport, seconds).percentOfACore();
+    }
+}
