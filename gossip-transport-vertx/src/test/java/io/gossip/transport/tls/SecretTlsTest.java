@@ -107,7 +107,7 @@ class SecretTlsTest {
     @Test
     void aHandshakeThatIsBrokenOffEndsItsConnection() throws Exception {
         SSLEngine engine = member(CLUSTER, OLD).credentials().engine(true);
-        try (Socket socket = new Socket(InetAddress.getByName(HOST), serve(server))) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), serve(server))) {
             socket.setSoTimeout(20_000);
             InputStream in = socket.getInputStream();
             sendAll(engine, socket);
