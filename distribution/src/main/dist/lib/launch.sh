@@ -30,7 +30,7 @@ find_java() {
 
 # Sets "jvm_options", and the environment. Ours stand in front, so that JAVA_OPTS counts.
 choose_jvm_options() { # COMMAND
-    local given all=" ${JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}"
+    local given all=" ${JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
     read -r -a given <<<"${JAVA_OPTS:-}" || true
 
     # A large machine gives a JVM a large heap to begin with, and all of it is used before anything is collected.
@@ -38,10 +38,12 @@ choose_jvm_options() { # COMMAND
     if [[ ! $all =~ -XX:\+Use[A-Za-z0-9]*GC([[:space:]]|$) ]]; then
         # A member is small and mostly idle: the collector with the fewest threads and the smallest footprint will do.
         jvm_options+=(-XX:+UseSerialGC)
-        # Its heap stays close to what it holds, for some collections more while it grows. A simulation grows all the time.
-        if [[ $1 != simulate && ! $all =~ -Xm[sn]|-XX:(Initial(RAM|Heap)|(Max)?New|M..Heap(Free|Size)) ]]; then
-            jvm_options+=(-XX:InitialRAMPercentage=0 -XX:NewSize=8m -XX:NewRatio=4 -XX:MinHeapFreeRatio=20)
-        fi
+    fi
+    # Its heap stays close to what it holds, for some collections more; unless somebody has views on collector or heap
+    # beyond its limit, or may have them in a file. A simulation grows all the time.
+    local views='@|-Xm[sn]|-XX:[^ ]*(GC|New|Initial|MinHeap|HeapFree|OptionsFile|Flags=)'
+    if [[ $1 != simulate && ! $all =~ $views ]]; then
+        jvm_options+=(-XX:InitialRAMPercentage=0 -XX:NewSize=8m -XX:NewRatio=4 -XX:MinHeapFreeRatio=20 -Xlog:gc+ergo=off)
     fi
     jvm_options+=(${given[@]+"${given[@]}"})
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -103,6 +104,26 @@ class TarballIT {
     void runsThroughASymbolicLink() throws IOException {
         Path link = Files.createSymbolicLink(directory.resolve("gossip"), home.resolve("bin/gossip"));
         assertThat(SourceTree.run(List.of(link.toString(), "--version"))).contains(SourceTree.version());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx8m, true",
+        "-XX:MaxHeapSize=128m, true",
+        "-XX:+ExitOnOutOfMemoryError, true",
+        "-Xms64m, false",
+        "-XX:+UseG1GC, false",
+        "-XX:MaxHeapFreeRatio=50, false",
+        "@/dev/null, false"
+    })
+    void keepsTheHeapTightUnlessToldOtherwise(String option, boolean isTight) {
+        String said = SourceTree.run(List.of(
+                "env",
+                "JAVA_OPTS=" + option + " -XX:+PrintCommandLineFlags -version",
+                home.resolve("bin/gossip").toString()));
+
+        assertThat(said).doesNotContain("warning");
+        assertThat(said.contains("MinHeapFreeRatio=20")).isEqualTo(isTight);
     }
 
     /** What the manifests say on the command line is what the program understands. */

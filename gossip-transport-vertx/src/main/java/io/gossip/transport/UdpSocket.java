@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * in silence after an exception. Together that took more time than the protocol does.
  */
 final class UdpSocket extends AbstractSocket {
-
     private final ContextInternal context;
     private final DatagramChannel channel;
     private final Closeable closeHook = this::closeBecauseOfOwner;

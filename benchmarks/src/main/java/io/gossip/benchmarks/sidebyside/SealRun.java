@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What the seal costs a cluster at rest: members in one process are plain and closed in turns. */
+/** What it costs to close a cluster at rest, the seal less the rules that fall away: its members are plain and closed in turns. */
 final class SealRun {
     private static final int PHASES = 8;
 

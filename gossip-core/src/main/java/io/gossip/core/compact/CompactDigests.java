@@ -40,7 +40,6 @@ public final class CompactDigests {
 
     private Roster roster;
     private long rosterVersion;
-
     private int turn;
     private boolean wasCut;
 

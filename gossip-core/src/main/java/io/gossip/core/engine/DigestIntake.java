@@ -135,7 +135,6 @@ final class DigestIntake {
             weigh(slot, heartbeat, ownVoice, ordinary, speaker);
         } else if (members.heartbeats.isPlainRise(slot, heartbeat)) {
             speaker.rises().add(slot, heartbeat);
-
         } else if (members.heartbeats.mayMatter(slot, heartbeat, members.detector.phi(slot, speaker.listenedNanos()))) {
             weigh(slot, heartbeat, false, true, speaker);
         }

@@ -66,7 +66,6 @@ final class Rounds {
     private long peersVersion;
     private boolean isVerdictAwaited;
     private long verdictAtNanos;
-
     private int greetedInRound;
     private long messagesInRound;
 
@@ -233,7 +232,6 @@ final class Rounds {
     }
 
     private void sendSyns(PeerSelection targets, long nowNanos) {
-
         for (GossipAddress target : targets.live()) {
             sendInTurn(target, Effect.Purpose.LIVE, nowNanos);
         }

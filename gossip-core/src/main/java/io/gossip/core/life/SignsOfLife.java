@@ -21,7 +21,7 @@ public final class SignsOfLife {
         heard(members, new int[] {slot}, 1, listenedNanos);
     }
 
-    /** The same of the first {@code count} of some members, all of them live and so heard before. */
+    /** The same of the first {@code count} of some members, for none of whom it is the first where members start quickly. */
     static void heard(Members members, int[] slots, int count, long listenedNanos) {
         PhiAccrualDetector detector = members.detector;
         boolean isWaking = members.hearing.isWaking();

@@ -19,7 +19,6 @@ import java.util.random.RandomGenerator;
  * <p><b>Threads:</b> confined; keeps its working lists between calls.
  */
 public final class DeltaBuilder {
-
     private final StaleNodes staleNodes = new StaleNodes();
     private final List<NodeDelta> filled = new ArrayList<>();
     private boolean wasCut;

@@ -77,7 +77,6 @@ public final class BelievedHeartbeats {
     private long[] riseNanos = {};
     private boolean[] leapt = {};
     private int[] perSecond = {};
-
     private @Nullable Doubts[] doubts = {};
 
     /** What speaks against the believed heartbeat. Nothing does, as a rule: so it is made when something does. */
@@ -178,7 +177,6 @@ public final class BelievedHeartbeats {
         riseNanos = Arrays.copyOf(riseNanos, slots);
         leapt = Arrays.copyOf(leapt, slots);
         perSecond = Arrays.copyOf(perSecond, slots);
-
         doubts = Arrays.copyOf(doubts, slots);
     }
 

@@ -37,7 +37,6 @@ public final class IdentityTable {
      */
     public void replaceAll(List<NodeIdentity> sorted) {
         entries = sorted.toArray(NodeIdentity[]::new);
-
         int capacity = Integer.highestOneBit(Math.max(1, entries.length)) * 4;
         slots = new int[capacity];
         mask = capacity - 1;

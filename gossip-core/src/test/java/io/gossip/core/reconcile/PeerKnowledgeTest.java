@@ -22,7 +22,6 @@ class PeerKnowledgeTest {
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
     void theShortLookAgreesWithTheLongOne(long randomSeed) {
         Random random = new Random(randomSeed);
-
         int nothing = 0;
         for (int run = 0; run < 5_000; run++) {
             NodeStates nodes = members(random);

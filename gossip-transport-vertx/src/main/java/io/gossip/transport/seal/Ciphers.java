@@ -20,7 +20,6 @@ final class Ciphers {
     private static final int MOST_KEPT = 2_048;
 
     private static final String AES = "AES";
-
     private static final String PURPOSE = "gossip datagram of ";
 
     private final byte[] purpose;

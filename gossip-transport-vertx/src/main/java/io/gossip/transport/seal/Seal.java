@@ -127,7 +127,6 @@ public final class Seal {
             return;
         }
         Header header = Header.read(datagram);
-
         KnownStart sender = known.find(header.start());
         byte[] content = ciphers.open(header, datagram, sender);
         if (content == null) {
