@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
+import io.gossip.core.bytes.WireNumbers;
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.life.Members;
@@ -23,13 +24,14 @@ import java.util.Set;
  * <p>What the answer brought must have been new, and its digest must still show more. So each SYN sent from here stands
  * for state that arrived, and who has nothing for us is not asked again. Nobody can make us write more than that to
  * anyone: only live members and seed nodes are asked again, only when they answered a SYN of ours, once per SYN, and in
- * one round at most {@value #MOST_PER_ROUND} times altogether.
+ * one round at most {@value #MOST_PER_ROUND} times altogether, or as many more as datagrams are
+ * shorter than the longest.
  *
  * <p>Only the side that lacks something drives it. Were it pushed by the other one too, all would be sent twice.
  */
 final class CatchUp {
     /** Some 40,000 small entries per round; what is beyond that waits for the next one. */
-    static final int MOST_PER_ROUND = 64;
+    private static final int MOST_PER_ROUND = 64;
 
     private static final int MOST_UNANSWERED = 128;
 
@@ -53,7 +55,8 @@ final class CatchUp {
     }
 
     void roundBegins() {
-        leftThisRound = MOST_PER_ROUND;
+        leftThisRound = MOST_PER_ROUND
+                * (WireNumbers.MAX_DATAGRAM_BYTES / members.config().maxDatagramBytes());
         shown.clear();
     }
 

@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Going on at once when an answer had no room for everything, and when not to. */
 class CatchUpTest {
@@ -84,17 +86,19 @@ class CatchUpTest {
         assertThat(syns(node)).isZero();
     }
 
-    @Test
-    void asksAgainABoundedNumberOfTimesPerRound() {
+    @ParameterizedTest
+    @CsvSource({"65507, 64", "1232, 3392"})
+    void asksAgainForABoundedNumberOfBytesPerRound(int datagramBytes, int times) {
         VirtualCluster.Outsider seed = cluster.outsider(9);
-        VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.gossipInterval(Duration.ofHours(1)), 9);
+        VirtualCluster.Node node = cluster.start(
+                "a", 1, 1, Map.of(), b -> b.gossipInterval(Duration.ofHours(1)).maxDatagramBytes(datagramBytes), 9);
         cluster.run(WITHIN_A_ROUND);
 
-        for (int version = 1; version <= 2 * CatchUp.MOST_PER_ROUND; version++) {
-            seed.send(node, answer(seed, version, 1_000));
+        for (int version = 1; version <= 2 * times; version++) {
+            seed.send(node, answer(seed, version, 10_000));
         }
 
-        assertThat(syns(node)).isEqualTo(1 + CatchUp.MOST_PER_ROUND);
+        assertThat(syns(node)).isEqualTo(1 + times);
     }
 
     private static Message.SynAck answer(VirtualCluster.Outsider from, long version, long shown) {
