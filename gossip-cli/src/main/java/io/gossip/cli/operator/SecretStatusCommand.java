@@ -44,7 +44,9 @@ public final class SecretStatusCommand extends OperatorCommand {
                 unknown.add(holder);
             }
         }
-        List<Step> steps = SecretSteps.doubted(SecretSteps.next(holders), unknown);
+        List<Holder> known =
+                holders.stream().filter(holder -> !unknown.contains(holder)).toList();
+        List<Step> steps = SecretSteps.doubted(SecretSteps.next(known), unknown);
         if (json) {
             streams.line(json(holders, steps));
         } else {

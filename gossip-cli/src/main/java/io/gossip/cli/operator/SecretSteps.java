@@ -93,6 +93,9 @@ final class SecretSteps {
 
     private static void addPlain(List<Holder> holders, List<Step> steps) {
         String senders = names(holders, holder -> holder.plain().equals(SEND));
+        if (holders.stream().allMatch(holder -> holder.plain().equals(REFUSE))) {
+            steps.add(new Step("plain: accept", true, "cuts nobody off, but lets strangers in"));
+        }
         if (!senders.isEmpty()) {
             Set<String> sealing = new LinkedHashSet<>();
             holders.forEach(holder -> sealing.addAll(holder.sealing()));

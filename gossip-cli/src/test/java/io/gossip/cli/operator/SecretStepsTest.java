@@ -26,7 +26,7 @@ class SecretStepsTest {
             delimiter = ';',
             value = {
                 "- -;",
-                "A A; plain: send = refusing plain datagrams: a, b",
+                "A A; plain: accept = safe|plain: send = refusing plain datagrams: a, b",
                 "A,B A; put B first = without it: b|remove A = sealing with it: a, b|remove B = safe",
                 "A,B A,B; put B first = safe|remove A = sealing with it: a, b|remove B = safe",
                 "B,A A,B; put B first = safe|put A first = safe|remove B = sealing with it: a|remove A = sealing with it: b",
