@@ -76,6 +76,10 @@ class CollectionTest {
                 () -> assertThat(sleeper.view().of(writer.identity()).entries()).containsOnlyKeys("stays", "goes"));
 
         sleeper.pause();
+        // The answer to a last datagram of the sleeper would bring it the tombstone.
+        long beat = writer.view().of(writer.identity()).heartbeat();
+        Await.until(() ->
+                assertThat(writer.view().of(writer.identity()).heartbeat()).isGreaterThan(beat + 5));
         writer.delete("goes");
         writer.set("comes", "4");
         Await.until(() ->
