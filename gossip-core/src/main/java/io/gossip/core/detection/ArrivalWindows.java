@@ -104,7 +104,8 @@ final class ArrivalWindows {
         return newestNanos[member] + middleNanos[member] + oldestShare * oldestNanos[member];
     }
 
-    private double meanNanos(int member) {
+    /** Their mean; 0 if there are none. */
+    double meanNanos(int member) {
         return size[member] == 0 ? 0 : sumNanos(member) / size[member];
     }
 }

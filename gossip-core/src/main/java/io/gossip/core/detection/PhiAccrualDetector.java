@@ -29,10 +29,18 @@ public final class PhiAccrualDetector {
     /** After so many gaps what a member tells of its pace takes the place of what is assumed of all. */
     private static final int GAPS_TO_TRUST = 10;
 
+    /** The mean of fewer gaps is much a matter of chance: of a hundred observers, one would wait half as long again as the others. */
+    private static final int SETTLED_GAPS = 40;
+
     private DetectorSettings settings;
     private long maxIntervalNanos;
     private long initialIntervalNanos;
     private final ArrivalWindows windows;
+
+    // of the members whose rhythm is known, when they were compared last
+    private int compared;
+    private double usualNanos;
+    private boolean isComparisonWanted;
 
     // by slot
     private boolean[] heard = {};
@@ -100,6 +108,26 @@ public final class PhiAccrualDetector {
     }
 
     /**
+     * Finds the gap that is usual among the members; due once a round. It stands in for the gaps not seen yet of a young member that
+     * {@linkplain #expect tells its pace}, one for each member compared. That shortens its mean to half at most, and never lengthens it.
+     */
+    public void compareMembers() {
+        if (!isComparisonWanted) {
+            return;
+        }
+        isComparisonWanted = false;
+        compared = 0;
+        double sumNanos = 0;
+        for (int member = 0; member < meanNanos.length; member++) {
+            if (windows.size(member) >= GAPS_TO_TRUST) {
+                compared++;
+                sumNanos += windows.meanNanos(member);
+            }
+        }
+        usualNanos = sumNanos / Math.max(1, compared);
+    }
+
+    /**
      * Expects longer gaps, as is due when members are about to gossip less often: the recorded gaps grow, though not
      * beyond the max interval. Else the old rhythm would make the new one look like silence; and without any gaps
      * everybody would be dead.
@@ -108,6 +136,7 @@ public final class PhiAccrualDetector {
      */
     public void stretchIntervals(double factor) {
         windows.stretch(factor, maxIntervalNanos);
+        compared = 0;
         updateMeans();
     }
 
@@ -149,7 +178,9 @@ public final class PhiAccrualDetector {
      * @param nowNanos monotonic time, ns; earlier than the last sign counts as the same moment
      */
     public void signOutOfRhythm(int member, long nowNanos) {
-        lastSignNanos[member] = heard[member] ? lastSignNanos[member] + silenceNanos(member, nowNanos) : nowNanos;
+        if (!heard[member] || nowNanos - lastSignNanos[member] > 0) {
+            lastSignNanos[member] = nowNanos;
+        }
         heard[member] = true;
     }
 
@@ -228,6 +259,17 @@ public final class PhiAccrualDetector {
         int samples = windows.size(member);
         meanNanos[member] =
                 samples == 0 ? Double.NaN : meanNanos(windows.sumNanos(member), samples, assumedNanos(member, samples));
+        int unseen = Math.min(SETTLED_GAPS, settings.samplingWindow()) - samples;
+        if (unseen > 0 && samples > 0 && expectedNanos[member] != Long.MAX_VALUE) {
+            isComparisonWanted = true;
+            drawTowardsUsual(member, samples + PRIOR_WEIGHT, Math.min(unseen, compared));
+        }
+    }
+
+    private void drawTowardsUsual(int member, int ownWeight, int usualWeight) {
+        double ownNanos = meanNanos[member];
+        double excessNanos = Math.max(0, ownNanos - Math.max(usualNanos, (double) expectedNanos[member]));
+        meanNanos[member] -= Math.min(ownNanos / 2, excessNanos * usualWeight / (ownWeight + usualWeight));
     }
 
     // Nobody knows at first how well news travels: the word of a member counts more with each gap.

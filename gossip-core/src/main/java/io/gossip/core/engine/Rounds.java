@@ -66,7 +66,7 @@ final class Rounds {
     private long peersVersion;
     private boolean isVerdictAwaited;
     private long verdictAtNanos;
-    private int greetedInRound;
+    private long greetsUntilRound = -1;
     private long messagesInRound;
 
     Rounds(
@@ -134,14 +134,17 @@ final class Rounds {
     }
 
     /**
-     * Raises our heartbeat; in a round of many greetings only as often as in a usual one. It would leap by hundreds, which
+     * Raises our heartbeat; while many greetings are answered only as often as in a usual one. It would leap by hundreds, which
      * others pass on in small steps only: for many seconds we would be heard of rarely, and our crash noticed late.
      */
     void beatForMessage() {
-        int usual = 2 * Math.max(1, members.config().fanout());
-        if (++messagesInRound <= usual || greetedInRound <= usual) {
+        if (++messagesInRound <= usualMessages() || counters.rounds > greetsUntilRound) {
             ownState.beat();
         }
+    }
+
+    private int usualMessages() {
+        return 2 * Math.max(1, members.config().fanout());
     }
 
     /** A silence may end between two rounds: then the verdict does not wait for the next. */
@@ -245,7 +248,10 @@ final class Rounds {
 
     private void greet(List<GossipAddress> written, long nowNanos) {
         List<GossipAddress> due = greetings.due(isQuick(), written);
-        greetedInRound = due.size();
+        if (due.size() > usualMessages()) {
+            // A JVM that has just started takes several quick rounds to read the answers.
+            greetsUntilRound = Math.max(counters.rounds, QUICK_ROUNDS);
+        }
         for (GossipAddress address : due) {
             send(syn(versions.towards(address)), address, Effect.Purpose.LIVE, nowNanos);
         }

@@ -39,6 +39,7 @@ public final class LivenessSweep {
         long listenedNanos = members.hearing.listenedNanos(nowNanos);
         double phiThreshold = members.config().detector().phiThreshold();
         suspects.begin(members.config());
+        members.detector.compareMembers();
         @Nullable NodeIdentity successor = null;
         boolean successorOfSelf = false;
         for (int i = inOrder.size() - 1; i >= 0; i--) {

@@ -80,6 +80,24 @@ class QuickStartTest {
     }
 
     @Test
+    void answersThatAreReadSomeRoundsAfterTheGreetingsMakeNoLeapEither() {
+        startAll(30);
+        cluster.run(Duration.ofSeconds(30));
+        VirtualCluster.Node newcomer = start(31, 1);
+        cluster.run(Duration.ofMillis(550));
+
+        VirtualCluster.Outsider late = cluster.outsider(99);
+        for (int i = 0; i < 100; i++) {
+            late.send(newcomer, new Message.Ack(Delta.EMPTY));
+        }
+
+        assertThat(newcomer.with(access -> access.node(access.self()))
+                        .orElseThrow()
+                        .heartbeat())
+                .isLessThan(100);
+    }
+
+    @Test
     void manyNewcomersAtOnceDoNotEachGreetAll() {
         List<VirtualCluster.Node> nodes = startAll(50);
         cluster.run(Duration.ofSeconds(30));
