@@ -88,4 +88,14 @@ class PacingTest {
         // 50 draws from 2^18 collide once in 200 runs, twice in 80,000.
         assertThat(names).hasSizeGreaterThanOrEqualTo(48);
     }
+
+    @Test
+    void roundsAreDueAtTwentyMomentsOfAnInterval() {
+        assertThat(RoundClock.nearestMoment(7 * INTERVAL + 24_000_000, INTERVAL))
+                .isEqualTo(7 * INTERVAL);
+        assertThat(RoundClock.nearestMoment(26_000_000, INTERVAL)).isEqualTo(50_000_000);
+        assertThat(RoundClock.nearestMoment(-26_000_000, INTERVAL)).isEqualTo(-50_000_000);
+        assertThat(RoundClock.nearestMoment(Long.MAX_VALUE, INTERVAL) - Long.MAX_VALUE)
+                .isBetween(-25_000_000L, 25_000_000L);
+    }
 }

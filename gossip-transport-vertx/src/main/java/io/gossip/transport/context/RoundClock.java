@@ -9,6 +9,12 @@ public final class RoundClock {
     /** Members that were started together must not tick together: each gap varies by up to 5 % either way. */
     private static final double JITTER = 0.05;
 
+    /**
+     * Rounds are due at so many moments of each interval, a jitter apart. Waking a processor takes longer than a round does, so members
+     * on one machine share that; those on other machines have other clocks.
+     */
+    private static final int MOMENTS = 20;
+
     private final Timers timers;
     private final RandomGenerator jitter;
     private final Runnable round;
@@ -72,7 +78,8 @@ public final class RoundClock {
             // Nobody can have stopped us meanwhile: who closes a node in one of its handlers is heard later.
             long now = System.nanoTime();
             lastDueNanos = dueNanos;
-            dueNanos = nextDueNanos(dueNanos, now, Math.min(nextNanos, intervalNanos), jitter.nextDouble());
+            long paceNanos = Math.min(nextNanos, intervalNanos);
+            dueNanos = nearestMoment(nextDueNanos(dueNanos, now, paceNanos, jitter.nextDouble()), paceNanos);
             timer = timers.setTimer(delayMillis(dueNanos, now), this::tick);
         }
     }
@@ -93,6 +100,12 @@ public final class RoundClock {
     public static long changedDueNanos(long lastDueNanos, long nowNanos, long intervalNanos, double chance) {
         long dueNanos = lastDueNanos + gapNanos(intervalNanos, chance);
         return dueNanos - nowNanos > 0 ? dueNanos : nowNanos;
+    }
+
+    /** {@return the nearest time at which rounds are due} */
+    public static long nearestMoment(long nanos, long intervalNanos) {
+        long apartNanos = intervalNanos / MOMENTS;
+        return Math.floorDiv(nanos + apartNanos / 2, apartNanos) * apartNanos;
     }
 
     private static long gapNanos(long intervalNanos, double chance) {
