@@ -16,30 +16,35 @@ public final class ZstdCompressor {
     public static final int BLOCK_BOUND = (int) Zstd.compressBound(WireNumbers.BLOCK_BYTES);
 
     /**
-     * For deltas: slightly fewer bytes than the reference's level 3 gives, and 10 to 15 percent less time.
+     * Slightly fewer bytes than the reference's level 3 gives, and 10 to 15 percent less time. Its table of matches has 8 KiB; the
+     * level alone would take 128 KiB, mostly misses of the processor's cache when several members share a machine.
      */
-    public static final int THOROUGH = 1;
+    public static final ZstdCompressor DELTAS = new ZstdCompressor(1, 11);
 
     /**
-     * For digests: about a third less time to write and half the time to read, because what is not found a second time
-     * is left as it is. They come out up to a sixth longer, not at all if node ids and addresses are alike. (Frames of
+     * An entry of a digest is most like those just before it, so a table that forgets the others will do, and is faster. Digests of
+     * numbered members come out shorter, those of random names some 2 % longer.
+     */
+    public static final ZstdCompressor DIGESTS = new ZstdCompressor(1, 7);
+
+    /**
+     * About a third less time to write and half the time to read, because what is not found a second time
+     * is left as it is. They come out up to a fifth longer, not at all if node ids and addresses are alike. (Frames of
      * our own, in which each entry is compared with the one before, are written faster still, and longer wherever
      * members are not numbered on one machine.)
      */
-    public static final int QUICK = -1;
+    public static final ZstdCompressor QUICK_DIGESTS = new ZstdCompressor(-1, 7);
 
-    // The table of matches has 2^11 places, 8 KiB. The level alone would take 128 KiB for a block, mostly misses of the
-    // processor's cache when several members share a machine. Digests and deltas do not come out longer.
-    private static final int HASH_LOG = 11;
-
-    /** By level. A context keeps nothing from one block to the next, so all members on a thread use the same. */
-    private static final ThreadLocal<Map<Integer, ZstdCompressCtx>> CONTEXTS = ThreadLocal.withInitial(HashMap::new);
+    /** A context keeps nothing from one block to the next, so all members on a thread use the same. */
+    private static final ThreadLocal<Map<ZstdCompressor, ZstdCompressCtx>> CONTEXTS =
+            ThreadLocal.withInitial(HashMap::new);
 
     private final int level;
+    private final int hashLog;
 
-    /** A compressor of a level: {@link #THOROUGH} or {@link #QUICK}. Takes native memory when it is used first. */
-    public ZstdCompressor(int level) {
+    private ZstdCompressor(int level, int hashLog) {
         this.level = level;
+        this.hashLog = hashLog;
     }
 
     /**
@@ -53,10 +58,10 @@ public final class ZstdCompressor {
     }
 
     private ZstdCompressCtx context() {
-        Map<Integer, ZstdCompressCtx> contexts = CONTEXTS.get();
+        Map<ZstdCompressor, ZstdCompressCtx> contexts = CONTEXTS.get();
         return contexts.computeIfAbsent(
-                level,
+                this,
                 wanted -> NativeMemory.freedWith(
-                        contexts, new ZstdCompressCtx().setLevel(wanted).setHashLog(HASH_LOG)));
+                        contexts, new ZstdCompressCtx().setLevel(wanted.level).setHashLog(wanted.hashLog)));
     }
 }

@@ -15,9 +15,6 @@ final class BlockStreamWriter {
     /** Room behind the limit that {@link #write} may use while it works: a block before it is known to fit. */
     static final int SLACK_BYTES = WireNumbers.BLOCK_HEADER_BYTES + ZstdCompressor.BLOCK_BOUND;
 
-    private final ZstdCompressor thorough = new ZstdCompressor(ZstdCompressor.THOROUGH);
-    private final ZstdCompressor quick = new ZstdCompressor(ZstdCompressor.QUICK);
-
     /**
      * Writes the stream of a digest. One of a single block, of some 300 members, takes as little time as can be, because it
      * is written and read for each message. Longer ones, and one that does not fit so, are made as short as can be.
@@ -30,8 +27,10 @@ final class BlockStreamWriter {
      * @return where it ends, or {@link #DOES_NOT_FIT}
      */
     int writeDigest(byte[] content, int length, byte[] target, int at, int limit) {
-        int end = length <= WireNumbers.BLOCK_BYTES ? write(quick, content, length, target, at, limit) : DOES_NOT_FIT;
-        return end == DOES_NOT_FIT ? write(thorough, content, length, target, at, limit) : end;
+        int end = length <= WireNumbers.BLOCK_BYTES
+                ? write(ZstdCompressor.QUICK_DIGESTS, content, length, target, at, limit)
+                : DOES_NOT_FIT;
+        return end == DOES_NOT_FIT ? write(ZstdCompressor.DIGESTS, content, length, target, at, limit) : end;
     }
 
     /**
@@ -45,7 +44,7 @@ final class BlockStreamWriter {
      * @return where it ends, or {@link #DOES_NOT_FIT}
      */
     int write(byte[] content, int length, byte[] target, int at, int limit) {
-        return write(thorough, content, length, target, at, limit);
+        return write(ZstdCompressor.DELTAS, content, length, target, at, limit);
     }
 
     private static int write(ZstdCompressor compressor, byte[] content, int length, byte[] target, int at, int limit) {
@@ -61,7 +60,7 @@ final class BlockStreamWriter {
 
     /** Writes a block, compressed if that is shorter; returns where it ends. */
     int block(byte[] content, int from, int length, byte[] target, int at) {
-        return block(thorough, content, from, length, target, at);
+        return block(ZstdCompressor.DELTAS, content, from, length, target, at);
     }
 
     // The library gets more room than the reference gives it, and its result is compared afterwards: running out of
