@@ -110,7 +110,7 @@ final class PeerVersions {
         }
         Member member = version == ProtocolVersion.V1 ? byAddress.get(source) : null;
         if (member != null && member.isLive()) {
-            member.readsV1UntilRound =
+            member.v1Trial().readsUntilRound =
                     round + Math.max(SHORTEST_BELIEF_ROUNDS, BELIEF_ROUNDS_PER_MEMBER * (long) byAddress.size());
         }
     }
@@ -132,23 +132,25 @@ final class PeerVersions {
         }
         unannounced.removeIf(this::announces);
         readByAll = leastAnnounced;
+        boolean asks = choice() == ProtocolChoice.AUTO && (!announcesV2 || round > JOINING_ROUNDS);
         Member due = null;
         for (Member member : unannounced) {
             ProtocolVersion best = readBy(member);
             readByAll = lower(readByAll, best);
-            if (best == ProtocolVersion.V0
-                    && member.askAgainInRound <= round
-                    && (due == null || member.askAgainInRound < due.askAgainInRound)) {
+            if (asks
+                    && best == ProtocolVersion.V0
+                    && member.v1Trial().againInRound <= round
+                    && (due == null || member.v1Trial().againInRound < due.v1Trial().againInRound)) {
                 due = member;
             }
         }
-        boolean asks = choice() == ProtocolChoice.AUTO && (!announcesV2 || round > JOINING_ROUNDS);
-        return asks && due != null ? ask(due) : null;
+        return due == null ? null : ask(due);
     }
 
     private GossipAddress ask(Member member) {
-        member.askPauseRounds = Math.min(LONGEST_PAUSE_ROUNDS, Math.max(FIRST_PAUSE_ROUNDS, 2 * member.askPauseRounds));
-        member.askAgainInRound = round + member.askPauseRounds;
+        Member.V1Trial trial = member.v1Trial();
+        trial.pauseRounds = Math.min(LONGEST_PAUSE_ROUNDS, Math.max(FIRST_PAUSE_ROUNDS, 2 * trial.pauseRounds));
+        trial.againInRound = round + trial.pauseRounds;
         return member.identity().gossipAddress();
     }
 
@@ -170,7 +172,7 @@ final class PeerVersions {
         if (member.announced != null) {
             return member.announced;
         }
-        return member.readsV1UntilRound > round ? ProtocolVersion.V1 : ProtocolVersion.V0;
+        return member.spokeV1(round) ? ProtocolVersion.V1 : ProtocolVersion.V0;
     }
 
     /** The best version beyond V0 that a state names; null for none. */

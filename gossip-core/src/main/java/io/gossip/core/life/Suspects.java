@@ -23,14 +23,17 @@ public final class Suspects {
     /** The verdict is due beyond the threshold, not at it. */
     private static final long BEYOND_NANOS = 1_000;
 
+    private record Suspect(Member member, double phi) {}
+
+    private static final Comparator<Suspect> IN_TURN = Comparator.<Suspect>comparingLong(
+                    suspect -> suspect.member.askedInSweep)
+            .thenComparing(Comparator.comparingDouble(Suspect::phi).reversed());
+
     private final PhiAccrualDetector detector;
     private boolean active;
     private double threshold;
     private double intervalNanos;
-    private final List<Member> toAsk = new ArrayList<>(MOST + 1);
-    private final Comparator<Member> turn = Comparator.<Member>comparingLong(member -> member.askedInSweep)
-            .thenComparing(Comparator.<Member>comparingDouble(member -> member.suspicion)
-                    .reversed());
+    private final List<Suspect> toAsk = new ArrayList<>(MOST + 1);
     private long sweep;
     private double soonestNanos;
 
@@ -58,10 +61,9 @@ public final class Suspects {
             soonestNanos = Math.min(soonestNanos, leftNanos + BEYOND_NANOS);
         }
         if (active && isWorthALook(phi) && isNearVerdict(member, phi)) {
-            member.suspicion = phi;
-            toAsk.add(member);
+            toAsk.add(new Suspect(member, phi));
             if (toAsk.size() > MOST) {
-                toAsk.sort(turn);
+                toAsk.sort(IN_TURN);
                 toAsk.remove(MOST);
             }
         }
@@ -84,7 +86,11 @@ public final class Suspects {
 
     /** Those whose turn it is; who asks for them asks them. */
     public List<Member> toAsk() {
-        toAsk.forEach(member -> member.askedInSweep = sweep);
-        return toAsk;
+        List<Member> asked = new ArrayList<>();
+        for (Suspect suspect : toAsk) {
+            suspect.member.askedInSweep = sweep;
+            asked.add(suspect.member);
+        }
+        return asked;
     }
 }

@@ -23,6 +23,18 @@ public final class Member {
     /** At which version it said so, unsigned, and when we learnt it. */
     public record Goodbye(long version, long learntNanos) {}
 
+    /** What {@code PeerVersions} keeps while it finds out by asking whether a member reads protocol V1. */
+    public static final class V1Trial {
+        /** Up to when it counts as a reader because it was heard to speak it. */
+        public long readsUntilRound;
+
+        /** The round from which on it may be asked again. */
+        public long againInRound;
+
+        /** For how long that was put off. */
+        public int pauseRounds;
+    }
+
     public final NodeState node;
     /** Its state as a trusted signer signed it last; null where no signatures are required. */
     public @Nullable NodeState believed;
@@ -62,26 +74,21 @@ public final class Member {
     public boolean sharesNodeId;
     /** Position in {@code Strangers}, or -1. */
     public int strangerPosition = -1;
-    /** Up to when it counts as a reader of protocol V1 because it was heard to speak it; see {@code PeerVersions}. */
-    public long readsV1UntilRound;
+
+    private @Nullable V1Trial v1Trial;
 
     /** The best version that it announces in {@link ReservedKeys#PROTOCOL}; null as long as none is known. */
     public @Nullable ProtocolVersion announced;
 
     private String abilitiesRead = "";
     private Abilities abilities = Abilities.NONE;
-    /** The round from which on it may be asked again whether it does, and how long that was put off. */
-    public long askAgainInRound;
 
-    public int askPauseRounds;
     /** How often its heartbeat rose in its own voice, as long as it is a stranger. */
     public int ownRises;
     /** Whether we have written to it because it was there before us. */
     public boolean greeted;
     /** The look at all members in which it was last asked to speak for itself, by {@code Suspects}; 0 for never. */
     public long askedInSweep;
-    /** Phi when it was last near the verdict; meaningful to {@code Suspects} only. */
-    public double suspicion;
 
     public Member(NodeState node, Origin origin, long nowNanos) {
         this.node = node;
@@ -97,6 +104,19 @@ public final class Member {
             abilities = Abilities.of(said);
         }
         return abilities;
+    }
+
+    /** Begun when it is needed, which it is not for those who announce what they read. */
+    public V1Trial v1Trial() {
+        if (v1Trial == null) {
+            v1Trial = new V1Trial();
+        }
+        return v1Trial;
+    }
+
+    /** Whether it has lately been heard to speak protocol V1. */
+    public boolean spokeV1(long round) {
+        return v1Trial != null && v1Trial.readsUntilRound > round;
     }
 
     /** Its state as readers may see it. */
