@@ -43,8 +43,13 @@ choose_jvm_options() { # COMMAND
     # beyond its limit, or may have them in a file. A simulation grows all the time.
     local views='@|-Xm[sn]|-XX:[^ ]*(GC|New|Initial|MinHeap|HeapFree|OptionsFile|Flags=)'
     if [[ $1 != simulate && ! $all =~ $views ]]; then
-        jvm_options+=(-XX:InitialRAMPercentage=0 -XX:NewSize=8m -XX:NewRatio=4 -XX:MinHeapFreeRatio=20 -Xlog:gc+ergo=off)
+        jvm_options+=(-XX:InitialRAMPercentage=0 -XX:NewSize=8m -XX:NewRatio=4 -Xlog:gc+ergo=off)
+        jvm_options+=(-XX:MinHeapFreeRatio=10 -XX:MarkSweepDeadRatio=0)
+        # Spares a start several full collections; a limit might be below it.
+        [[ $all =~ -Xmx|MaxHeapSize|MaxRAM ]] || jvm_options+=(-Xms24m)
     fi
+    # Without memory a member would hang, and nobody would start it again.
+    [[ $1 != node ]] || jvm_options+=(-XX:+ExitOnOutOfMemoryError)
     jvm_options+=(${given[@]+"${given[@]}"})
 
     # The JVM's compiler works in pieces of 32 kB, tens of MB of them. glibc gives them back only if each was mapped by itself.
