@@ -23,13 +23,13 @@ public final class Bench {
               news     --n members with all options untouched: common start cold and warm, rest, writes, awaited writes, newcomers,
                        SIGKILL of a process with and without life line, 10 and 25 % loss, ten writes a second by each member,
                        and 500 awaited writes in a row among four
-                       --n 100 --base 20000 --warm-up N --settle 5 --seconds 10 --age 10 (seconds, of who is killed)
+                       --n 100 --base 20000 --warm-up N --settle 15 --seconds 10 --age 10 (seconds, of who is killed)
                        --loss-seconds 15 --burst-seconds 8
               member   one more member of such a cluster, until standard input ends: --number 1 --base 20000 --life-line 1
               sockets  --n sockets without an engine; with an --interval each asks three others, which answer
                        --n 100 --base 20000 --interval 0 --bytes 200 --settle 3 --seconds 15
               seal     --n members at rest, plain and sealed in turns: the median ratio of processor time in eight phases
-                       --n 100 --base 20000 --interval 100 --seconds 1 (of a turn)
+                       --n 100 --base 20000 --interval 100 --seconds 2 (of a turn)
               bulk     a newcomer fetches one member's keys
                        --keys 10000 --value-len 100 --version 0 --interval 100 --base 20000 --timeout 90 --warm-up 0 (keys)
             --event-loops and --native (1 or 0) go with each. Everything on loopback. The names and defaults are those of the Rust chitchat-bench.

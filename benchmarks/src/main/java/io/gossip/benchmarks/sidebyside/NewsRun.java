@@ -12,6 +12,10 @@ import java.util.function.UnaryOperator;
 final class NewsRun {
     private static final int TIMEOUT_SECONDS = 30;
     private static final int WARM_UP_INTERVAL_MILLIS = 100;
+
+    /** Then the members are at rest. The JVM compiles for a while longer, which is told apart. */
+    private static final int JOINED_SECONDS = 5;
+
     private static final int WRITES = 9;
     private static final int NEWCOMERS = 3;
     private static final int WRITES_PER_MEMBER_AND_SECOND = 10;
@@ -39,7 +43,10 @@ final class NewsRun {
             WarmUp.with(() -> start(warmUp, own -> own.setGossipIntervalMillis(WARM_UP_INTERVAL_MILLIS)));
         }
         BenchCluster cluster = joined(size, "join_ms");
-        TimeUnit.SECONDS.sleep(options.number("settle", 5));
+        TimeUnit.SECONDS.sleep(JOINED_SECONDS);
+        put(
+                "settling_cpu_pct",
+                Rest.measure(cluster.transport, options.count("settle", 15)).percentOfACore());
         result.mergeIn(
                 Rest.measure(cluster.transport, options.number("seconds", 10)).json(size));
         result.put("false_positives", cluster.losses());
@@ -129,7 +136,7 @@ final class NewsRun {
         result.put("burst_false_positives", cluster.losses() - losses);
     }
 
-    private void put(String name, double millis) {
-        result.put(name, Samples.rounded(millis));
+    private void put(String name, double value) {
+        result.put(name, Samples.rounded(value));
     }
 }

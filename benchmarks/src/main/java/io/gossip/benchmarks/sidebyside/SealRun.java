@@ -19,10 +19,10 @@ final class SealRun {
     private static final int WARM_UP_PHASES = 3;
 
     /** Of each kind in a phase. The speed of a machine drifts by more than the seal costs, so they are short and alternate. */
-    private static final int TURNS = 5;
+    private static final int TURNS = 3;
 
-    /** Each member tells all of its change. */
-    private static final int SETTLING_MILLIS = 400;
+    /** Each member tells all of its change, and the next collections still copy what that left. */
+    private static final int SETTLING_MILLIS = 1_000;
 
     private SealRun() {}
 
@@ -43,7 +43,7 @@ final class SealRun {
         if (Double.isNaN(cluster.converged(60))) {
             throw new IllegalStateException("the members did not find each other");
         }
-        System.out.println(measure(cluster, options.count("seconds", 1)).encode());
+        System.out.println(measure(cluster, options.count("seconds", 2)).encode());
     }
 
     private static JsonObject measure(BenchCluster cluster, int seconds) throws Exception {
