@@ -225,7 +225,8 @@ final class NodeStart {
                     String reason =
                             "cannot listen on TCP " + address + " for the life line: " + Failures.oneLine(failure);
                     if (number != 0) {
-                        return Future.failedFuture(new BindException(reason + "; set another lifeLinePort"));
+                        return Future.failedFuture(
+                                new BindException(reason + "; set another lifeLinePort (--life-line-port)"));
                     }
                     logger.log(Level.WARNING, reason + "; only silence will tell of the death of members");
                     return Future.succeededFuture(null);
