@@ -141,15 +141,15 @@ public final class Reading {
 
     private boolean read(Bucket bucket) {
         int start = roster.start(bucket.range());
-        int members = roster.end(bucket.range()) - start;
+
         if (bucket instanceof Bucket.Brief brief) {
-            return brief.heartbeats().length == members && brief(brief, start);
+            return roster.has(bucket.range(), start, brief.heartbeats().length) && brief(brief, start);
         }
         if (bucket instanceof Bucket.News answer) {
-            return answer.members() == members && news(answer, start);
+            return roster.has(bucket.range(), start, answer.members()) && news(answer, start);
         }
         if (bucket instanceof Bucket.Numbers numbers) {
-            return numbers.members() == members && numbers(numbers, start);
+            return roster.has(bucket.range(), start, numbers.members()) && numbers(numbers, start);
         }
         named.add(bucket.range());
         return true;

@@ -93,12 +93,24 @@ final class Roster {
         return position(range.end());
     }
 
+    /** Whether a range has exactly so many members from its {@link #start} on; needs no search. */
+    boolean has(HashRange range, int start, int count) {
+        int end = start + count;
+        return end <= size()
+                && (count == 0 || place(end - 1) < range.end())
+                && (end == size() || place(end) >= range.end());
+    }
+
+    private int place(int at) {
+        return HashRange.placeOf(fingerprints[at]);
+    }
+
     private int position(int place) {
         int low = 0;
         int high = fingerprints.length;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (HashRange.placeOf(fingerprints[middle]) < place) {
+            if (place(middle) < place) {
                 low = middle + 1;
             } else {
                 high = middle;

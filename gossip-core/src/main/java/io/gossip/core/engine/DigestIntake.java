@@ -4,8 +4,8 @@ package io.gossip.core.engine;
 import io.gossip.core.compact.Reading;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.life.Hearsay;
 import io.gossip.core.life.Members;
-import io.gossip.core.life.PlainRises;
 import io.gossip.core.life.SignsOfLife;
 import io.gossip.core.member.Member;
 import io.gossip.core.reconcile.Digest;
@@ -24,10 +24,11 @@ final class DigestIntake {
     private final Counters counters;
     private final Effects effects;
     private final Receipts receipts;
+    private boolean wasOrdinary;
 
     /**
      * Who speaks, and when: the same for all entries of a digest. So are the time on the clock of {@link Members#hearing} and
-     * the pace to assume of members. Its plain rises are entered when it has ended.
+     * the pace to assume of members. Its hearsay is entered when it has ended.
      */
     private record Speaker(
             GossipAddress address,
@@ -37,7 +38,7 @@ final class DigestIntake {
             long nowNanos,
             long listenedNanos,
             int usualPerSecond,
-            PlainRises rises) {}
+            Hearsay hearsay) {}
 
     DigestIntake(
             Members members,
@@ -63,6 +64,7 @@ final class DigestIntake {
     /** Takes in a digest; {@code reading} is what its buckets tell beside it, null before version 2. */
     void take(Digest digest, @Nullable Reading reading, GossipAddress source, long nowNanos) {
         members.index.digestBegins();
+        wasOrdinary = false;
         SourceTrust.Level level = members.trust.of(source);
         if (level == SourceTrust.Level.VOUCHES) {
             members.hearing.heard(nowNanos);
@@ -75,16 +77,27 @@ final class DigestIntake {
                 nowNanos,
                 members.hearing.listenedNanos(nowNanos),
                 usualPerSecond(members.config()),
-                PlainRises.begin(members.index.size()));
+                Hearsay.begin(members.index.size()));
         if (reading != null) {
             takeBuckets(reading, speaker); // first: whom an entry introduces may get the slot of a stranger
         }
         takeEntries(digest, speaker);
-        speaker.rises().enter(members, speaker.usualPerSecond(), speaker.listenedNanos(), nowNanos);
+        speaker.hearsay()
+                .enter(
+                        members,
+                        speaker.usualPerSecond(),
+                        speaker.listenedNanos(),
+                        nowNanos,
+                        (slot, heartbeat) -> weigh(slot, heartbeat, speaker));
+    }
+
+    /** Whether the last digest showed that an ordinary member has sent it, and so a live one. */
+    boolean wasOrdinary() {
+        return wasOrdinary;
     }
 
     private void takeBuckets(Reading reading, Speaker speaker) {
-        for (int i = 0; i < reading.heard(); i++) {
+        for (int i = collect(reading, 0, speaker); i < reading.heard(); i = collect(reading, i + 1, speaker)) {
             hear(reading.slot(i), reading.heartbeat(i), speaker);
         }
         if (speaker.level() == SourceTrust.Level.VOUCHES) {
@@ -93,6 +106,23 @@ final class DigestIntake {
             }
             ownState.heardOfSelf(reading.ownHeartbeat(), 0, 0, speaker.nowNanos());
         }
+    }
+
+    /** Up to the first that is more than hearsay, which it returns. Apart, for a loop without calls keeps its tables in registers. */
+    private int collect(Reading reading, int from, Speaker speaker) {
+        int i = from;
+        for (int end = reading.heard(); i < end && isHearsay(reading.slot(i), speaker); i++) {
+            int slot = reading.slot(i);
+            members.index.mention(slot); // no member is in two buckets
+            speaker.hearsay().add(slot, reading.heartbeat(i));
+        }
+        return i;
+    }
+
+    private boolean isHearsay(int slot, Speaker speaker) {
+        return speaker.level() != SourceTrust.Level.STRANGER
+                && members.index.isOrdinary(slot)
+                && !members.index.mayBeAt(slot, speaker.address());
     }
 
     /** From last to first, because the last of two about one identity counts. */
@@ -129,18 +159,17 @@ final class DigestIntake {
         if (!members.index.mention(slot)) {
             return;
         }
-        boolean ownVoice = members.index.isAt(slot, speaker.address());
-        boolean ordinary = members.index.isOrdinary(slot);
-        if (!ordinary || ownVoice || speaker.level() == SourceTrust.Level.STRANGER) {
-            weigh(slot, heartbeat, ownVoice, ordinary, speaker);
-        } else if (members.heartbeats.isPlainRise(slot, heartbeat)) {
-            speaker.rises().add(slot, heartbeat);
-        } else if (members.heartbeats.mayMatter(slot, heartbeat, members.detector.phi(slot, speaker.listenedNanos()))) {
-            weigh(slot, heartbeat, false, true, speaker);
+        if (isHearsay(slot, speaker)) {
+            speaker.hearsay().add(slot, heartbeat);
+        } else {
+            weigh(slot, heartbeat, speaker);
         }
     }
 
-    private void weigh(int slot, long heartbeat, boolean ownVoice, boolean ordinary, Speaker speaker) {
+    private void weigh(int slot, long heartbeat, Speaker speaker) {
+        boolean ownVoice = members.index.isAt(slot, speaker.address());
+        boolean ordinary = members.index.isOrdinary(slot);
+        wasOrdinary |= ownVoice && ordinary;
         if (!ordinary) {
             hearAsStranger(members.index.at(slot), ownVoice, speaker.level());
         }

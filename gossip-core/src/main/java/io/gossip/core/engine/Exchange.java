@@ -109,7 +109,9 @@ final class Exchange {
         }
         charge(answer.length, requestBytes, most, source, nowNanos);
         reply(answer, DatagramType.SYN_ACK, source, nowNanos);
-        askBack(version, source, nowNanos);
+        if (!digests.wasOrdinary()) {
+            askBack(version, source, nowNanos);
+        }
     }
 
     /**

@@ -21,12 +21,13 @@ public final class SignsOfLife {
         heard(members, new int[] {slot}, 1, listenedNanos);
     }
 
-    /** The same of the first {@code count} of some members, for none of whom it is the first where members start quickly. */
+    /** The same of the first {@code count} of some members, for none of whom it is the first where members start quickly; overwrites them. */
     static void heard(Members members, int[] slots, int count, long listenedNanos) {
         PhiAccrualDetector detector = members.detector;
         boolean isWaking = members.hearing.isWaking();
         long shortestEarlyNanos = members.hearing.shortestEarlyGapNanos();
         long shortestNanos = members.hearing.shortestGapNanos();
+        int inRhythm = 0;
         for (int i = 0; i < count; i++) {
             int slot = slots[i];
             int gaps = detector.samples(slot);
@@ -36,8 +37,11 @@ public final class SignsOfLife {
             if (isWaking || isTooSoon) {
                 detector.signOutOfRhythm(slot, listenedNanos);
             } else {
-                detector.signOfLife(slot, listenedNanos);
+                slots[inRhythm++] = slot;
             }
+        }
+        for (int i = 0; i < inRhythm; i++) {
+            detector.signOfLife(slots[i], listenedNanos);
         }
     }
 }

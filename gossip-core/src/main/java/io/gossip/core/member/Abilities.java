@@ -4,6 +4,7 @@ package io.gossip.core.member;
 import io.gossip.core.engine.ReservedKeys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * What a member tells of itself in {@link ReservedKeys#CAN}, as words with commas between them.
@@ -18,7 +19,7 @@ public record Abilities(boolean passesOn, boolean givesReceipts, long intervalMi
     private static final String PUSH = "push";
     private static final String RECEIPTS = "receipts";
     private static final String INTERVAL = "interval=";
-    private static final int MOST_DIGITS = 9;
+    private static final Pattern TOLD_INTERVAL = Pattern.compile(INTERVAL + "[0-9]{1,9}");
 
     private record Read(String said, Abilities abilities) {}
 
@@ -41,21 +42,11 @@ public record Abilities(boolean passesOn, boolean givesReceipts, long intervalMi
         for (String word : said.split(",", -1)) {
             passesOn |= word.equals(PUSH);
             givesReceipts |= word.equals(RECEIPTS);
-            if (word.startsWith(INTERVAL)) {
-                intervalMillis = number(word, INTERVAL.length());
+            if (TOLD_INTERVAL.matcher(word).matches()) {
+                intervalMillis = Long.parseLong(word.substring(INTERVAL.length()));
             }
         }
         return new Abilities(passesOn, givesReceipts, intervalMillis);
-    }
-
-    /** {@return the number that begins at an index; 0 if there is none, or a longer one than anybody means} */
-    private static long number(String word, int from) {
-        int digits = word.length() - from;
-        boolean isNumber = digits > 0 && digits <= MOST_DIGITS;
-        for (int i = from; isNumber && i < word.length(); i++) {
-            isNumber = word.charAt(i) >= '0' && word.charAt(i) <= '9';
-        }
-        return isNumber ? Long.parseLong(word.substring(from)) : 0;
     }
 
     /** {@return the words; empty for none} */

@@ -167,8 +167,12 @@ public final class MemberIndex {
 
     /** Whether this is the address that the member advertises. */
     public boolean isAt(int slot, GossipAddress address) {
-        return addressHashes[slot] == address.hashCode()
-                && at(slot).identity().gossipAddress().equals(address);
+        return mayBeAt(slot, address) && at(slot).identity().gossipAddress().equals(address);
+    }
+
+    /** The same without a look at the member, and so true for another address once in a great while. */
+    public boolean mayBeAt(int slot, GossipAddress address) {
+        return addressHashes[slot] == address.hashCode();
     }
 
     /** Whether a member is as almost all are: see {@link Member#isOrdinary}. */

@@ -240,25 +240,32 @@ public final class BelievedHeartbeats {
         return rise(member, heartbeat, phi, nowNanos);
     }
 
-    /** Whether {@link #observe} would believe a heartbeat from anybody, whatever phi is: greater, no leap, and nothing is in doubt. */
-    public boolean isPlainRise(int member, long heartbeat) {
-        long before = believed[member];
-        return before > 0
-                && heartbeat > before
-                && heartbeat - before <= ALLOWANCE
+    /** Believes a heartbeat if {@link #observe} would from anybody, whatever phi is: greater, no leap, and nothing is in doubt. */
+    public boolean risePlainly(int member, long heartbeat, long nowNanos) {
+        long rise = heartbeat - believed[member];
+        boolean isPlain = isGreaterByLittle(member, heartbeat)
                 && doubts[member] == null
-                && usualRises.isWithin(member, heartbeat - before, hearsayGaps);
+                && usualRises.isWithin(member, rise, hearsayGaps);
+        if (isPlain) {
+            usualRises.learn(member, rise);
+            leapt[member] = false;
+            advance(member, heartbeat, nowNanos);
+        }
+        return isPlain;
     }
 
-    /** Believes a {@linkplain #isPlainRise plain rise} of each of the first {@code count} members. */
-    public void risePlainly(int[] members, long[] heartbeats, int count, long nowNanos) {
-        for (int i = 0; i < count; i++) {
-            usualRises.learn(members[i], heartbeats[i] - believed[members[i]]);
+    /** The same where nobody can forge: any that is greater by little, and nothing is kept to refute it by. */
+    public boolean riseOnTrust(int member, long heartbeat) {
+        boolean isPlain = isGreaterByLittle(member, heartbeat);
+        if (isPlain) {
+            believed[member] = heartbeat;
         }
-        for (int i = 0; i < count; i++) {
-            leapt[members[i]] = false;
-            advance(members[i], heartbeats[i], nowNanos);
-        }
+        return isPlain;
+    }
+
+    private boolean isGreaterByLittle(int member, long heartbeat) {
+        long before = believed[member];
+        return before > 0 && heartbeat > before && heartbeat - before <= ALLOWANCE;
     }
 
     private Verdict rise(int member, long heartbeat, double phi, long nowNanos) {

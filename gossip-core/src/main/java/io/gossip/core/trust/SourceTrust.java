@@ -37,7 +37,14 @@ public final class SourceTrust {
 
         Standing plus(int moreLive, int moreEverLive) {
             Standing sum = new Standing(live + moreLive, everLive + moreEverLive);
-            return sum.everLive != 1 ? sum : sum.live == 1 ? MEMBER : sum.live == 0 ? ACQUAINTANCE : sum;
+            if (sum.everLive != 1) {
+                return sum;
+            }
+            return switch (sum.live) {
+                case 0 -> ACQUAINTANCE;
+                case 1 -> MEMBER;
+                default -> sum;
+            };
         }
     }
 

@@ -32,6 +32,8 @@ public final class ToldHeartbeats {
 
     private static final long MOST_PER_SECOND = 1_000_000;
 
+    private static final long NO_OVERFLOW_NANOS = Long.MAX_VALUE / (HEADROOM * MOST_PER_SECOND);
+
     // by slot
     private long[] heartbeat = {};
     private byte[] room = {}; // what is left of a step
@@ -112,7 +114,7 @@ public final class ToldHeartbeats {
     }
 
     private static long grown(long perSecond, long elapsedNanos) {
-        if (elapsedNanos >= 0 && elapsedNanos < NANOS_PER_SECOND) {
+        if (elapsedNanos >= 0 && elapsedNanos < NO_OVERFLOW_NANOS) {
             return perSecond * elapsedNanos / NANOS_PER_SECOND;
         }
         long seconds = elapsedNanos / NANOS_PER_SECOND;

@@ -284,9 +284,8 @@ class BelievedHeartbeatsTest {
             double phi = random.nextDouble(6);
             long nowNanos = TimeUnit.MILLISECONDS.toNanos(300 * step);
             Verdict expected = weighed.observe(0, heartbeat, ownVoice, phi, nowNanos);
-            if (quick.isPlainRise(0, heartbeat)) {
+            if (quick.risePlainly(0, heartbeat, nowNanos)) {
                 plain++;
-                quick.risePlainly(new int[] {0}, new long[] {heartbeat}, 1, nowNanos);
                 assertThat(expected).isEqualTo(RISE);
             } else {
                 assertThat(quick.observe(0, heartbeat, ownVoice, phi, nowNanos)).isEqualTo(expected);

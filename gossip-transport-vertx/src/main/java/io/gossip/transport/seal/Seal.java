@@ -128,15 +128,16 @@ public final class Seal {
         }
         Header header = Header.read(datagram);
         KnownStart sender = known.find(header.start());
+        // Looked at before it is opened, so that the processor waits for this and for the cipher at the same time.
+        boolean isKnownThere = sender != null && sender.source.equals(source);
+        boolean cameBefore = sender != null && !sender.counters.isNew(header.counter());
         byte[] content = ciphers.open(header, datagram, sender);
         if (content == null) {
             outlet.refused(ciphers.knows(header.secret()) ? Refusal.NOT_OPENED : Refusal.UNKNOWN_SECRET);
-        } else if (header.start().equals(self)) {
-            outlet.refused(Refusal.REPLAYED); // somebody sends us our own
-        } else if (header.kind() == MESSAGE && sender != null && sender.source.equals(source)) {
-            said(sender, header.counter(), content, source, outlet);
-        } else if (sender != null && !sender.counters.isNew(header.counter())) {
+        } else if (cameBefore || header.start().equals(self)) {
             outlet.refused(Refusal.REPLAYED);
+        } else if (header.kind() == MESSAGE && sender != null && isKnownThere) {
+            said(sender, header.counter(), content, source, outlet);
         } else if (header.kind() == MESSAGE) {
             held.add(new HeldMessages.Message(header.start(), header.counter(), content, source));
             outlet.send(greeting(known.number(header.start(), source), RandomNumber.NONE), source);
