@@ -123,7 +123,20 @@ class TarballIT {
                 home.resolve("bin/gossip").toString()));
 
         assertThat(said).doesNotContain("warning");
-        assertThat(said.contains("MinHeapFreeRatio=20")).isEqualTo(isTight);
+        assertThat(said.contains("MinHeapFreeRatio=10")).isEqualTo(isTight);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-Xmx64m, true", "-XX:-ExitOnOutOfMemoryError, false"})
+    void aMemberEndsWithoutMemoryUnlessToldOtherwise(String option, boolean ends) {
+        String said = SourceTree.run(List.of(
+                "env",
+                "JDK_JAVA_OPTIONS=" + option,
+                "JAVA_OPTS=-XX:+PrintCommandLineFlags -version",
+                home.resolve("bin/gossip").toString(),
+                "node"));
+
+        assertThat(said.contains("+ExitOnOutOfMemoryError")).isEqualTo(ends);
     }
 
     /** What the manifests say on the command line is what the program understands. */

@@ -23,7 +23,7 @@ public final class Bench {
               news     --n members with all options untouched: common start cold and warm, rest, writes, awaited writes, newcomers,
                        SIGKILL of a process with and without life line, 10 and 25 % loss, ten writes a second by each member,
                        and 500 awaited writes in a row among four
-                       --n 100 --base 20000 --warm-up N --settle 15 --seconds 10 --age 10 (seconds, of who is killed)
+                       --n 100 --base 20000 --warm-up N --settle 20 --seconds 10 --age 10 (seconds, of who is killed)
                        --loss-seconds 15 --burst-seconds 8
               member   one more member of such a cluster, until standard input ends: --number 1 --base 20000 --life-line 1
               sockets  --n sockets without an engine; with an --interval each asks three others, which answer

@@ -43,10 +43,7 @@ final class NewsRun {
             WarmUp.with(() -> start(warmUp, own -> own.setGossipIntervalMillis(WARM_UP_INTERVAL_MILLIS)));
         }
         BenchCluster cluster = joined(size, "join_ms");
-        TimeUnit.SECONDS.sleep(JOINED_SECONDS);
-        put(
-                "settling_cpu_pct",
-                Rest.measure(cluster.transport, options.count("settle", 15)).percentOfACore());
+        settle(cluster, options.number("settle", 20));
         result.mergeIn(
                 Rest.measure(cluster.transport, options.number("seconds", 10)).json(size));
         result.put("false_positives", cluster.losses());
@@ -63,6 +60,15 @@ final class NewsRun {
         cluster.abort();
         awaitedInARow();
         System.out.println(result.encode());
+    }
+
+    private void settle(BenchCluster cluster, int seconds) throws InterruptedException {
+        TimeUnit.SECONDS.sleep(Math.min(seconds, JOINED_SECONDS));
+        if (seconds > JOINED_SECONDS) {
+            put(
+                    "settling_cpu_pct",
+                    Rest.measure(cluster.transport, seconds - JOINED_SECONDS).percentOfACore());
+        }
     }
 
     private BenchCluster start(int members, UnaryOperator<GossipNodeOptions> change) throws Exception {

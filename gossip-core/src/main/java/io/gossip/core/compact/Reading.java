@@ -143,13 +143,13 @@ public final class Reading {
         int start = roster.start(bucket.range());
 
         if (bucket instanceof Bucket.Brief brief) {
-            return roster.has(bucket.range(), start, brief.heartbeats().length) && brief(brief, start);
+            return roster.hasExactly(bucket.range(), start, brief.heartbeats().length) && brief(brief, start);
         }
         if (bucket instanceof Bucket.News answer) {
-            return roster.has(bucket.range(), start, answer.members()) && news(answer, start);
+            return roster.hasExactly(bucket.range(), start, answer.members()) && news(answer, start);
         }
         if (bucket instanceof Bucket.Numbers numbers) {
-            return roster.has(bucket.range(), start, numbers.members()) && numbers(numbers, start);
+            return roster.hasExactly(bucket.range(), start, numbers.members()) && numbers(numbers, start);
         }
         named.add(bucket.range());
         return true;

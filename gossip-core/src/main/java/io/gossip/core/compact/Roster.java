@@ -94,7 +94,7 @@ final class Roster {
     }
 
     /** Whether a range has exactly so many members from its {@link #start} on; needs no search. */
-    boolean has(HashRange range, int start, int count) {
+    boolean hasExactly(HashRange range, int start, int count) {
         int end = start + count;
         return end <= size()
                 && (count == 0 || place(end - 1) < range.end())

@@ -109,7 +109,7 @@ public final class PhiAccrualDetector {
 
     /**
      * Finds the gap that is usual among the members; due once a round. It stands in for the gaps not seen yet of a young member that
-     * {@linkplain #expect tells its pace}, one for each member compared. That shortens its mean to half at most, and never lengthens it.
+     * {@linkplain #expect tells its pace}, one for each member compared. That shortens its mean by a third at most, and never lengthens it.
      */
     public void compareMembers() {
         if (!isComparisonWanted) {
@@ -262,14 +262,17 @@ public final class PhiAccrualDetector {
         int unseen = Math.min(SETTLED_GAPS, settings.samplingWindow()) - samples;
         if (unseen > 0 && samples > 0 && expectedNanos[member] != Long.MAX_VALUE) {
             isComparisonWanted = true;
-            drawTowardsUsual(member, samples + PRIOR_WEIGHT, Math.min(unseen, compared));
+            drawTowardsUsual(member, samples, Math.min(unseen, compared));
         }
     }
 
-    private void drawTowardsUsual(int member, int ownWeight, int usualWeight) {
-        double ownNanos = meanNanos[member];
-        double excessNanos = Math.max(0, ownNanos - Math.max(usualNanos, (double) expectedNanos[member]));
-        meanNanos[member] -= Math.min(ownNanos / 2, excessNanos * usualWeight / (ownWeight + usualWeight));
+    // The first gaps keep their patience, and twice the usual gap is no bad luck but a bad link.
+    private void drawTowardsUsual(int member, int samples, int weight) {
+        double likelyNanos = Math.max(usualNanos, (double) expectedNanos[member]);
+        double excessNanos = meanNanos[member] - likelyNanos;
+        if (samples >= GAPS_TO_TRUST && excessNanos > 0 && excessNanos < likelyNanos) {
+            meanNanos[member] -= excessNanos * weight / (samples + PRIOR_WEIGHT + weight);
+        }
     }
 
     // Nobody knows at first how well news travels: the word of a member counts more with each gap.

@@ -24,7 +24,7 @@ final class DigestIntake {
     private final Counters counters;
     private final Effects effects;
     private final Receipts receipts;
-    private boolean wasOrdinary;
+    private boolean cameFromLiveMember;
 
     /**
      * Who speaks, and when: the same for all entries of a digest. So are the time on the clock of {@link Members#hearing} and
@@ -64,7 +64,7 @@ final class DigestIntake {
     /** Takes in a digest; {@code reading} is what its buckets tell beside it, null before version 2. */
     void take(Digest digest, @Nullable Reading reading, GossipAddress source, long nowNanos) {
         members.index.digestBegins();
-        wasOrdinary = false;
+        cameFromLiveMember = false;
         SourceTrust.Level level = members.trust.of(source);
         if (level == SourceTrust.Level.VOUCHES) {
             members.hearing.heard(nowNanos);
@@ -91,9 +91,9 @@ final class DigestIntake {
                         (slot, heartbeat) -> weigh(slot, heartbeat, speaker));
     }
 
-    /** Whether the last digest showed that an ordinary member has sent it, and so a live one. */
-    boolean wasOrdinary() {
-        return wasOrdinary;
+    /** Whether the last digest showed that a live member has sent it. That spares a lookup; false proves nothing. */
+    boolean cameFromLiveMember() {
+        return cameFromLiveMember;
     }
 
     private void takeBuckets(Reading reading, Speaker speaker) {
@@ -169,7 +169,7 @@ final class DigestIntake {
     private void weigh(int slot, long heartbeat, Speaker speaker) {
         boolean ownVoice = members.index.isAt(slot, speaker.address());
         boolean ordinary = members.index.isOrdinary(slot);
-        wasOrdinary |= ownVoice && ordinary;
+        cameFromLiveMember |= ownVoice && ordinary;
         if (!ordinary) {
             hearAsStranger(members.index.at(slot), ownVoice, speaker.level());
         }

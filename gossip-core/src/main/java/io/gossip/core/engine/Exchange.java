@@ -109,7 +109,7 @@ final class Exchange {
         }
         charge(answer.length, requestBytes, most, source, nowNanos);
         reply(answer, DatagramType.SYN_ACK, source, nowNanos);
-        if (!digests.wasOrdinary()) {
+        if (!digests.cameFromLiveMember()) {
             askBack(version, source, nowNanos);
         }
     }

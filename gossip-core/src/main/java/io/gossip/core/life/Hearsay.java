@@ -14,6 +14,8 @@ import io.gossip.core.trust.BelievedHeartbeats;
 public final class Hearsay {
     private static final ThreadLocal<Hearsay> OF_THREAD = ThreadLocal.withInitial(Hearsay::new);
 
+    private static final int LAG_BITS = 10;
+
     /** Who decides on a heartbeat that is no plain rise, and may matter. */
     public interface Judge {
         void weigh(int slot, long heartbeat);
@@ -46,7 +48,7 @@ public final class Hearsay {
     public void enter(Members members, int usualPerSecond, long listenedNanos, long nowNanos, Judge judge) {
         int risen;
         if (members.config().authenticated()) {
-            keepGreater(members.heartbeats);
+            dropLagging(members.heartbeats);
             risen = riseOnTrust(members.heartbeats);
         } else {
             risen = risePlainly(members.heartbeats, nowNanos);
@@ -93,8 +95,11 @@ public final class Hearsay {
         }
     }
 
-    /** Lower ones serve only to outvote a forgery. One that is left from before the member refutes itself, when it is suspected. */
-    private void keepGreater(BelievedHeartbeats believed) {
+    /**
+     * Lower heartbeats serve only to outvote a forged one, which may be left from when the cluster was open. Those that are lower
+     * by little are not needed for that: a member that hears of a greater heartbeat of its own goes on from there.
+     */
+    private void dropLagging(BelievedHeartbeats believed) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
             int slot = slots[i];
@@ -102,7 +107,7 @@ public final class Hearsay {
             slots[kept] = slot;
             heartbeats[kept] = heartbeat;
             // Without a branch: no processor foresees which members have news.
-            kept += (int) ((believed.believed(slot) - heartbeat) >>> (Long.SIZE - 1));
+            kept += Long.signum((believed.believed(slot) - heartbeat) >>> LAG_BITS);
         }
         size = kept;
     }

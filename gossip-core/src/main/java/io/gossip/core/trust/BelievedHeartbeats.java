@@ -63,7 +63,6 @@ public final class BelievedHeartbeats {
     private static final int PROOF = 16;
     private static final int STRONG_HEARSAY = 4;
     private static final int WEAK_HEARSAY = 1;
-    private static final int PATIENCE = 8;
 
     private final UsualRises usualRises = new UsualRises();
 
@@ -85,25 +84,6 @@ public final class BelievedHeartbeats {
         final Trail lower = new Trail();
         long disowned;
         long ownLower;
-    }
-
-    /** Heartbeats beside the believed one that others state, and how much their rises count for. */
-    private static final class Trail {
-        long reached;
-        long nanos;
-        int weight;
-        int misses;
-
-        /** Follows a rise up to a limit; begins anew when others fall short of what was reached for too long. */
-        void follow(long heartbeat, long mostRise, int weightOfRise, long nowNanos) {
-            boolean begins = reached == 0 || (isAbove(reached, heartbeat) && ++misses >= PATIENCE);
-            if (begins || (isAbove(heartbeat, reached) && !isAbove(heartbeat - reached, mostRise))) {
-                weight = begins ? 0 : weight + weightOfRise;
-                reached = heartbeat;
-                nanos = nowNanos;
-                misses = 0;
-            }
-        }
     }
 
     /** What became of an observed heartbeat. */
@@ -206,6 +186,9 @@ public final class BelievedHeartbeats {
             return Verdict.FIRST;
         }
         if (!timed[member]) {
+            if (!leapt[member]) {
+                floor[member] = believed[member]; // it rose on trust
+            }
             startClock(member, nowNanos);
         }
         if (isAbove(heartbeat, believed[member])) {
@@ -254,10 +237,12 @@ public final class BelievedHeartbeats {
         return isPlain;
     }
 
-    /** The same where nobody can forge: any that is greater by little, and nothing is kept to refute it by. */
+    /** The same where nobody can forge: no rise is a leap, and floor and time wait until {@link #observe} needs them. */
     public boolean riseOnTrust(int member, long heartbeat) {
-        boolean isPlain = isGreaterByLittle(member, heartbeat);
+        boolean isPlain = isGreaterByLittle(member, heartbeat) && doubts[member] == null;
         if (isPlain) {
+            leapt[member] = false;
+            timed[member] = false;
             believed[member] = heartbeat;
         }
         return isPlain;
@@ -394,7 +379,7 @@ public final class BelievedHeartbeats {
         return Double.isNaN(phi) || phi >= limit;
     }
 
-    private static boolean isAbove(long left, long right) {
+    static boolean isAbove(long left, long right) {
         return Long.compareUnsigned(left, right) > 0;
     }
 }

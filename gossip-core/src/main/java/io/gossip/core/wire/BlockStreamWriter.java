@@ -17,7 +17,7 @@ final class BlockStreamWriter {
 
     /**
      * Writes the stream of a digest. One of a single block, of some 300 members, takes as little time as can be, because it
-     * is written and read for each message. Longer ones, and one that does not fit so, are made as short as can be.
+     * is written and read for each message. Longer ones, and one that does not fit so, are compressed for length.
      *
      * @param content holds the content from 0 on
      * @param length bytes of content

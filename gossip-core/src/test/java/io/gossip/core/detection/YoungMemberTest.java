@@ -22,8 +22,9 @@ class YoungMemberTest {
         "good luck stays,                       50,  700, 10,  400, true,  500",
         "where all are slow it is no bad luck,  50, 1500, 10, 1000, true,  900",
         "never faster than its pace says,       50,  100, 10, 1000, true,  767",
-        "half of its mean stays,                50,  700, 10, 5650, true, 2000",
-        "forty gaps speak for themselves,       50,  700, 40, 1600, true, 1500",
+        "a bad link keeps its own mean,         50,  700, 10, 3000, true, 2233",
+        "the first gaps keep their patience,    50,  700,  8, 1000, true, 1000",
+        "forty gaps speak for themselves,       50,  700, 40, 1150, true, 1100",
         "who tells no pace is not compared,     50,  700,  5, 1000, false, 3000"
     })
     void meanGap(

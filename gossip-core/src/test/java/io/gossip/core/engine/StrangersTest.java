@@ -87,6 +87,29 @@ class StrangersTest {
         assertThat(toldOf(named, seed)).isEqualTo(505 + 16);
     }
 
+    @Test
+    void aForgeryFromBeforeTheClusterWasClosedIsStillOutvoted() {
+        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.Node node = cluster.start("a", 1, 1, 9);
+        NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
+        for (int beat = 1; beat <= 80; beat++) {
+            if (beat == 40) {
+                cluster.outsider(77).syn(node, entry(named, 1L << 40));
+                node.reconfigure(b -> b.authenticated(true));
+            }
+            // Faster than before, so that the votes are in before the verdict.
+            for (int i = 0; i < (beat < 40 ? 1 : 4); i++) {
+                seed.syn(node, entry(named, 10L * beat + i));
+            }
+            cluster.run(VirtualCluster.INTERVAL);
+            if (beat >= 40) {
+                assertThat(node.live()).contains("named");
+            }
+        }
+
+        assertThat(toldOf(named, seed)).isEqualTo(803);
+    }
+
     private static long toldOf(NodeIdentity member, VirtualCluster.Outsider asker) {
         Digest told = asker.last(Message.SynAck.class).digest();
         assertThat(told.identity(1)).isEqualTo(member);

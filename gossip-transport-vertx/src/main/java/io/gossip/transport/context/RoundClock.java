@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 
 /** Has rounds run one interval apart, however long each takes. Confined. */
 public final class RoundClock {
-    /** Members that were started together must not tick together: each gap varies by up to 5 % either way. */
+    /** Members that were started together must not stay in step: each gap varies by up to 5 % either way. */
     private static final double JITTER = 0.05;
 
     /**
