@@ -36,15 +36,15 @@ final class Greetings {
     /** Whom to greet in a round that has written to some already; {@code isNew} in the first rounds. */
     List<GossipAddress> due(boolean isNew, List<GossipAddress> written) {
         List<GossipAddress> due = new ArrayList<>(last);
-        // A question in version 2 names nobody: who was greeted so may have seen one heartbeat of ours, and no rise
-        // yet.
+        // A question in version 2 names nobody: who was greeted so may have seen no rise of our heartbeat yet.
         due.removeIf(address -> versions.towards(address) != ProtocolVersion.V2);
-        last = isNew && isOneOfFewNewcomers() ? next(written) : List.of();
+        last = isNew && isOneOfFewNewcomers() ? next() : List.of();
         due.addAll(last);
+        due.removeAll(written);
         return due;
     }
 
-    private List<GossipAddress> next(List<GossipAddress> written) {
+    private List<GossipAddress> next() {
         List<GossipAddress> next = new ArrayList<>();
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
@@ -53,9 +53,7 @@ final class Greetings {
                     && !member.unlisted
                     && members.canBeElsewhere(address)) {
                 member.greeted = true;
-                if (!written.contains(address)) {
-                    next.add(address);
-                }
+                next.add(address);
             }
         }
         return next;

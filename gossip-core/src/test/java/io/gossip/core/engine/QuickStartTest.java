@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -95,6 +96,24 @@ class QuickStartTest {
                         .orElseThrow()
                         .heartbeat())
                 .isLessThan(100);
+    }
+
+    @Test
+    void whomARoundHappenedToWriteToIsGreetedAgainLikeAllOthers() {
+        List<VirtualCluster.Node> nodes = startAll(40);
+        nodes.forEach(node -> node.with(access -> access.setReserved(ReservedKeys.PROTOCOL, Optional.of("0,1,2"))));
+        cluster.run(Duration.ofSeconds(30));
+
+        VirtualCluster.Node newcomer =
+                cluster.start("new", 1, 41, Map.of(), s -> quick(s).protocolVersion(ProtocolVersion.V2), 1);
+        cluster.run(Duration.ofMillis(250));
+
+        assertThat(nodes)
+                .allSatisfy(node -> assertThat(newcomer.effects)
+                        .filteredOn(effect -> effect instanceof Effect.Send send
+                                && send.purpose() == Effect.Purpose.LIVE
+                                && send.target().equals(node.address))
+                        .hasSizeGreaterThan(1));
     }
 
     @Test
