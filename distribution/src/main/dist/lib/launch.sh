@@ -39,14 +39,16 @@ choose_jvm_options() { # COMMAND
         # A member is small and mostly idle: the collector with the fewest threads and the smallest footprint will do.
         jvm_options+=(-XX:+UseSerialGC)
     fi
-    # Its heap stays close to what it holds, for some collections more; unless somebody has views on collector or heap
-    # beyond its limit, or may have them in a file. A simulation grows all the time.
+    # A small heap stays close to what it holds, one that outgrows that grows in large steps; unless somebody has views on
+    # collector or heap beyond its limit, or may have them in a file. A simulation grows all the time.
     local views='@|-Xm[sn]|-XX:[^ ]*(GC|New|Initial|MinHeap|HeapFree|OptionsFile|Flags=)'
     if [[ $1 != simulate && ! $all =~ $views ]]; then
         jvm_options+=(-XX:InitialRAMPercentage=0 -XX:NewSize=8m -XX:NewRatio=4 -Xlog:gc+ergo=off)
-        jvm_options+=(-XX:MinHeapFreeRatio=10 -XX:MarkSweepDeadRatio=0)
+        jvm_options+=(-XX:MinHeapFreeRatio=15 -XX:MinHeapDeltaBytes=32m -XX:MarkSweepDeadRatio=0)
+        # The first compiler's code is soon replaced, and its memory is never given back.
+        jvm_options+=(-XX:C1MaxInlineSize=10)
         # Spares a start several full collections; a limit might be below it.
-        [[ $all =~ -Xmx|MaxHeapSize|MaxRAM ]] || jvm_options+=(-Xms24m)
+        [[ $all =~ -Xmx|MaxHeapSize|MaxRAM ]] || jvm_options+=(-Xms26m)
     fi
     # Without memory a member would hang, and nobody would start it again.
     [[ $1 != node || $all == *ExitOnOutOfMemoryError* ]] || jvm_options+=(-XX:+ExitOnOutOfMemoryError)
