@@ -15,9 +15,23 @@ class ScaleStudyTest {
         ScaleRow modelled = study.measureModelled(60, 20, 8);
 
         assertThat(modelled.bytesPerSecond() / real.bytesPerSecond()).isBetween(0.9, 1.1);
-        assertThat(modelled.detectedSeconds() / real.detectedSeconds()).isBetween(0.8, 1.2);
         assertThat(modelled.spreadSeconds() / real.spreadSeconds()).isBetween(0.5, 2.0);
         assertThat(modelled.falseDeaths()).isZero();
+    }
+
+    // Of several clusters: when the last heartbeat of one crash has gone round is a matter of chance.
+    @Test
+    void enginesAmongModelledMembersNoticeADeathAsAmongEngines() {
+        ScaleStudy study = new ScaleStudy(() -> 0);
+        double realSeconds = 0;
+        double modelledSeconds = 0;
+
+        for (int members = 58; members <= 62; members++) {
+            realSeconds += study.measure(members, 20, ProtocolVersion.V2).detectedSeconds();
+            modelledSeconds += study.measureModelled(members, 20, 8).detectedSeconds();
+        }
+
+        assertThat(modelledSeconds / realSeconds).isBetween(0.8, 1.2);
     }
 
     @Test
