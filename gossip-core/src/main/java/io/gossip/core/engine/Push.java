@@ -148,15 +148,12 @@ final class Push {
         pending.values()
                 .removeIf(news -> news.isOver() || !news.node.equals(members.cluster.find(news.node.identity())));
         boolean isCrowd = pending.size() > CROWD;
-        Map<NodeState, Long> fromVersions = fromVersions(isCrowd);
         Outgoing.News shared = null;
         Outgoing.News last = null;
         for (GossipAddress target : targets()) {
             // Nobody is told about itself: only then does a target need a datagram of its own.
             boolean isOwner = pending.values().stream().anyMatch(news -> news.isOwnedBy(target));
-            last = isOwner || shared == null
-                    ? outgoing.news(versions.version(), fromVersions, target, isCrowd ? CROWD_BYTES : MOST_BYTES)
-                    : shared;
+            last = isOwner || shared == null ? write(target, isCrowd) : shared;
             shared = isOwner ? shared : last;
             if (tellsSomething(last.delta())) {
                 pauses = isCrowd ? CROWD_PAUSES : 1;
@@ -172,10 +169,21 @@ final class Push {
         }
     }
 
-    private Map<NodeState, Long> fromVersions(boolean isCrowd) {
+    /** What is told again gives way where it leaves no room for anything new. */
+    private Outgoing.News write(GossipAddress target, boolean isCrowd) {
+        if (!isCrowd) {
+            Outgoing.News repeating = outgoing.news(versions.version(), fromVersions(true), target, MOST_BYTES);
+            if (!repeating.isCut() || tellsSomething(repeating.delta())) {
+                return repeating;
+            }
+        }
+        return outgoing.news(versions.version(), fromVersions(false), target, isCrowd ? CROWD_BYTES : MOST_BYTES);
+    }
+
+    private Map<NodeState, Long> fromVersions(boolean repeats) {
         Map<NodeState, Long> from = new LinkedHashMap<>();
         for (News news : pending.values()) {
-            from.put(news.node, isCrowd ? news.above : reachBack(news.node, news.above));
+            from.put(news.node, repeats ? reachBack(news.node, news.above) : news.above);
         }
         return from;
     }

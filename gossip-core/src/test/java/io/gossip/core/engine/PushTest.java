@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -93,6 +94,20 @@ class PushTest {
 
         assertThat(knowing(nodes.get(7), "color", "red")).isEqualTo(20);
         assertThat(nodes).allSatisfy(node -> assertThat(pushes(node)).isBetween(1L, 3L));
+    }
+
+    @Test
+    void whatIsToldAgainDoesNotCrowdOutALongValue() {
+        startAll(5, PushTest::pushing);
+        SplittableRandom random = new SplittableRandom(1);
+
+        for (String key : List.of("one", "two", "three")) {
+            String value = new String(random.ints(1_000, '!', '~').toArray(), 0, 1_000);
+            write(nodes.get(2), key, value);
+            cluster.run(PAUSE.plusMillis(5));
+
+            assertThat(knowing(nodes.get(2), key, value)).isEqualTo(5);
+        }
     }
 
     @Test
