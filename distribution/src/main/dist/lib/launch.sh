@@ -51,7 +51,7 @@ choose_jvm_options() { # COMMAND
         [[ $all =~ -Xmx|MaxHeapSize|MaxRAM ]] || jvm_options+=(-Xms26m)
     fi
     # Without memory a member would hang, and nobody would start it again.
-    [[ $1 != node || $all == *ExitOnOutOfMemoryError* ]] || jvm_options+=(-XX:+ExitOnOutOfMemoryError)
+    [[ ! $1 =~ ^(node|-.*)?$ || $all == *ExitOnOutOfMemoryError* ]] || jvm_options+=(-XX:+ExitOnOutOfMemoryError)
     jvm_options+=(${given[@]+"${given[@]}"})
 
     # The JVM's compiler works in pieces of 32 kB, tens of MB of them. glibc gives them back only if each was mapped by itself.

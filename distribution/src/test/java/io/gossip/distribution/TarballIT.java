@@ -127,14 +127,19 @@ class TarballIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"-Xmx64m, true", "-XX:-ExitOnOutOfMemoryError, false"})
-    void aMemberEndsWithoutMemoryUnlessToldOtherwise(String option, boolean ends) {
+    @CsvSource({
+        "node, -Xmx64m, true",
+        "--node-id=a, -Xmx64m, true",
+        "simulate, -Xmx64m, false",
+        "node, -XX:-ExitOnOutOfMemoryError, false"
+    })
+    void aMemberEndsWithoutMemoryUnlessToldOtherwise(String first, String option, boolean ends) {
         String said = SourceTree.run(List.of(
                 "env",
                 "JDK_JAVA_OPTIONS=" + option,
                 "JAVA_OPTS=-XX:+PrintCommandLineFlags -version",
                 home.resolve("bin/gossip").toString(),
-                "node"));
+                first));
 
         assertThat(said.contains("+ExitOnOutOfMemoryError")).isEqualTo(ends);
     }
