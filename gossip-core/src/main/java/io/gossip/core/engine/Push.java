@@ -148,12 +148,13 @@ final class Push {
         pending.values()
                 .removeIf(news -> news.isOver() || !news.node.equals(members.cluster.find(news.node.identity())));
         boolean isCrowd = pending.size() > CROWD;
+        Map<NodeState, Long> from = fromVersions(!isCrowd);
         Outgoing.News shared = null;
         Outgoing.News last = null;
         for (GossipAddress target : targets()) {
             // Nobody is told about itself: only then does a target need a datagram of its own.
             boolean isOwner = pending.values().stream().anyMatch(news -> news.isOwnedBy(target));
-            last = isOwner || shared == null ? write(target, isCrowd) : shared;
+            last = isOwner || shared == null ? write(from, target, isCrowd) : shared;
             shared = isOwner ? shared : last;
             if (tellsSomething(last.delta())) {
                 pauses = isCrowd ? CROWD_PAUSES : 1;
@@ -170,14 +171,12 @@ final class Push {
     }
 
     /** What is told again gives way where it leaves no room for anything new. */
-    private Outgoing.News write(GossipAddress target, boolean isCrowd) {
-        if (!isCrowd) {
-            Outgoing.News repeating = outgoing.news(versions.version(), fromVersions(true), target, MOST_BYTES);
-            if (!repeating.isCut() || tellsSomething(repeating.delta())) {
-                return repeating;
-            }
+    private Outgoing.News write(Map<NodeState, Long> from, GossipAddress target, boolean isCrowd) {
+        Outgoing.News written = outgoing.news(versions.version(), from, target, isCrowd ? CROWD_BYTES : MOST_BYTES);
+        if (isCrowd || !written.isCut() || tellsSomething(written.delta())) {
+            return written;
         }
-        return outgoing.news(versions.version(), fromVersions(false), target, isCrowd ? CROWD_BYTES : MOST_BYTES);
+        return outgoing.news(versions.version(), fromVersions(false), target, MOST_BYTES);
     }
 
     private Map<NodeState, Long> fromVersions(boolean repeats) {
