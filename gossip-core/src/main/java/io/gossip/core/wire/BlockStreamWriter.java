@@ -15,6 +15,8 @@ final class BlockStreamWriter {
     /** Room behind the limit that {@link #write} may use while it works: a block before it is known to fit. */
     static final int SLACK_BYTES = WireNumbers.BLOCK_HEADER_BYTES + ZstdCompressor.BLOCK_BOUND;
 
+    private BlockStreamWriter() {}
+
     /**
      * Writes the stream of a digest. One of a single block, of some 300 members, takes as little time as can be, because it
      * is written and read for each message. Longer ones, and one that does not fit so, are compressed for length.
@@ -26,7 +28,7 @@ final class BlockStreamWriter {
      * @param limit where it must end at the latest, exclusive
      * @return where it ends, or {@link #DOES_NOT_FIT}
      */
-    int writeDigest(byte[] content, int length, byte[] target, int at, int limit) {
+    static int writeDigest(byte[] content, int length, byte[] target, int at, int limit) {
         int end = length <= WireNumbers.BLOCK_BYTES
                 ? write(ZstdCompressor.QUICK_DIGESTS, content, length, target, at, limit)
                 : DOES_NOT_FIT;
@@ -43,7 +45,7 @@ final class BlockStreamWriter {
      * @param limit where it must end at the latest, exclusive
      * @return where it ends, or {@link #DOES_NOT_FIT}
      */
-    int write(byte[] content, int length, byte[] target, int at, int limit) {
+    static int write(byte[] content, int length, byte[] target, int at, int limit) {
         return write(ZstdCompressor.DELTAS, content, length, target, at, limit);
     }
 
@@ -59,7 +61,7 @@ final class BlockStreamWriter {
     }
 
     /** Writes a block, compressed if that is shorter; returns where it ends. */
-    int block(byte[] content, int from, int length, byte[] target, int at) {
+    static int block(byte[] content, int from, int length, byte[] target, int at) {
         return block(ZstdCompressor.DELTAS, content, from, length, target, at);
     }
 

@@ -25,9 +25,8 @@ public final class DatagramWriter {
     /** What is needed from the beginning of a message to its end, and no longer. */
     private static final class Scratch {
         final byte[] buffer;
-        final BlockStreamWriter streams = new BlockStreamWriter();
         final OpWriter ops = new OpWriter();
-        final DeltaStream delta = new DeltaStream(streams);
+        final DeltaStream delta = new DeltaStream();
 
         Scratch(int datagramBytes) {
             buffer = new byte[datagramBytes + BlockStreamWriter.SLACK_BYTES];
@@ -99,7 +98,7 @@ public final class DatagramWriter {
         int limit = maxDatagramBytes - reserveBytes;
         int end = switch (version) {
             case V0 -> plainDigest(image, limit);
-            case V1 -> scratch.streams.writeDigest(image.bytes(), image.plainBytes(), scratch.buffer, length, limit);
+            case V1 -> BlockStreamWriter.writeDigest(image.bytes(), image.plainBytes(), scratch.buffer, length, limit);
             case V2 ->
                 limit < length ? -1 : new CompactDigestWriter(scratch.buffer).write(image.toDigest(), length, limit);
         };
@@ -167,7 +166,7 @@ public final class DatagramWriter {
      */
     public void delta(Delta delta) {
         scratch.ops.write(delta);
-        int end = scratch.streams.write(
+        int end = BlockStreamWriter.write(
                 scratch.ops.bytes(), scratch.ops.length(), scratch.buffer, length, maxDatagramBytes);
         if (end < 0) {
             throw new IllegalArgumentException(

@@ -29,16 +29,11 @@ final class DeltaStream implements ByteBudget {
     static final int ONE_PACKET_BYTES = 1_232;
 
     private final OpWriter pending = new OpWriter();
-    private final BlockStreamWriter blocks;
     private byte[] target = new byte[0];
     private int start;
     private int end;
     private int cutBytes;
     private int budget;
-
-    DeltaStream(BlockStreamWriter blocks) {
-        this.blocks = blocks;
-    }
 
     /**
      * Begins a delta.
@@ -65,7 +60,7 @@ final class DeltaStream implements ByteBudget {
             boolean onePacket = end + encodedBound(pending.length()) <= ONE_PACKET_BYTES;
             end = onePacket
                     ? BlockStreamWriter.plainBlock(pending.bytes(), 0, pending.length(), target, end)
-                    : blocks.block(pending.bytes(), 0, pending.length(), target, end);
+                    : BlockStreamWriter.block(pending.bytes(), 0, pending.length(), target, end);
             pending.clear();
         }
         target[end] = WireNumbers.END_OF_STREAM;
@@ -124,7 +119,7 @@ final class DeltaStream implements ByteBudget {
 
     private void cutFullBlocks() {
         while (pending.length() > WireNumbers.BLOCK_BYTES) {
-            end = blocks.block(pending.bytes(), 0, WireNumbers.BLOCK_BYTES, target, end);
+            end = BlockStreamWriter.block(pending.bytes(), 0, WireNumbers.BLOCK_BYTES, target, end);
             pending.dropFirst(WireNumbers.BLOCK_BYTES);
             cutBytes += WireNumbers.BLOCK_BYTES;
         }

@@ -30,12 +30,11 @@ class DeltaStreamPropertyTest {
     @Test
     void theBoundIsExactForContentThatDoesNotCompress() {
         Random random = new Random(1);
-        BlockStreamWriter streams = new BlockStreamWriter();
         byte[] target = new byte[66_000 + BlockStreamWriter.SLACK_BYTES];
         for (int length : new int[] {0, 1, 43, 16_383, 16_384, 16_385, 32_768, 32_769, 40_051, 49_152, 65_495}) {
             byte[] content = new byte[length];
             random.nextBytes(content);
-            assertThat(streams.write(content, length, target, 0, 66_000))
+            assertThat(BlockStreamWriter.write(content, length, target, 0, 66_000))
                     .as("%d bytes", length)
                     .isEqualTo((int) DeltaStream.encodedBound(length));
         }
@@ -132,7 +131,7 @@ class DeltaStreamPropertyTest {
     }
 
     private static ByteBudget budget(int bytes) {
-        DeltaStream stream = new DeltaStream(new BlockStreamWriter());
+        DeltaStream stream = new DeltaStream();
         stream.begin(new byte[Math.max(0, bytes) + BlockStreamWriter.SLACK_BYTES], 0, bytes);
         return stream;
     }

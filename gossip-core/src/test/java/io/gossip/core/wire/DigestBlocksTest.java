@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 class DigestBlocksTest {
     private static final int LIMIT = 60_000;
 
-    private final BlockStreamWriter streams = new BlockStreamWriter();
     private final byte[] target = new byte[LIMIT + BlockStreamWriter.SLACK_BYTES];
 
     @Test
@@ -40,11 +39,11 @@ class DigestBlocksTest {
     }
 
     private int digest(byte[] content, int limit) {
-        return streams.writeDigest(content, content.length, target, 0, limit);
+        return BlockStreamWriter.writeDigest(content, content.length, target, 0, limit);
     }
 
     private int thorough(byte[] content) {
-        return streams.write(content, content.length, target, 0, LIMIT);
+        return BlockStreamWriter.write(content, content.length, target, 0, LIMIT);
     }
 
     /** Looks like entries of members with random names: what the two levels differ in. */
