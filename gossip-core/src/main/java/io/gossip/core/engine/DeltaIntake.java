@@ -100,6 +100,8 @@ final class DeltaIntake {
                     member.node.lastGcVersion(),
                     applied.changes()));
         }
-        members.noticeKeys(member, nowNanos);
+        if (applied.reset() || ReservedKeys.anyIn(applied.changes())) {
+            members.noticeKeys(member, nowNanos);
+        }
     }
 }

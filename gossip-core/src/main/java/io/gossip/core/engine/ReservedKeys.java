@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
+import io.gossip.core.state.KeyChange;
+import java.util.List;
+
 /** Keys that belong to the product. Rust peers carry them like any other. */
 public final class ReservedKeys {
     /** What every reserved key starts with. */
@@ -53,6 +56,16 @@ public final class ReservedKeys {
     /** Tells whether users may not write a key. */
     public static boolean isReserved(String key) {
         return key.startsWith(PREFIX);
+    }
+
+    /** Tells whether one of some changes is of a reserved key. */
+    public static boolean anyIn(List<KeyChange> changes) {
+        for (KeyChange change : changes) {
+            if (isReserved(change.key())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

@@ -46,7 +46,7 @@ final class Entries {
     private Entry added(KeyMutation mutation) {
         Entry entry = new Entry(mutation);
         byKey.add(entry);
-        count(1, entry.keyBytes);
+        count(1, entry.keyBytes());
         return entry;
     }
 
@@ -62,7 +62,7 @@ final class Entries {
 
     void remove(Entry entry) {
         byKey.remove(entry.mutation.key());
-        count(-1, -entry.keyBytes);
+        count(-1, -entry.keyBytes());
         unlink(entry);
         image = null;
     }

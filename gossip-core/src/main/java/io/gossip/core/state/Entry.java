@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One key of a node state, linked into the version order and, when it will be collected, into an expiry queue.
  *
- * <p>Heap per key (64-bit, compressed references), without the text of key and value: 40 bytes here, 32 for the
+ * <p>Heap per key (64-bit, compressed references), without the text of key and value: 32 bytes here, 32 for the
  * {@link KeyMutation} and 40 for the tree node; 40 more for the {@link ExpiryQueue.Ticket} of a tombstone or a
  * limited value. The mutation is the very object that deltas and snapshots carry, so neither allocates per entry.
  */
 final class Entry {
-    final int keyBytes;
+
     KeyMutation mutation;
     int valueBytes;
 
@@ -26,8 +26,12 @@ final class Entry {
 
     Entry(KeyMutation mutation) {
         this.mutation = mutation;
-        this.keyBytes = Utf8.length(mutation.key());
+
         this.valueBytes = Utf8.length(mutation.value());
+    }
+
+    int keyBytes() {
+        return Utf8.length(mutation.key());
     }
 
     long version() {

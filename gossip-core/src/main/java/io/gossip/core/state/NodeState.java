@@ -208,8 +208,9 @@ public final class NodeState {
         List<KeyChange> changes = new ArrayList<>(delta.mutations().size());
         long reached = delta.maxVersion();
         for (KeyMutation mutation : delta.mutations()) {
-            Entry entry = entries.find(mutation.key());
-            if (isNews(mutation) && (entry == null || !isAtLeast(entry.version(), mutation.version()))) {
+            boolean isNews = isNews(mutation);
+            Entry entry = isNews ? entries.find(mutation.key()) : null;
+            if (isNews && (entry == null || !isAtLeast(entry.version(), mutation.version()))) {
                 changes.add(store(entry, mutation, nowNanos));
                 reached = isAbove(mutation.version(), reached) ? mutation.version() : reached;
             }
@@ -374,7 +375,7 @@ public final class NodeState {
      */
     public boolean visitNewerThan(long floor, EntryVisitor visitor) {
         for (Entry entry = entries.byVersion().firstNewerThan(floor); entry != null; entry = entry.newer) {
-            if (!visitor.visit(entry.mutation, entry.keyBytes, entry.valueBytes)) {
+            if (!visitor.visit(entry.mutation, entry.keyBytes(), entry.valueBytes)) {
                 return false;
             }
         }

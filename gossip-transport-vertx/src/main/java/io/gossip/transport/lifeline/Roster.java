@@ -45,7 +45,7 @@ final class Roster {
         Set<NodeIdentity> gone = new LinkedHashSet<>();
         for (ClusterEvent event : events) {
             NodeIdentity member = event.identity();
-            if (member.equals(self)) {
+            if (member.equals(self) || isOfUsersKeys(event)) {
                 continue;
             }
             if (event instanceof ClusterEvent.KeysChanged keys) {
@@ -76,6 +76,10 @@ final class Roster {
             }
         }
         return gone;
+    }
+
+    private static boolean isOfUsersKeys(ClusterEvent event) {
+        return event instanceof ClusterEvent.KeysChanged keys && !keys.reset() && !ReservedKeys.anyIn(keys.changes());
     }
 
     private boolean isFoundGone(NodeIdentity member) {
