@@ -9,12 +9,10 @@ import java.util.Arrays;
  * of which is somewhere else in memory.
  */
 final class NodeNumbers {
-    private static final int HEARTBEAT = 0;
-    private static final int LAST_GC_VERSION = 1;
-    private static final int MAX_VERSION = 2;
-    private static final int WIDTH = 3;
-
-    private long[] rows = new long[WIDTH];
+    // In columns: at rest, version 2 reads the heartbeats alone.
+    private long[] heartbeats = {0};
+    private long[] lastGcVersions = {0};
+    private long[] maxVersions = {0};
     private long maxVersionChanges;
 
     /** A table with a row of zeros at 0. */
@@ -22,42 +20,48 @@ final class NodeNumbers {
 
     /** Makes room for a row and sets it to zeros, whatever was in it. */
     void begin(int row) {
-        int from = row * WIDTH;
-        if (rows.length <= from) {
-            rows = Arrays.copyOf(rows, WIDTH * (row + row / 2 + 1));
+        if (row >= heartbeats.length) {
+            int rows = row + row / 2 + 1;
+            heartbeats = Arrays.copyOf(heartbeats, rows);
+            lastGcVersions = Arrays.copyOf(lastGcVersions, rows);
+            maxVersions = Arrays.copyOf(maxVersions, rows);
         }
-        Arrays.fill(rows, from, from + WIDTH, 0);
+        heartbeats[row] = 0;
+        lastGcVersions[row] = 0;
+        maxVersions[row] = 0;
     }
 
     /** A table of its own for one row, which stands at 0 there. */
     NodeNumbers only(int row) {
         NodeNumbers alone = new NodeNumbers();
-        System.arraycopy(rows, row * WIDTH, alone.rows, 0, WIDTH);
+        alone.heartbeats[0] = heartbeats[row];
+        alone.lastGcVersions[0] = lastGcVersions[row];
+        alone.maxVersions[0] = maxVersions[row];
         return alone;
     }
 
     long heartbeat(int row) {
-        return rows[row * WIDTH + HEARTBEAT];
+        return heartbeats[row];
     }
 
     void heartbeat(int row, long value) {
-        rows[row * WIDTH + HEARTBEAT] = value;
+        heartbeats[row] = value;
     }
 
     long lastGcVersion(int row) {
-        return rows[row * WIDTH + LAST_GC_VERSION];
+        return lastGcVersions[row];
     }
 
     void lastGcVersion(int row, long value) {
-        rows[row * WIDTH + LAST_GC_VERSION] = value;
+        lastGcVersions[row] = value;
     }
 
     long maxVersion(int row) {
-        return rows[row * WIDTH + MAX_VERSION];
+        return maxVersions[row];
     }
 
     void maxVersion(int row, long value) {
-        rows[row * WIDTH + MAX_VERSION] = value;
+        maxVersions[row] = value;
         maxVersionChanges++;
     }
 
