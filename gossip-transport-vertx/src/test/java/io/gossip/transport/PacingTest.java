@@ -50,12 +50,6 @@ class PacingTest {
     }
 
     @Test
-    void waitsAtLeastAMillisecond() {
-        assertThat(RoundClock.delayMillis(10, 10)).isOne();
-        assertThat(RoundClock.delayMillis(5_600_000, 0)).isEqualTo(6);
-    }
-
-    @Test
     void logsOneLinePerSubjectAndPeriodAndCountsTheRest() {
         AtomicLong now = new AtomicLong(-5);
         RecordingLogger logger = new RecordingLogger();

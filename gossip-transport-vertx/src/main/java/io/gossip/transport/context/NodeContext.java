@@ -13,6 +13,8 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -101,6 +103,13 @@ public final class NodeContext implements Timers {
     @Override
     public long setTimer(long delayMillis, Runnable task) {
         return context.setTimer(Math.max(1, delayMillis), timer -> task.run());
+    }
+
+    /** Runs a task at a time of {@link System#nanoTime}; those of one moment wake the event loop once, which timers in milliseconds do not. */
+    ScheduledFuture<?> runAt(long dueNanos, Runnable task) {
+        return context.nettyEventLoop()
+                .schedule(
+                        () -> context.emit(ignored -> task.run()), dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
     @Override

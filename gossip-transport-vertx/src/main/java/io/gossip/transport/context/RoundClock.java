@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.context;
 
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** Has rounds run one interval apart, however long each takes. Confined. */
 public final class RoundClock {
@@ -15,7 +17,7 @@ public final class RoundClock {
      */
     private static final int MOMENTS = 20;
 
-    private final Timers timers;
+    private final NodeContext context;
     private final RandomGenerator jitter;
     private final Runnable round;
     private long intervalNanos;
@@ -24,10 +26,10 @@ public final class RoundClock {
     private boolean stopped;
     private long lastDueNanos;
     private long dueNanos;
-    private long timer;
+    private @Nullable ScheduledFuture<?> timer;
 
-    public RoundClock(Timers timers, RandomGenerator jitter, Runnable round, long intervalMillis) {
-        this.timers = timers;
+    public RoundClock(NodeContext context, RandomGenerator jitter, Runnable round, long intervalMillis) {
+        this.context = context;
         this.jitter = jitter;
         this.round = round;
         this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(intervalMillis);
@@ -35,13 +37,13 @@ public final class RoundClock {
 
     /** Runs the first round after this time, unless {@link #begin} was called before. */
     public void beginWithin(long millis) {
-        timer = timers.setTimer(millis, this::begin);
+        timer = context.runAt(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis), this::begin);
     }
 
     public void begin() {
         if (!begun && !stopped) {
             begun = true;
-            timers.cancelTimer(timer);
+            cancelTimer();
             dueNanos = System.nanoTime();
             tick();
         }
@@ -49,7 +51,7 @@ public final class RoundClock {
 
     public void stop() {
         stopped = true;
-        timers.cancelTimer(timer);
+        cancelTimer();
     }
 
     /** Has rounds come at another interval from now on; none is lost, and the next is due by the new one. */
@@ -58,10 +60,10 @@ public final class RoundClock {
         if (nanos != intervalNanos) {
             intervalNanos = nanos;
             if (begun && !stopped) {
-                timers.cancelTimer(timer);
+                cancelTimer();
                 long now = System.nanoTime();
                 dueNanos = changedDueNanos(lastDueNanos, now, nanos, jitter.nextDouble());
-                timer = timers.setTimer(delayMillis(dueNanos, now), this::tick);
+                timer = context.runAt(dueNanos, this::tick);
             }
         }
     }
@@ -69,6 +71,12 @@ public final class RoundClock {
     /** To be told in a round: the next one comes after this time, if that is less than the interval. */
     public void next(long nanos) {
         nextNanos = nanos;
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel(false);
+        }
     }
 
     private void tick() {
@@ -80,7 +88,7 @@ public final class RoundClock {
             lastDueNanos = dueNanos;
             long paceNanos = Math.min(nextNanos, intervalNanos);
             dueNanos = nearestMoment(nextDueNanos(dueNanos, now, paceNanos, jitter.nextDouble()), paceNanos);
-            timer = timers.setTimer(delayMillis(dueNanos, now), this::tick);
+            timer = context.runAt(dueNanos, this::tick);
         }
     }
 
@@ -110,9 +118,5 @@ public final class RoundClock {
 
     private static long gapNanos(long intervalNanos, double chance) {
         return Math.round(intervalNanos * (1 + JITTER * (2 * chance - 1)));
-    }
-
-    public static long delayMillis(long dueNanos, long nowNanos) {
-        return Math.max(1, TimeUnit.NANOSECONDS.toMillis(dueNanos - nowNanos + 500_000));
     }
 }
