@@ -4,7 +4,7 @@
 # sum. The value "null" did not happen in time, and counts as longer than all others.
 #
 #   -v sides=A,B,C    the columns
-#   -v ratios=C/A     further columns, separated by commas
+#   -v ratios=C/A     further columns, separated by commas: where both sides have a value in each turn, the median of the turns' ratios
 
 function summary(list, unit,    a, n, i, j, t, sum) {
     n = split(list, a, " ")
@@ -30,6 +30,15 @@ function quotient(x, y) {
     return x == "" || y == "" || y == 0 || x >= NEVER || y >= NEVER ? "–" : sprintf(x / y < 0.1 ? "%.3f" : "%.2f", x / y)
 }
 
+# The speed of a machine drifts, so each value is compared with the one that was measured next to it.
+function ratio(above, below, unit,    a, b, n, i, turns) {
+    n = split(above, a, " ")
+    if (n == 0 || n != split(below, b, " ") || unit == "false deaths" || (above below " ") ~ / (null|[0.]+) /)
+        return quotient(summary(above, unit), summary(below, unit))
+    for (i = 1; i <= n; i++) turns = turns " " a[i] / b[i]
+    return quotient(summary(turns, unit), 1)
+}
+
 BEGIN { FS = "\t"; NEVER = 1e15 }
 
 {
@@ -50,8 +59,8 @@ END {
         printf "\n| %s | %s |", part[1], part[2]
         for (c = 1; c <= columns; c++) {
             is_ratio = split(column[c], side, "/") == 2
-            first = summary(values[order[r], side[1]], part[2])
-            printf " %s |", is_ratio ? quotient(first, summary(values[order[r], side[2]], part[2])) : shown(first)
+            first = values[order[r], side[1]]
+            printf " %s |", is_ratio ? ratio(first, values[order[r], side[2]], part[2]) : shown(summary(first, part[2]))
         }
     }
     print ""
