@@ -134,7 +134,7 @@ final class Rounds {
     }
 
     /**
-     * Raises our heartbeat; while many greetings are answered only as often as in a usual one. It would leap by hundreds, which
+     * Raises our heartbeat for a message, but not for each of the many answers to our greetings. It would leap by hundreds, which
      * others pass on in small steps only: for many seconds we would be heard of rarely, and our crash noticed late.
      */
     void beatForMessage() {

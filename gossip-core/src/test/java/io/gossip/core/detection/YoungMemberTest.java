@@ -25,7 +25,7 @@ class YoungMemberTest {
         "a bad link keeps its own mean,         50,  700, 10, 3000, true, 2233",
         "the first gaps keep their patience,    50,  700,  8, 1000, true, 1000",
         "forty gaps speak for themselves,       50,  700, 40, 1150, true, 1100",
-        "who tells no pace is not compared,     50,  700,  5, 1000, false, 3000"
+        "who tells no pace is not compared,     50,  700, 35,  600, false, 1150"
     })
     void meanGap(
             String what, int others, long usualMillis, int gaps, long gapMillis, boolean tellsPace, double meanMillis) {

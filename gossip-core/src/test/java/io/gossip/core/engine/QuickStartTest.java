@@ -42,6 +42,12 @@ class QuickStartTest {
         return nodes;
     }
 
+    private List<VirtualCluster.Node> startLongBefore(int count) {
+        List<VirtualCluster.Node> nodes = startAll(count);
+        cluster.run(Duration.ofSeconds(30));
+        return nodes;
+    }
+
     @Test
     void membersThatStartTogetherKnowEachOtherWithinASecond() {
         List<VirtualCluster.Node> nodes = startAll(50);
@@ -53,8 +59,7 @@ class QuickStartTest {
 
     @Test
     void aNewcomerIsSeenByAllWithinASecond() {
-        List<VirtualCluster.Node> nodes = startAll(50);
-        cluster.run(Duration.ofSeconds(30));
+        List<VirtualCluster.Node> nodes = startLongBefore(50);
 
         VirtualCluster.Node newcomer = start(51, 1);
         cluster.run(SECOND);
@@ -65,14 +70,10 @@ class QuickStartTest {
 
     @Test
     void greetingsDoNotMakeAHeartbeatLeapAndReachTheNewcomerBefore() {
-        startAll(60);
-        cluster.run(Duration.ofSeconds(30));
+        startLongBefore(60);
         VirtualCluster.Node first = start(61, 1);
         cluster.run(Duration.ofMillis(1_200));
-        assertThat(first.with(access -> access.node(access.self()))
-                        .orElseThrow()
-                        .heartbeat())
-                .isLessThan(100);
+        assertThat(heartbeat(first)).isLessThan(100);
 
         start(62, 1);
         cluster.run(Duration.ofMillis(400));
@@ -82,8 +83,7 @@ class QuickStartTest {
 
     @Test
     void answersThatAreReadSomeRoundsAfterTheGreetingsMakeNoLeapEither() {
-        startAll(30);
-        cluster.run(Duration.ofSeconds(30));
+        startLongBefore(30);
         VirtualCluster.Node newcomer = start(31, 1);
         cluster.run(Duration.ofMillis(550));
 
@@ -92,10 +92,7 @@ class QuickStartTest {
             late.send(newcomer, new Message.Ack(Delta.EMPTY));
         }
 
-        assertThat(newcomer.with(access -> access.node(access.self()))
-                        .orElseThrow()
-                        .heartbeat())
-                .isLessThan(100);
+        assertThat(heartbeat(newcomer)).isLessThan(100);
     }
 
     @Test
@@ -118,8 +115,7 @@ class QuickStartTest {
 
     @Test
     void manyNewcomersAtOnceDoNotEachGreetAll() {
-        List<VirtualCluster.Node> nodes = startAll(50);
-        cluster.run(Duration.ofSeconds(30));
+        List<VirtualCluster.Node> nodes = startLongBefore(50);
         for (int port = 51; port <= 70; port++) {
             nodes.add(start(port, 1));
         }
@@ -142,6 +138,10 @@ class QuickStartTest {
         assertThat(rounds(node)).isEqualTo(10);
         cluster.run(Duration.ofSeconds(5));
         assertThat(rounds(node)).isEqualTo(15);
+    }
+
+    private static long heartbeat(VirtualCluster.Node node) {
+        return node.with(access -> access.node(access.self())).orElseThrow().heartbeat();
     }
 
     private static long rounds(VirtualCluster.Node node) {
