@@ -139,6 +139,11 @@ public final class Reading {
         return hasEntries || unread.isEmpty();
     }
 
+    /** Whether the sender of a question is among those who were {@link #heard}: who leaves a bucket out names itself. */
+    public boolean heardSender() {
+        return heard > 0 && !hasEntries && unread.isEmpty();
+    }
+
     private boolean read(Bucket bucket) {
         int start = roster.start(bucket.range());
 

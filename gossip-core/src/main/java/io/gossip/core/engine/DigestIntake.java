@@ -35,6 +35,7 @@ final class DigestIntake {
             Digest digest,
             @Nullable Reading reading,
             SourceTrust.Level level,
+            boolean isAuthenticated,
             long nowNanos,
             long listenedNanos,
             int usualPerSecond,
@@ -74,6 +75,7 @@ final class DigestIntake {
                 digest,
                 reading,
                 level,
+                members.config().authenticated(),
                 nowNanos,
                 members.hearing.listenedNanos(nowNanos),
                 usualPerSecond(members.config()),
@@ -97,7 +99,9 @@ final class DigestIntake {
     }
 
     private void takeBuckets(Reading reading, Speaker speaker) {
-        for (int i = collect(reading, 0, speaker); i < reading.heard(); i = collect(reading, i + 1, speaker)) {
+        int first = collect(reading, 0, speaker);
+        cameFromLiveMember = speaker.isAuthenticated() && first == reading.heard() && reading.heardSender();
+        for (int i = first; i < reading.heard(); i = collect(reading, i + 1, speaker)) {
             hear(reading.slot(i), reading.heartbeat(i), speaker);
         }
         if (speaker.level() == SourceTrust.Level.VOUCHES) {
@@ -111,12 +115,17 @@ final class DigestIntake {
     /** Up to the first that is more than hearsay, which it returns. Apart, for a loop without calls keeps its tables in registers. */
     private int collect(Reading reading, int from, Speaker speaker) {
         int i = from;
-        for (int end = reading.heard(); i < end && isHearsay(reading.slot(i), speaker); i++) {
+        for (int end = reading.heard(); i < end && isUsual(reading.slot(i), speaker); i++) {
             int slot = reading.slot(i);
             members.index.mention(slot); // no member is in two buckets
             speaker.hearsay().add(slot, reading.heartbeat(i));
         }
         return i;
+    }
+
+    // Where nobody can forge, a member's own voice says no more than that of others.
+    private boolean isUsual(int slot, Speaker speaker) {
+        return speaker.isAuthenticated() ? members.index.isOrdinary(slot) : isHearsay(slot, speaker);
     }
 
     private boolean isHearsay(int slot, Speaker speaker) {
@@ -167,6 +176,9 @@ final class DigestIntake {
     }
 
     private void weigh(int slot, long heartbeat, Speaker speaker) {
+        if (speaker.isAuthenticated()) {
+            members.heartbeats.resume(slot, members.believedHeartbeat(slot), speaker.nowNanos());
+        }
         boolean ownVoice = members.index.isAt(slot, speaker.address());
         boolean ordinary = members.index.isOrdinary(slot);
         cameFromLiveMember |= ownVoice && ordinary;
@@ -201,14 +213,14 @@ final class DigestIntake {
             return false;
         }
         // As for who is remembered: what lags behind is no news of someone who was removed.
-        return !member.unlisted || isAbove(heartbeat, members.heartbeats.believed(slot));
+        return !member.unlisted || Long.compareUnsigned(heartbeat, members.believedHeartbeat(slot)) > 0;
     }
 
     // What our digest shows is not simply what we believe: others may have no way back from a lie.
     private void relay(
             int slot, long heartbeat, boolean ownVoice, BelievedHeartbeats.Verdict verdict, Speaker speaker) {
         long believed = members.heartbeats.believed(slot);
-        if (members.config().authenticated()) {
+        if (speaker.isAuthenticated()) {
             members.cluster.heartbeat(slot, believed);
             return;
         }
@@ -237,10 +249,6 @@ final class DigestIntake {
                 members.prove(member);
             }
         }
-    }
-
-    private static boolean isAbove(long left, long right) {
-        return Long.compareUnsigned(left, right) > 0;
     }
 
     private void rose(int slot, boolean ordinary, Speaker speaker) {

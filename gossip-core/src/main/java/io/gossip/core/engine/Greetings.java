@@ -67,6 +67,6 @@ final class Greetings {
     }
 
     private boolean isOlder(Member member) {
-        return Long.compareUnsigned(members.heartbeats.believed(member.slot()), HEARTBEATS_OF_A_START) > 0;
+        return Long.compareUnsigned(members.believedHeartbeat(member.slot()), HEARTBEATS_OF_A_START) > 0;
     }
 }

@@ -6,15 +6,13 @@ import io.gossip.core.state.ClusterState;
 import io.gossip.core.trust.BelievedHeartbeats;
 
 /**
- * What nearly all of a digest is: heartbeats of ordinary members, from somebody else who may speak of them.
+ * What nearly all of a digest is: heartbeats of ordinary members, from somebody who may speak of them.
  *
  * <p>Nearly all news in that is a plain rise, which changes numbers in some tables and nothing else. So it is collected, and
  * entered table by table: the columns of one table fit the processor's nearest cache, those of all do not.
  */
 public final class Hearsay {
     private static final ThreadLocal<Hearsay> OF_THREAD = ThreadLocal.withInitial(Hearsay::new);
-
-    private static final int LAG_BITS = 10;
 
     /** Who decides on a heartbeat that is no plain rise, and may matter. */
     public interface Judge {
@@ -46,14 +44,12 @@ public final class Hearsay {
 
     /** Lets all count that were noted; {@code usualPerSecond} is the pace to assume of members. */
     public void enter(Members members, int usualPerSecond, long listenedNanos, long nowNanos, Judge judge) {
-        int risen;
         if (members.config().authenticated()) {
-            dropLagging(members.heartbeats);
-            risen = riseOnTrust(members.heartbeats);
-        } else {
-            risen = risePlainly(members.heartbeats, nowNanos);
-            members.relay.hearsay(slots, heartbeats, risen, usualPerSecond, nowNanos);
+            SignsOfLife.heard(members, slots, riseOnTrust(members.cluster, judge), listenedNanos);
+            return;
         }
+        int risen = risePlainly(members.heartbeats, nowNanos);
+        members.relay.hearsay(slots, heartbeats, risen, usualPerSecond, nowNanos);
         tell(members.cluster, risen);
         SignsOfLife.heard(members, slots, risen, listenedNanos);
         for (int i = risen; i < size; i++) {
@@ -74,11 +70,25 @@ public final class Hearsay {
         return risen;
     }
 
-    private int riseOnTrust(BelievedHeartbeats believed) {
+    /**
+     * The same where nobody can forge: of two heartbeats that are close, the greater counts, and is kept in our digest alone. One that
+     * is far off may be left from when the cluster was open, or may outvote such a one. A small lie needs no vote: a member that
+     * hears of a greater heartbeat of its own goes on from there.
+     */
+    private int riseOnTrust(ClusterState cluster, Judge judge) {
         int risen = 0;
         for (int i = 0; i < size; i++) {
-            if (believed.riseOnTrust(slots[i], heartbeats[i])) {
-                swap(i, risen++);
+            int slot = slots[i];
+            long known = cluster.heartbeat(slot);
+            long lead = heartbeats[i] - known;
+            if (known > 0 && heartbeats[i] > 0 && Math.abs(lead) <= BelievedHeartbeats.ALLOWANCE) {
+                // Without a branch: no processor foresees which members have news.
+                int rise = Math.max(0, (int) lead);
+                cluster.heartbeat(slot, known + rise);
+                slots[risen] = slot;
+                risen += Integer.signum(rise);
+            } else {
+                judge.weigh(slot, heartbeats[i]);
             }
         }
         return risen;
@@ -93,23 +103,6 @@ public final class Hearsay {
             slots[other] = slot;
             heartbeats[other] = heartbeat;
         }
-    }
-
-    /**
-     * Lower heartbeats serve only to outvote a forged one, which may be left from when the cluster was open. Those that are lower
-     * by little are not needed for that: a member that hears of a greater heartbeat of its own goes on from there.
-     */
-    private void dropLagging(BelievedHeartbeats believed) {
-        int kept = 0;
-        for (int i = 0; i < size; i++) {
-            int slot = slots[i];
-            long heartbeat = heartbeats[i];
-            slots[kept] = slot;
-            heartbeats[kept] = heartbeat;
-            // Without a branch: no processor foresees which members have news.
-            kept += Long.signum((believed.believed(slot) - heartbeat) >>> LAG_BITS);
-        }
-        size = kept;
     }
 
     private void tell(ClusterState cluster, int count) {

@@ -27,7 +27,6 @@ import io.gossip.core.trust.Strangers;
 import io.gossip.core.trust.ToldHeartbeats;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,10 +92,13 @@ public final class Members implements Admission.Roster {
         }
         deadNodes.resize(wanted.deadNodeMemory());
         if (config.authenticated() && !wanted.authenticated()) {
-            inOrder().forEach(member -> relay.start(member.slot(), member.node.heartbeat()));
+            for (Member member : inOrder()) {
+                heartbeats.resume(member.slot(), member.node.heartbeat(), nowNanos);
+                relay.start(member.slot(), member.node.heartbeat());
+            }
         }
         config = wanted;
-        index.inOrder().forEach(this::noticePace);
+        index.inOrder().forEach(member -> ToldPace.notice(member, config, detector));
     }
 
     private long replaceHearing(GossipConfig wanted, long nowNanos) {
@@ -109,6 +111,11 @@ public final class Members implements Admission.Roster {
 
     public @Nullable Member find(NodeIdentity identity) {
         return index.find(identity);
+    }
+
+    /** Unsigned. Where nobody can forge it is what our digest tells, and {@link #heartbeats} may lag behind. */
+    public long believedHeartbeat(int slot) {
+        return config.authenticated() ? cluster.heartbeat(slot) : heartbeats.believed(slot);
     }
 
     /** All other members in identity order, unlisted ones included; the list is replaced when membership changes. */
@@ -283,16 +290,8 @@ public final class Members implements Admission.Roster {
 
     /** Looks after a member's keys changed for what they mean to us. */
     public void noticeKeys(Member member, long nowNanos) {
-        noticePace(member);
+        ToldPace.notice(member, config, detector);
         noticeGoodbye(member, nowNanos);
-    }
-
-    // Whoever has fewer rounds than a member hears of it no more often than that; with as many, a little more often.
-    private void noticePace(Member member) {
-        boolean isHeeded = config.detector().rule() != DetectorRule.REFERENCE;
-        long intervalNanos = TimeUnit.MILLISECONDS.toNanos(member.abilities().intervalMillis());
-        long gapNanos = Math.max(intervalNanos, config.gossipInterval().toNanos()) / 10 * 7;
-        detector.expect(member.slot(), isHeeded && intervalNanos > 0 ? gapNanos : Long.MAX_VALUE);
     }
 
     private void noticeGoodbye(Member member, long nowNanos) {
@@ -357,7 +356,7 @@ public final class Members implements Admission.Roster {
 
     /** Forgets a member for good, but for its last heartbeat. */
     public void remove(Member member) {
-        long heartbeat = heartbeats.believed(member.slot());
+        long heartbeat = believedHeartbeat(member.slot());
         forget(member);
         deadNodes.remember(member.identity(), heartbeat);
     }

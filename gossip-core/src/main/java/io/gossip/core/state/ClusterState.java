@@ -147,6 +147,11 @@ public final class ClusterState {
         tables.numbers().heartbeat(slot, value);
     }
 
+    /** {@return the heartbeat of the node state in a slot, unsigned}, without a look at that */
+    public long heartbeat(int slot) {
+        return tables.numbers().heartbeat(slot);
+    }
+
     /** {@return all node states in identity order; the same unmodifiable list until one is created or removed} */
     public NodeStates inOrder() {
         if (inOrder == null) {

@@ -53,7 +53,7 @@ public final class BelievedHeartbeats {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /** Rise believed from anybody at any time; members raise theirs by one per round and per message. */
-    private static final long ALLOWANCE = 1_000;
+    public static final long ALLOWANCE = 1_000;
 
     /** No member decodes more messages a second than this. */
     private static final long FASTEST_PER_SECOND = 1_000_000;
@@ -186,9 +186,7 @@ public final class BelievedHeartbeats {
             return Verdict.FIRST;
         }
         if (!timed[member]) {
-            if (!leapt[member]) {
-                floor[member] = believed[member]; // it rose on trust
-            }
+
             startClock(member, nowNanos);
         }
         if (isAbove(heartbeat, believed[member])) {
@@ -237,15 +235,13 @@ public final class BelievedHeartbeats {
         return isPlain;
     }
 
-    /** The same where nobody can forge: no rise is a leap, and floor and time wait until {@link #observe} needs them. */
-    public boolean riseOnTrust(int member, long heartbeat) {
-        boolean isPlain = isGreaterByLittle(member, heartbeat) && doubts[member] == null;
-        if (isPlain) {
+    /** Goes on from a heartbeat that was believed meanwhile without any question. What was refuted stays so. */
+    public void resume(int member, long heartbeat, long nowNanos) {
+        if (heartbeat != believed[member]) {
+            believe(member, heartbeat, nowNanos, Verdict.RISE);
+            floor[member] = heartbeat;
             leapt[member] = false;
-            timed[member] = false;
-            believed[member] = heartbeat;
         }
-        return isPlain;
     }
 
     private boolean isGreaterByLittle(int member, long heartbeat) {

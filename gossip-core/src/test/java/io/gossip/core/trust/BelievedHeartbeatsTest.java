@@ -295,27 +295,30 @@ class BelievedHeartbeatsTest {
         assertThat(plain).isGreaterThan(5_000);
     }
 
-    private static BelievedHeartbeats risenOnTrustTo900() {
+    private static BelievedHeartbeats risenOnTrustTo900(long nowNanos) {
         BelievedHeartbeats heartbeats = new BelievedHeartbeats(8);
         heartbeats.start(0, 100);
         heartbeats.observe(0, 400, false, 1, 0);
-        assertThat(heartbeats.riseOnTrust(0, 900)).isTrue();
+        heartbeats.resume(0, 900, nowNanos);
         return heartbeats;
     }
 
     @Test
     void afterARiseOnTrustOneLateDatagramRefutesNothingAndARestartDoes() {
-        BelievedHeartbeats heartbeats = risenOnTrustTo900();
+        BelievedHeartbeats heartbeats = risenOnTrustTo900(0);
 
         assertThat(heartbeats.observe(0, 850, true, 2, 1)).isEqualTo(Verdict.OLD);
         assertThat(heartbeats.observe(0, 200, true, 2, 2)).isEqualTo(Verdict.OLD);
         assertThat(heartbeats.observe(0, 210, true, 2, 3)).isEqualTo(Verdict.REFUTED);
-        assertThat(heartbeats.riseOnTrust(0, 900)).as("what was refuted").isFalse();
+        heartbeats.resume(0, 220, 4);
+        assertThat(heartbeats.observe(0, 900, false, 1, 5)).isEqualTo(Verdict.DISOWNED);
     }
 
     @Test
     void aTimeOfRisesOnTrustEarnsNoAllowance() {
-        assertThat(risenOnTrustTo900().observe(0, 200_000, false, 1, TimeUnit.MINUTES.toNanos(5)))
+        long nowNanos = TimeUnit.MINUTES.toNanos(5);
+
+        assertThat(risenOnTrustTo900(nowNanos).observe(0, 200_000, false, 1, nowNanos))
                 .isEqualTo(Verdict.HELD);
     }
 }

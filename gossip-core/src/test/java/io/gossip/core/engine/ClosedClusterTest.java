@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.wire.ProtocolVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Heartbeats where nobody can forge: they rise without any question, and what else needs them still finds them. */
+@ParameterizedClass
+@EnumSource(ProtocolVersion.class)
+class ClosedClusterTest {
+    private static final int MEMBERS = 8;
+
+    private final VirtualCluster cluster = new VirtualCluster(1);
+    private final List<VirtualCluster.Node> nodes = new ArrayList<>();
+    private final ProtocolVersion protocol;
+
+    ClosedClusterTest(ProtocolVersion protocol) {
+        this.protocol = protocol;
+    }
+
+    @BeforeEach
+    void runForThousandsOfHeartbeats() {
+        for (int port = 1; port <= MEMBERS; port++) {
+            nodes.add(start(port));
+        }
+        runRounds(400);
+        nodes.forEach(node -> node.effects.clear());
+    }
+
+    @Test
+    void readersSeeTheLatestHeartbeats() {
+        assertThat(nodes.get(0).with(ClusterAccess::vitals))
+                .hasSizeGreaterThan(1)
+                .allSatisfy(member -> assertThat(member.heartbeat()).isGreaterThan(2_000));
+    }
+
+    @Test
+    void openedAgainItGoesOnFromThere() {
+        nodes.forEach(node -> node.reconfigure(settings -> settings.authenticated(false)));
+
+        readersSeeTheLatestHeartbeats();
+        runRounds(50);
+        assertNobodyWasCalledDead();
+    }
+
+    @Test
+    void whatLagsBehindKeepsNobodyAlive() {
+        nodes.remove(MEMBERS - 1).stop();
+
+        runRounds(15);
+
+        assertThat(nodes).allSatisfy(node -> assertThat(node.live()).hasSize(MEMBERS - 1));
+    }
+
+    @Test
+    void whoStartsAgainInTheSameGenerationStaysLive() {
+        nodes.remove(MEMBERS - 1).stop();
+        start(MEMBERS);
+
+        runRounds(50);
+
+        assertNobodyWasCalledDead();
+    }
+
+    @Test
+    void onlyWhoIsNotLiveIsAskedBack() {
+        VirtualCluster.Node asked = nodes.get(0);
+        VirtualCluster.Node silent = nodes.get(1);
+        silent.handle(new Input.GossipRequested(asked.address));
+        Effect.Send syn = requests(silent).get(0);
+        silent.stop();
+        runRounds(15);
+        assertThat(requests(asked)).isEmpty();
+
+        asked.handle(new Input.Received(syn.datagram(), silent.address));
+
+        assertThat(requests(asked)).extracting(Effect.Send::target).containsExactly(silent.address);
+    }
+
+    private VirtualCluster.Node start(int port) {
+        return cluster.start(
+                "n" + port,
+                1,
+                port,
+                Map.of(),
+                settings -> settings.authenticated(true).quickStart(true).protocolVersion(protocol),
+                1);
+    }
+
+    private void runRounds(int rounds) {
+        cluster.run(VirtualCluster.INTERVAL.multipliedBy(rounds));
+    }
+
+    private static List<Effect.Send> requests(VirtualCluster.Node node) {
+        return node.effects.stream()
+                .filter(effect -> effect instanceof Effect.Send send && send.purpose() == Effect.Purpose.REQUESTED)
+                .map(Effect.Send.class::cast)
+                .toList();
+    }
+
+    private void assertNobodyWasCalledDead() {
+        assertThat(nodes).allSatisfy(node -> {
+            assertThat(node.live()).hasSize(MEMBERS);
+            assertThat(node.effects)
+                    .noneMatch(effect -> effect instanceof Effect.Changed changed
+                            && changed.event() instanceof ClusterEvent.MemberDead);
+        });
+    }
+}
