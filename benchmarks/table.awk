@@ -30,7 +30,7 @@ function quotient(x, y) {
     return x == "" || y == "" || y == 0 || x >= NEVER || y >= NEVER ? "–" : sprintf(x / y < 0.1 ? "%.3f" : "%.2f", x / y)
 }
 
-# The speed of a machine drifts, so each value is compared with the one that was measured next to it.
+# The speed of a machine drifts, so each value is compared with the one of the same turn. With gaps, the medians are.
 function ratio(above, below, unit,    a, b, n, i, turns) {
     n = split(above, a, " ")
     if (n == 0 || n != split(below, b, " ") || unit == "false deaths" || (above below " ") ~ / (null|[0.]+) /)
