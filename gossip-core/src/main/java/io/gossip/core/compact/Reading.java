@@ -139,9 +139,9 @@ public final class Reading {
         return hasEntries || unread.isEmpty();
     }
 
-    /** Whether the sender of a question is among those who were {@link #heard}: who leaves a bucket out names itself. */
-    public boolean heardSender() {
-        return heard > 0 && !hasEntries && unread.isEmpty();
+    /** Whether all whom the sender of a question lists were {@link #heard}, and so itself: who leaves a bucket out names itself. */
+    public boolean heardAllListed() {
+        return heard > 0 && numbered().size() == 0 && unread.isEmpty();
     }
 
     private boolean read(Bucket bucket) {

@@ -100,7 +100,7 @@ final class DigestIntake {
 
     private void takeBuckets(Reading reading, Speaker speaker) {
         int first = collect(reading, 0, speaker);
-        cameFromLiveMember = speaker.isAuthenticated() && first == reading.heard() && reading.heardSender();
+        cameFromLiveMember = speaker.isAuthenticated() && first == reading.heard() && reading.heardAllListed();
         for (int i = first; i < reading.heard(); i = collect(reading, i + 1, speaker)) {
             hear(reading.slot(i), reading.heartbeat(i), speaker);
         }
@@ -112,10 +112,10 @@ final class DigestIntake {
         }
     }
 
-    /** Up to the first that is more than hearsay, which it returns. Apart, for a loop without calls keeps its tables in registers. */
+    /** Up to the first that has to be weighed, which it returns. Apart, for a loop without calls keeps its tables in registers. */
     private int collect(Reading reading, int from, Speaker speaker) {
         int i = from;
-        for (int end = reading.heard(); i < end && isUsual(reading.slot(i), speaker); i++) {
+        for (int end = reading.heard(); i < end && goesWithHearsay(reading.slot(i), speaker); i++) {
             int slot = reading.slot(i);
             members.index.mention(slot); // no member is in two buckets
             speaker.hearsay().add(slot, reading.heartbeat(i));
@@ -123,8 +123,8 @@ final class DigestIntake {
         return i;
     }
 
-    // Where nobody can forge, a member's own voice says no more than that of others.
-    private boolean isUsual(int slot, Speaker speaker) {
+    // Where nobody can forge, it is not worth finding the sender among the members of a bucket.
+    private boolean goesWithHearsay(int slot, Speaker speaker) {
         return speaker.isAuthenticated() ? members.index.isOrdinary(slot) : isHearsay(slot, speaker);
     }
 
@@ -177,7 +177,7 @@ final class DigestIntake {
 
     private void weigh(int slot, long heartbeat, Speaker speaker) {
         if (speaker.isAuthenticated()) {
-            members.heartbeats.resume(slot, members.believedHeartbeat(slot), speaker.nowNanos());
+            members.heartbeats.resume(slot, members.cluster.heartbeat(slot), speaker.nowNanos());
         }
         boolean ownVoice = members.index.isAt(slot, speaker.address());
         boolean ordinary = members.index.isOrdinary(slot);

@@ -71,9 +71,9 @@ public final class Hearsay {
     }
 
     /**
-     * The same where nobody can forge: of two heartbeats that are close, the greater counts, and is kept in our digest alone. One that
-     * is far off may be left from when the cluster was open, or may outvote such a one. A small lie needs no vote: a member that
-     * hears of a greater heartbeat of its own goes on from there.
+     * Where nobody can forge, the greater of two heartbeats that are close counts, and is kept in our digest alone. One that is far off
+     * goes to the judge: it may be left from when the cluster was open, or may outvote such a one. A small lie counts even if it was
+     * refuted: a member that hears of a greater heartbeat of its own goes on from there. Returns how many rose, and keeps only their slots.
      */
     private int riseOnTrust(ClusterState cluster, Judge judge) {
         int risen = 0;

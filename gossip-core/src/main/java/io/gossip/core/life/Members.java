@@ -113,9 +113,10 @@ public final class Members implements Admission.Roster {
         return index.find(identity);
     }
 
-    /** Unsigned. Where nobody can forge it is what our digest tells, and {@link #heartbeats} may lag behind. */
+    /** Unsigned. Where nobody can forge, most rises go into our digest alone, and {@link #heartbeats} lags behind. */
     public long believedHeartbeat(int slot) {
-        return config.authenticated() ? cluster.heartbeat(slot) : heartbeats.believed(slot);
+        long told = cluster.heartbeat(slot);
+        return Long.compareUnsigned(told, heartbeats.believed(slot)) > 0 ? told : heartbeats.believed(slot);
     }
 
     /** All other members in identity order, unlisted ones included; the list is replaced when membership changes. */

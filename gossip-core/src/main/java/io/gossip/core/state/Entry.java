@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * limited value. The mutation is the very object that deltas and snapshots carry, so neither allocates per entry.
  */
 final class Entry {
-
     KeyMutation mutation;
     int valueBytes;
 
@@ -26,7 +25,6 @@ final class Entry {
 
     Entry(KeyMutation mutation) {
         this.mutation = mutation;
-
         this.valueBytes = Utf8.length(mutation.value());
     }
 

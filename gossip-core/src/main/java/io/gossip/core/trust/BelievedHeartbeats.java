@@ -186,7 +186,6 @@ public final class BelievedHeartbeats {
             return Verdict.FIRST;
         }
         if (!timed[member]) {
-
             startClock(member, nowNanos);
         }
         if (isAbove(heartbeat, believed[member])) {
@@ -235,9 +234,9 @@ public final class BelievedHeartbeats {
         return isPlain;
     }
 
-    /** Goes on from a heartbeat that was believed meanwhile without any question. What was refuted stays so. */
+    /** Goes on from a heartbeat that was believed meanwhile without any question, if it is greater. */
     public void resume(int member, long heartbeat, long nowNanos) {
-        if (heartbeat != believed[member]) {
+        if (isAbove(heartbeat, believed[member])) {
             believe(member, heartbeat, nowNanos, Verdict.RISE);
             floor[member] = heartbeat;
             leapt[member] = false;

@@ -4,6 +4,11 @@ package io.gossip.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Digest;
+import io.gossip.core.wire.Envelope;
+import io.gossip.core.wire.IdentityTable;
+import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +16,9 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Heartbeats where nobody can forge: they rise without any question, and what else needs them still finds them. */
 @ParameterizedClass
@@ -38,9 +45,12 @@ class ClosedClusterTest {
 
     @Test
     void readersSeeTheLatestHeartbeats() {
-        assertThat(nodes.get(0).with(ClusterAccess::vitals))
-                .hasSizeGreaterThan(1)
-                .allSatisfy(member -> assertThat(member.heartbeat()).isGreaterThan(2_000));
+        for (VirtualCluster.Node owner : nodes.subList(1, MEMBERS)) {
+            long own = owner.with(access -> access.node(access.self()))
+                    .orElseThrow()
+                    .heartbeat();
+            assertThat(own - heartbeat(nodes.get(0), owner)).isBetween(0L, 40L);
+        }
     }
 
     @Test
@@ -49,6 +59,26 @@ class ClosedClusterTest {
 
         readersSeeTheLatestHeartbeats();
         runRounds(50);
+        assertNobodyWasCalledDead();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {500, 1_000, 1_001, 1L << 32, 1L << 40, Long.MIN_VALUE})
+    void aLieFromTheOpenTimePasses(long lead) {
+        VirtualCluster.Node fooled = nodes.get(0);
+        VirtualCluster.Node victim = nodes.get(1);
+        Digest lie = Digest.of(List.of(VirtualCluster.entry(victim.identity(), heartbeat(fooled, victim) + lead)));
+        Message syn = new Message.Syn(lie, fooled.engine.config().clusterId());
+        fooled.reconfigure(settings -> settings.authenticated(false));
+        fooled.handle(new Input.Received(
+                new MessageCodec(0, new IdentityTable()).encode(new Envelope(ProtocolVersion.V0, syn)),
+                victim.address));
+        assertThat(heartbeat(fooled, victim)).isEqualTo(lie.heartbeat(0));
+
+        fooled.reconfigure(settings -> settings.authenticated(true));
+        runRounds(50);
+
+        readersSeeTheLatestHeartbeats();
         assertNobodyWasCalledDead();
     }
 
@@ -94,6 +124,14 @@ class ClosedClusterTest {
                 Map.of(),
                 settings -> settings.authenticated(true).quickStart(true).protocolVersion(protocol),
                 1);
+    }
+
+    private static long heartbeat(VirtualCluster.Node reader, VirtualCluster.Node owner) {
+        return reader.with(ClusterAccess::vitals).stream()
+                .filter(member -> member.identity().equals(owner.identity()))
+                .findAny()
+                .orElseThrow()
+                .heartbeat();
     }
 
     private void runRounds(int rounds) {

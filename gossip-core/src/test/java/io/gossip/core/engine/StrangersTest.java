@@ -110,6 +110,22 @@ class StrangersTest {
         assertThat(toldOf(named, seed)).isEqualTo(803);
     }
 
+    @Test
+    void closingMakesNoNewsOfWhatWasBelievedButNotYetTold() {
+        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.Node node = cluster.start("a", 1, 1, 9);
+        NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
+        seed.syn(node, entry(named, 5));
+        seed.syn(node, entry(named, 505));
+
+        node.reconfigure(b -> b.authenticated(true));
+        seed.syn(node, entry(named, 400));
+        seed.syn(node, entry(named, 505));
+        cluster.run(VirtualCluster.INTERVAL);
+
+        assertThat(node.live()).containsExactly("a");
+    }
+
     private static long toldOf(NodeIdentity member, VirtualCluster.Outsider asker) {
         Digest told = asker.last(Message.SynAck.class).digest();
         assertThat(told.identity(1)).isEqualTo(member);

@@ -310,8 +310,6 @@ class BelievedHeartbeatsTest {
         assertThat(heartbeats.observe(0, 850, true, 2, 1)).isEqualTo(Verdict.OLD);
         assertThat(heartbeats.observe(0, 200, true, 2, 2)).isEqualTo(Verdict.OLD);
         assertThat(heartbeats.observe(0, 210, true, 2, 3)).isEqualTo(Verdict.REFUTED);
-        heartbeats.resume(0, 220, 4);
-        assertThat(heartbeats.observe(0, 900, false, 1, 5)).isEqualTo(Verdict.DISOWNED);
     }
 
     @Test
