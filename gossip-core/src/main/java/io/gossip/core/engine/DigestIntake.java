@@ -155,7 +155,8 @@ final class DigestIntake {
     }
 
     private void meet(NodeIdentity identity, long heartbeat, Speaker speaker) {
-        Member member = admission.consider(identity, heartbeat, speaker.address(), speaker.level(), speaker.nowNanos());
+        Member member = admission.consider(
+                identity, heartbeat, speaker.digest(), speaker.address(), speaker.level(), speaker.nowNanos());
         if (member != null) {
             if (member.origin == Member.Origin.RISEN) {
                 SignsOfLife.heard(members, member.slot(), speaker.listenedNanos());

@@ -9,6 +9,7 @@ import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.member.Member;
+import io.gossip.core.reconcile.Digest;
 import io.gossip.core.report.Counters;
 import io.gossip.core.report.Effects;
 import java.util.function.Supplier;
@@ -83,9 +84,14 @@ public final class Admission {
         toldOfCap &= members.isFull();
     }
 
-    /** Hears of an unknown identity; returns the new member if it is admitted. */
+    /** Hears of an unknown identity in a digest; returns the new member if it is admitted. */
     public @Nullable Member consider(
-            NodeIdentity identity, long heartbeat, GossipAddress source, SourceTrust.Level level, long nowNanos) {
+            NodeIdentity identity,
+            long heartbeat,
+            Digest digest,
+            GossipAddress source,
+            SourceTrust.Level level,
+            long nowNanos) {
         if (nodeIdBytes(identity) > MAX_NODE_ID_BYTES) {
             counters.oversizedNodeIds++;
             return null;
@@ -94,7 +100,9 @@ public final class Admission {
         boolean ownVoice = identity.gossipAddress().equals(source);
         if (remembered && Long.compareUnsigned(heartbeat, deadNodes.heartbeatOf(identity)) <= 0) {
             // What we remember may be forged. Its own voice that rises twice says so, as it would for a listed member.
-            if (!ownVoice || !hearsay.hearVoice(identity, heartbeat, nowNanos, random)) {
+            if (!ownVoice
+                    || namesSuccessor(digest, identity)
+                    || !hearsay.hearVoice(identity, heartbeat, nowNanos, random)) {
                 return null;
             }
         }
@@ -109,6 +117,18 @@ public final class Admission {
             return null;
         }
         return admit(identity, Member.Origin.RISEN, heartbeat, nowNanos);
+    }
+
+    /** Who started anew at an address tells of its former self, with heartbeats that rise as it learns them from others. */
+    private static boolean namesSuccessor(Digest digest, NodeIdentity identity) {
+        for (int i = 0; i < digest.size(); i++) {
+            NodeIdentity named = digest.identity(i);
+            if (named.gossipAddress().equals(identity.gossipAddress())
+                    && Long.compareUnsigned(named.generation(), identity.generation()) > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static int nodeIdBytes(NodeIdentity identity) {

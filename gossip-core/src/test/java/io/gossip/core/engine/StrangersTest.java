@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Hearsay: strangers speak only for themselves; what they invent neither fills our memory nor reaches our peers. */
 class StrangersTest {
@@ -124,6 +126,22 @@ class StrangersTest {
         cluster.run(VirtualCluster.INTERVAL);
 
         assertThat(node.live()).containsExactly("a");
+    }
+
+    @ParameterizedTest(name = "beside generation {0}: {1}")
+    @CsvSource({"4, true", "6, false"})
+    void oldHeartbeatsBringARemovedMemberBackUnlessItsSuccessorTellsThem(long otherGeneration, boolean isBack) {
+        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.deadNodeGrace(Duration.ofSeconds(5)), 9);
+        NodeIdentity removed = seed.identity("removed", 5);
+        seed.syn(node, entry(removed, 771));
+        cluster.runUntil(() -> !idsListedBy(node).contains("removed"), Duration.ofSeconds(20));
+
+        for (int beat = 1; beat <= 5; beat++) {
+            seed.syn(node, entry(seed.identity("other", otherGeneration), beat), entry(removed, 760 + beat));
+        }
+
+        assertThat(idsListedBy(node).contains("removed")).isEqualTo(isBack);
     }
 
     private static long toldOf(NodeIdentity member, VirtualCluster.Outsider asker) {
