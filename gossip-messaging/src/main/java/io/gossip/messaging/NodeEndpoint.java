@@ -197,8 +197,8 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
 
     @Override
     public void opened(Link link, Connection connection) {
+        sender.opened(link); // first: finding the ways anew sends what waits, and starting over would send it again
         super.opened(link, connection);
-        sender.opened(link);
     }
 
     @Override

@@ -26,6 +26,19 @@ class OrderIT {
     }
 
     @Test
+    void whatWaitedForAConnectionIsSentOnce() {
+        MessageNode a = talkers.start("a", Talkers.patientOptions());
+        MessageNode b = talkers.start("b", Talkers.patientOptions());
+        talkers.awaitPeers(1);
+        inbox(b);
+
+        Waiting.result(a.direct("b", Buffer.buffer("opens the connection")));
+        Waiting.result(a.direct("b", Buffer.buffer("comes after any repetition")));
+
+        assertThat(Waiting.result(b.statistics()).repeated()).isZero();
+    }
+
+    @Test
     void whatAProxyLostDoesNotComeAfterWhatWasSentLater() {
         MessageProxy proxy = talkers.startProxy("p");
         FaultyWire wire = new FaultyWire(
