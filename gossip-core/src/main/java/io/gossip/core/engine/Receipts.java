@@ -28,11 +28,15 @@ final class Receipts {
     /** An answer that has not come by then is taken for lost. */
     private static final long PATIENCE_NANOS = 100_000_000;
 
-    /** Another member, and how far it knows us; unsigned, 0 for unknown. */
+    /** Another member, and how far it knows us at least; versions are unsigned. */
     private static final class Reader {
         final Member member;
         long knows;
+        /** Whether {@link #knows} is what it has said, which may be 0. */
+        boolean hasSaid;
+
         boolean isAsked;
+        long askedFrom;
         long askedNanos;
 
         Reader(Member member) {
@@ -51,7 +55,10 @@ final class Receipts {
     private final PeerVersions versions;
     private final Push push;
     private final Effects effects;
-    private final Map<GossipAddress, Reader> readers = new HashMap<>();
+
+    /** Several at an address while a member that was started again is still taken for live: answers do not name who gives them. */
+    private final Map<GossipAddress, List<Reader>> readers = new HashMap<>();
+
     private final List<Wait> waits = new ArrayList<>();
 
     Receipts(Members members, Outgoing outgoing, PeerVersions versions, Push push, Effects effects) {
@@ -63,33 +70,52 @@ final class Receipts {
     }
 
     void await(Input.KnowledgeAwaited awaited, long nowNanos) {
-        readers.values().removeIf(reader -> !reader.member.isLive());
+        readers.values().forEach(there -> there.removeIf(reader -> !reader.member.isLive()));
+        readers.values().removeIf(List::isEmpty);
         Set<Reader> open = new LinkedHashSet<>();
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
             boolean counts = awaited.members().isEmpty() || awaited.members().contains(member.identity());
             if (counts && member.isLive() && !member.unlisted && members.canBeElsewhere(address)) {
-                open.add(readers.computeIfAbsent(address, there -> new Reader(member)));
+                open.add(reader(member));
             }
         }
         long version = isPossible(awaited.version()) ? awaited.version() : members.self.maxVersion();
         waits.add(new Wait(awaited.id(), version, nowNanos + awaited.patienceNanos(), open));
     }
 
+    private Reader reader(Member member) {
+        List<Reader> there = readers.computeIfAbsent(member.identity().gossipAddress(), none -> new ArrayList<>(1));
+        for (Reader reader : there) {
+            if (reader.member.equals(member)) {
+                return reader;
+            }
+        }
+        Reader reader = new Reader(member);
+        there.add(reader);
+        return reader;
+    }
+
     /** A digest showed how far a member knows us. */
     void heard(GossipAddress source, long version) {
-        Reader reader = readers.get(source);
-        if (reader != null && reader.lacks(version) && isPossible(version)) {
-            reader.knows = version;
+        for (Reader reader : readers.getOrDefault(source, List.of())) {
+            if (reader.lacks(version) && isPossible(version)) {
+                reader.knows = version;
+                reader.hasSaid = true;
+            }
         }
     }
 
     /** A member says how far it knows us. */
     void told(GossipAddress source, long version) {
-        Reader reader = readers.get(source);
-        if (reader != null && isPossible(version)) {
-            reader.knows = version;
-            reader.isAsked = false;
+        for (Reader reader : readers.getOrDefault(source, List.of())) {
+            if (isPossible(version)) {
+                reader.knows = version;
+                reader.hasSaid = true;
+                // A question that brought it no further would not the second time, either: the rounds have to help
+                // first.
+                reader.isAsked &= version == reader.askedFrom;
+            }
         }
     }
 
@@ -141,9 +167,9 @@ final class Receipts {
         reader.isAsked = true;
         reader.askedNanos = nowNanos;
         // Whoever lacks more says so, and gets it with the next question.
-        long from = reader.knows != 0 ? reader.knows : push.reachBack(members.self, version - 1);
+        reader.askedFrom = reader.hasSaid ? reader.knows : push.reachBack(members.self, version - 1);
         GossipAddress target = reader.member.identity().gossipAddress();
-        send(outgoing.receipt(versions.towards(target), reader.member, from, true), target);
+        send(outgoing.receipt(versions.towards(target), reader.member, reader.askedFrom, true), target);
     }
 
     private void send(byte[] datagram, GossipAddress target) {

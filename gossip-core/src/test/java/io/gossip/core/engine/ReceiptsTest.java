@@ -3,6 +3,7 @@ package io.gossip.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(ProtocolVersion.class)
 class ReceiptsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration PUSH_PAUSE = Duration.ofMillis(20);
     private static final Duration MOMENT = Duration.ofMillis(10);
 
     private final VirtualCluster cluster = new VirtualCluster(1);
@@ -32,22 +34,26 @@ class ReceiptsTest {
     /** The last {@code older} of them neither push nor give receipts. */
     private void startAll(int count, int older) {
         for (int port = 1; port <= count; port++) {
-            Duration pause = port > count - older ? Duration.ZERO : Duration.ofMillis(20);
-            VirtualCluster.Node node = cluster.start(
-                    "n" + (100 + port),
-                    1,
-                    port,
-                    Map.of("a", "1"),
-                    s -> s.pushPause(pause).protocolVersion(protocol),
-                    nodes.isEmpty() ? 0 : 1);
-            nodes.add(node);
-            node.with(access -> access.setReserved(
-                    ReservedKeys.CAN, Optional.of(node.engine.config().abilities())));
+            Duration pause = port > count - older ? Duration.ZERO : PUSH_PAUSE;
+            nodes.add(start("n" + (100 + port), port, pause));
         }
         cluster.runUntil(() -> nodes.stream().allMatch(node -> node.live().size() == count), Duration.ofSeconds(20));
         long interval = VirtualCluster.INTERVAL.toNanos(); // all began at a multiple of it
         cluster.run(Duration.ofNanos(11 * interval - cluster.nowNanos % interval + interval / 10));
         nodes.forEach(node -> node.effects.clear());
+    }
+
+    private VirtualCluster.Node start(String id, int port, Duration pushPause) {
+        VirtualCluster.Node node = cluster.start(
+                id,
+                1,
+                port,
+                Map.of("a", "1"),
+                s -> s.pushPause(pushPause).protocolVersion(protocol),
+                nodes.isEmpty() ? 0 : 1);
+        node.with(access -> access.setReserved(
+                ReservedKeys.CAN, Optional.of(node.engine.config().abilities())));
+        return node;
     }
 
     private void writeAndAwait(VirtualCluster.Node node, String value) {
@@ -133,6 +139,26 @@ class ReceiptsTest {
 
         assertThat(settled(writer)).containsExactly(Set.of());
         assertThat(nodes.get(2).valueOf(writer, "key0")).isEqualTo("x");
+    }
+
+    @Test
+    void whoTakesOverAnAddressHasToConfirmItself() {
+        startAll(2, 0);
+        VirtualCluster.Node writer = nodes.get(0);
+        writer.reconfigure(s -> s.detector(new DetectorSettings(1_000, 1_000, PATIENCE, PATIENCE)));
+        long version = writer.with(access -> access.set("color", "red")).version();
+        writer.handle(new Input.KnowledgeAwaited(1, version, Set.of(), PATIENCE.toNanos()));
+        cluster.run(MOMENT);
+
+        nodes.get(1).stop();
+        VirtualCluster.Node successor = start("successor", 2, PUSH_PAUSE);
+        cluster.runUntil(() -> writer.with(ClusterAccess::liveNodes).contains(successor.identity()), PATIENCE);
+        cluster.links((from, to) -> false);
+        cluster.run(MOMENT);
+        writer.handle(new Input.KnowledgeAwaited(2, version, Set.of(), MOMENT.toNanos()));
+        cluster.run(VirtualCluster.INTERVAL);
+
+        assertThat(settled(writer)).containsExactly(Set.of(), Set.of(successor.identity()));
     }
 
     @Test
