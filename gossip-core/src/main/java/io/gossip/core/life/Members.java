@@ -91,14 +91,21 @@ public final class Members implements Admission.Roster {
             detector.stretchIntervals((double) newNanos / oldNanos);
         }
         deadNodes.resize(wanted.deadNodeMemory());
-        if (config.authenticated() && !wanted.authenticated()) {
-            for (Member member : inOrder()) {
-                heartbeats.resume(member.slot(), member.node.heartbeat(), nowNanos);
-                relay.start(member.slot(), member.node.heartbeat());
-            }
+        if (config.authenticated() != wanted.authenticated()) {
+            inOrder().forEach(member -> handOverHeartbeat(member.slot(), wanted.authenticated(), nowNanos));
         }
         config = wanted;
         index.inOrder().forEach(member -> ToldPace.notice(member, config, detector));
+    }
+
+    /** Where nobody can forge, our digest alone holds what we believe; elsewhere it may lag behind. */
+    private void handOverHeartbeat(int slot, boolean toDigest, long nowNanos) {
+        if (toDigest) {
+            cluster.heartbeat(slot, believedHeartbeat(slot));
+        } else {
+            heartbeats.resume(slot, cluster.heartbeat(slot), nowNanos);
+            relay.start(slot, cluster.heartbeat(slot));
+        }
     }
 
     private long replaceHearing(GossipConfig wanted, long nowNanos) {
@@ -132,6 +139,12 @@ public final class Members implements Admission.Roster {
     @Override
     public boolean isFull() {
         return index.size() + 1 >= config.maxMembers();
+    }
+
+    @Override
+    public boolean isLive(NodeIdentity identity) {
+        Member member = find(identity);
+        return member != null && member.isLive();
     }
 
     /** Grows whenever the set of members in our digest changes. */

@@ -35,6 +35,8 @@ public final class Admission {
     public interface Roster {
         boolean isFull();
 
+        boolean isLive(NodeIdentity identity);
+
         Member admit(NodeIdentity identity, Member.Origin origin, long heartbeat, long nowNanos);
 
         /** Forgets a stranger as if it had never been. */
@@ -119,12 +121,15 @@ public final class Admission {
         return admit(identity, Member.Origin.RISEN, heartbeat, nowNanos);
     }
 
-    /** Who started anew at an address tells of its former self, with heartbeats that rise as it learns them from others. */
-    private static boolean namesSuccessor(Digest digest, NodeIdentity identity) {
+    /**
+     * Who started anew at an address tells of its former self, with heartbeats that rise as it learns them from others. If its clock
+     * was set back it has the lower generation, and is told by being live.
+     */
+    private boolean namesSuccessor(Digest digest, NodeIdentity identity) {
         for (int i = 0; i < digest.size(); i++) {
             NodeIdentity named = digest.identity(i);
             if (named.gossipAddress().equals(identity.gossipAddress())
-                    && Long.compareUnsigned(named.generation(), identity.generation()) > 0) {
+                    && (Long.compareUnsigned(named.generation(), identity.generation()) > 0 || members.isLive(named))) {
                 return true;
             }
         }

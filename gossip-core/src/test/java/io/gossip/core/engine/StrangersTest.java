@@ -128,17 +128,44 @@ class StrangersTest {
         assertThat(node.live()).containsExactly("a");
     }
 
-    @ParameterizedTest(name = "beside generation {0}: {1}")
-    @CsvSource({"4, true", "6, false"})
-    void oldHeartbeatsBringARemovedMemberBackUnlessItsSuccessorTellsThem(long otherGeneration, boolean isBack) {
+    @Test
+    void closingMakesNoNewsOfALiveMemberEither() {
+        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.Node node = cluster.start("a", 1, 1, 9);
+        NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
+        for (long heartbeat : List.of(5, 6, 7, 505)) {
+            seed.syn(node, entry(named, heartbeat));
+            cluster.run(VirtualCluster.INTERVAL);
+        }
+        assertThat(node.live()).contains("named");
+
+        node.reconfigure(b -> b.authenticated(true));
+        for (long old = 300; old < 310; old++) {
+            seed.syn(node, entry(named, old));
+            cluster.run(VirtualCluster.INTERVAL);
+        }
+
+        assertThat(node.live()).containsExactly("a");
+    }
+
+    @ParameterizedTest(name = "beside generation {0}, live {1}: {2}")
+    @CsvSource({"4, false, true", "4, true, false", "6, false, false"})
+    void oldHeartbeatsBringARemovedMemberBackUnlessItsSuccessorTellsThem(
+            long otherGeneration, boolean isOtherLive, boolean isBack) {
         VirtualCluster.Outsider seed = cluster.outsider(9);
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.deadNodeGrace(Duration.ofSeconds(5)), 9);
         NodeIdentity removed = seed.identity("removed", 5);
         seed.syn(node, entry(removed, 771));
         cluster.runUntil(() -> !idsListedBy(node).contains("removed"), Duration.ofSeconds(20));
 
+        NodeIdentity other = seed.identity("other", otherGeneration);
+        for (int beat = 1; isOtherLive && beat <= 3; beat++) {
+            seed.syn(node, entry(other, beat));
+            cluster.run(VirtualCluster.INTERVAL);
+        }
+
         for (int beat = 1; beat <= 5; beat++) {
-            seed.syn(node, entry(seed.identity("other", otherGeneration), beat), entry(removed, 760 + beat));
+            seed.syn(node, entry(other, 3), entry(removed, 760 + beat));
         }
 
         assertThat(idsListedBy(node).contains("removed")).isEqualTo(isBack);
