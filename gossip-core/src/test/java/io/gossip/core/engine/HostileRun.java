@@ -55,6 +55,9 @@ final class HostileRun {
                 .profile(feed.oneOf(List.of(Profile.values())))
                 .protocolVersion(feed.oneOf(List.of(ProtocolVersion.values())))
                 .solicitedAnswersOnly(feed.below(4) == 3)
+                .pushPause(Duration.ofMillis(feed.oneOf(List.of(0, 20))))
+                .quickStart(feed.below(2) == 1)
+                .authenticated(feed.below(4) == 3)
                 .livenessPredicate(node -> {
                     if (node.entries().size() == 2) {
                         throw new IllegalStateException("predicate\nfailed");
@@ -81,8 +84,12 @@ final class HostileRun {
         int choice = feed.octet();
         if (choice < 40 && !sent.isEmpty()) {
             handle(new Input.Received(echo(), world.source()));
-        } else if (choice < 170) {
+        } else if (choice < 160) {
             handle(new Input.Received(world.datagram(), world.source()));
+        } else if (choice < 165) {
+            handle(new Input.KnowledgeAwaited(choice, feed.number(0), Set.of(), 1 + feed.octet() * 10_000_000L));
+        } else if (choice < 170) {
+            handle(new Input.Woken());
         } else if (choice < 215) {
             nowNanos += 100_000_000;
             handle(new Input.RoundDue());

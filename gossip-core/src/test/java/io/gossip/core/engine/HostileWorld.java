@@ -24,10 +24,25 @@ final class HostileWorld {
 
     private static final List<NodeIdentity> IDENTITIES = identities();
     private static final List<GossipAddress> SOURCES = sources();
-    private static final List<String> KEYS =
-            List.of("a", "b", "c", "", "ключ", ReservedKeys.STATE, ReservedKeys.STATE, ReservedKeys.HTTP, "é");
-    private static final List<String> VALUES =
-            List.of("", ReservedKeys.LEAVING, "v", "w".repeat(700), "x".repeat(30_000), "line\nbreak");
+    private static final List<String> KEYS = List.of(
+            "a",
+            "b",
+            "c",
+            "",
+            "ключ",
+            ReservedKeys.STATE,
+            ReservedKeys.STATE,
+            ReservedKeys.HTTP,
+            ReservedKeys.CAN,
+            "é");
+    private static final List<String> VALUES = List.of(
+            "",
+            ReservedKeys.LEAVING,
+            "push,receipts,interval=1",
+            "v",
+            "w".repeat(700),
+            "x".repeat(30_000),
+            "line\nbreak");
 
     private final ByteFeed feed;
     private final DatagramWriter writer = new DatagramWriter(65_507);
