@@ -64,6 +64,7 @@ final class DigestIntake {
 
     /** Takes in a digest; {@code reading} is what its buckets tell beside it, null before version 2. */
     void take(Digest digest, @Nullable Reading reading, GossipAddress source, long nowNanos) {
+        members.index.expectLookups(digest.size());
         members.index.digestBegins();
         cameFromLiveMember = false;
         SourceTrust.Level level = members.trust.of(source);

@@ -106,6 +106,13 @@ public final class MemberIndex {
         return member.slot();
     }
 
+    /** So many are about to be looked for. If that is most, bringing the order up to date takes no longer, and serves the next digests too. */
+    public void expectLookups(int count) {
+        if (2 * count > size()) {
+            inOrder();
+        }
+    }
+
     private boolean isInOrder() {
         return inOrderVersion == cluster.membershipVersion();
     }

@@ -20,7 +20,14 @@ import org.jspecify.annotations.Nullable;
 public final class IdentityTable {
     private static final int MAX_PROBES = 16;
 
+    /** Fewer identities stay in the processor's cache, wherever they lie, and a copy would only take memory. */
+    private static final int WORTH_A_COPY = 256;
+
     private NodeIdentity[] entries = new NodeIdentity[0];
+
+    // Empty, or the wire forms one behind the other, as a digest has them: form i lies from ends[i] to ends[i + 1].
+    private byte[] forms = {};
+    private int[] ends = {};
 
     private int[] slots = new int[1]; // 1 + index of an entry, 0 where empty; linear probing
     private int mask;
@@ -45,6 +52,18 @@ public final class IdentityTable {
         for (int i = 0; i < entries.length; i++) {
             index(i);
         }
+        layOut(entries.length < WORTH_A_COPY ? 0 : entries.length);
+    }
+
+    private void layOut(int count) {
+        ends = new int[count + 1];
+        for (int i = 0; i < count; i++) {
+            ends[i + 1] = Math.addExact(ends[i], entries[i].wireLength());
+        }
+        forms = new byte[ends[count]];
+        for (int i = 0; i < count; i++) {
+            entries[i].writeTo(forms, ends[i]);
+        }
     }
 
     /**
@@ -60,12 +79,18 @@ public final class IdentityTable {
         if (next == entries.length) {
             return 0;
         }
-        int length = entries[next].wireLength();
-        if (length > limit - from || !entries[next].hasWireForm(bytes, from, from + length)) {
+        int length = forms.length == 0 ? entries[next].wireLength() : ends[next + 1] - ends[next];
+        if (length > limit - from || !isNext(bytes, from, from + length)) {
             return 0;
         }
         hit(next);
         return length;
+    }
+
+    private boolean isNext(byte[] bytes, int from, int to) {
+        return forms.length == 0
+                ? entries[next].hasWireForm(bytes, from, to)
+                : Arrays.equals(forms, ends[next], ends[next + 1], bytes, from, to);
     }
 
     /** The identity found last. */

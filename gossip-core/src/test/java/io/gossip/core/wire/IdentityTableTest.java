@@ -7,8 +7,11 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IdentityTableTest {
     private static final GossipAddress ADDRESS = GossipAddress.parse("127.0.0.1:7280");
@@ -38,10 +41,14 @@ class IdentityTableTest {
         assertThat(find(new NodeIdentity("node-1000", 2, ADDRESS))).isNull();
     }
 
-    @Test
-    void theNextOneIsFoundOnlyIfAllOfItIsThere() {
-        NodeIdentity wanted = identity("a");
-        table.replaceAll(List.of(wanted));
+    @ParameterizedTest(name = "among {0}")
+    @ValueSource(ints = {1, 1_000})
+    void theNextOneIsFoundOnlyIfAllOfItIsThere(int size) {
+        List<NodeIdentity> sorted = IntStream.range(0, size)
+                .mapToObj(i -> identity("node-" + (1000 + i)))
+                .toList();
+        NodeIdentity wanted = sorted.get(0);
+        table.replaceAll(sorted);
         byte[] bytes = new byte[wanted.wireLength() + 7];
         wanted.writeTo(bytes, 3);
         int end = 3 + wanted.wireLength();
