@@ -45,6 +45,7 @@ final class FewerMembers {
             return of(a.who(), who -> new Action.Write(who, a.key(), a.value(), a.limited()));
         }
         if (action instanceof Action.Delete a) return of(a.who(), who -> new Action.Delete(who, a.key()));
+        if (action instanceof Action.Await a) return of(a.who(), who -> new Action.Await(who, a.forHow()));
         if (action instanceof Action.Crash a) return of(a.who(), Action.Crash::new);
         if (action instanceof Action.Restart a) return of(a.who(), who -> new Action.Restart(who, a.sameGeneration()));
         if (action instanceof Action.Leave a) return of(a.who(), Action.Leave::new);

@@ -61,6 +61,18 @@ public final class RandomScenarios {
             builder.at(Duration.ofSeconds(5), new Action.Hostile(Attack.ANSWER, 10, Duration.ofSeconds(10)));
         }
         maySeal = ages.nextBoolean();
+        for (int waits = ages.nextBoolean() ? ages.nextInt(8) : 0; waits > 0; waits--) {
+            writeAndAwait(ages);
+        }
+    }
+
+    private void writeAndAwait(RandomGenerator own) {
+        Duration at = Duration.ofMillis(own.nextInt(FAULT_MILLIS));
+        MemberSet writer = MemberSet.of(1 + own.nextInt(members));
+        if (own.nextBoolean()) {
+            builder.at(at, new Action.Write(writer, "awaited", "at" + at.toMillis(), false));
+        }
+        builder.at(at, new Action.Await(writer, Duration.ofMillis(1 + own.nextInt(3_000))));
     }
 
     /**
@@ -231,6 +243,7 @@ public final class RandomScenarios {
             // Two who each remember a forged heartbeat of the other do not meet again: see the catalogue.
             builder.grace(tombstoneGrace, Duration.ofHours(24))
                     .excuse(LawBook.NOTHING_OVERLOOKED)
+                    .excuse(LawBook.CONFIRMED_IS_KNOWN)
                     .excuse(LawBook.NO_RESURRECTION_OF_KEYS)
                     .excuse(LawBook.AGREEMENT_ON_KEYS);
         }

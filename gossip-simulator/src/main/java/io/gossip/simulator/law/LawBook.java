@@ -4,6 +4,7 @@ package io.gossip.simulator.law;
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.engine.Input;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
@@ -12,6 +13,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -52,6 +54,8 @@ public final class LawBook {
     public static final String HEARTBEATS = "heartbeats";
     /** Whose process is known to have ended is not taken for live again because of what others tell. */
     public static final String GONE_STAYS_GONE = "gone-stays-gone";
+    /** Who is said to have confirmed a write has got it. */
+    public static final String CONFIRMED_IS_KNOWN = "confirmed-is-known";
     /** Once all is quiet, all running members agree within a bound. */
     public static final String AGREEMENT = "agreement";
     /** Agreement includes every key. */
@@ -67,6 +71,7 @@ public final class LawBook {
     private final Histories histories = new Histories();
     private final PushLaw pushes;
     private final LifeLineLaw lifeLines;
+    private final ReceiptLaw receipts;
     private final @Nullable Mirror[] mirrors;
     private final boolean[] watched;
     private final int datagramBytes;
@@ -85,6 +90,7 @@ public final class LawBook {
         this.verdicts = new Verdicts(excused);
         this.pushes = new PushLaw(verdicts, members);
         this.lifeLines = new LifeLineLaw(verdicts, histories);
+        this.receipts = new ReceiptLaw(verdicts, histories);
         this.mirrors = new Mirror[members + 1];
         this.watched = new boolean[members + 1];
         for (int number = 1; number <= members; number += watchEvery) {
@@ -110,6 +116,7 @@ public final class LawBook {
                 PACED_PUSHES,
                 HEARTBEATS,
                 GONE_STAYS_GONE,
+                CONFIRMED_IS_KNOWN,
                 AGREEMENT,
                 AGREEMENT_ON_KEYS,
                 NO_FALSE_DEATHS,
@@ -155,6 +162,7 @@ public final class LawBook {
         histories.started(own);
         if (watched[number]) {
             mirrors[number] = new Mirror(verdicts, histories, picture);
+            receipts.watch(own.identity());
         }
     }
 
@@ -185,6 +193,21 @@ public final class LawBook {
     public void stepped(int number, GossipConfig config, long localNanos, List<Effect> effects) {
         pushes.stepped(number, config, localNanos, effects);
         lifeLines.stepped(number, config, localNanos, effects);
+    }
+
+    /**
+     * A member is about to wait until the others know all that it has written.
+     *
+     * @param picture what it knows now
+     * @return the input that begins the wait
+     */
+    public Input.KnowledgeAwaited awaits(ClusterSnapshot picture, Duration patience) {
+        return receipts.awaits(picture, patience);
+    }
+
+    /** A wait is over. */
+    public void settled(Effect.KnowledgeSettled settled) {
+        receipts.settled(settled);
     }
 
     /**
@@ -221,6 +244,7 @@ public final class LawBook {
                 compareWithHistory(self, keys);
             }
         }
+        receipts.changed(self, event);
         Mirror mirror = mirrors[number];
         if (mirror != null) {
             mirror.apply(event);

@@ -3,6 +3,7 @@ package io.gossip.simulator.run;
 
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.WriteResult;
+import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.simulator.run.EventCode.Kind;
 import io.gossip.simulator.scenario.Action;
 import io.gossip.simulator.scenario.MemberSet;
@@ -42,6 +43,8 @@ final class Director {
             each(a.who(), m -> world.with(m, access -> access.delete(a.key())));
         } else if (action instanceof Action.Writes a) {
             repeat(a.perSecond(), a.forHow(), () -> writeAnything(a.keys()));
+        } else if (action instanceof Action.Await a) {
+            each(a.who(), m -> await(m, a.forHow()));
         } else if (action instanceof Action.Network a) {
             world.network.change(a.change());
         } else if (action instanceof Action.Partition a) {
@@ -125,6 +128,13 @@ final class Director {
             case 4 -> access.deleteAfterTtl(key);
             default -> access.set(key, value);
         });
+    }
+
+    private void await(SimulatedMember member, Duration forHow) {
+        ClusterSnapshot picture = member.paused ? null : world.with(member, ClusterAccess::snapshot);
+        if (picture != null) {
+            world.handle(member, world.laws.awaits(picture, forHow));
+        }
     }
 
     private @Nullable SimulatedMember anyRunning() {

@@ -300,6 +300,8 @@ final class World {
                 send(member, send.target(), send.datagram());
             } else if (effect instanceof Effect.WakeLater later) {
                 plan(nowNanos + member.clock.trueDelay(later.delayNanos()), Kind.PUSH, member, member.run);
+            } else if (effect instanceof Effect.KnowledgeSettled settled) {
+                laws.settled(settled);
             } else if (effect instanceof Effect.Changed changed) {
                 laws.changed(member.number, self, changed.event());
                 measurements.changed(member, changed.event(), nowNanos, this);

@@ -35,6 +35,14 @@ public sealed interface Action {
         }
     }
 
+    /** Members wait until those that they take for live know all that they have written, at most for so long. */
+    record Await(MemberSet who, Duration forHow) implements Action {
+        @Override
+        public Duration lasts() {
+            return forHow;
+        }
+    }
+
     /** The network behaves differently from now on. */
     record Network(NetworkSettings.Change change) implements Action {}
 

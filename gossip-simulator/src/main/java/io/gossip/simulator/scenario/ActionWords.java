@@ -8,7 +8,7 @@ import java.util.List;
 /** Reads what stands behind {@code at TIME}. */
 final class ActionWords {
     private static final String VERBS =
-            "write, write-ttl, delete, writes, network, partition, link, heal, crash, restart, "
+            "write, write-ttl, delete, writes, await, network, partition, link, heal, crash, restart, "
                     + "leave, pause, drift, jump, wall-jump, slow, fast, forget, churn, hostile or expect";
 
     private ActionWords() {}
@@ -19,6 +19,7 @@ final class ActionWords {
                 new Action.Write(words.members(), words.next("a key"), words.next("a value"), verb.equals("write-ttl"));
             case "delete" -> new Action.Delete(words.members(), words.next("a key"));
             case "writes" -> writes(words);
+            case "await" -> new Action.Await(words.members(), forHow(words));
             case "network" -> new Action.Network(NetworkWords.change(words));
             case "partition" -> partition(words);
             case "link" -> link(words);

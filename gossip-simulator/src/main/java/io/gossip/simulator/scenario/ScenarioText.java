@@ -114,6 +114,7 @@ final class ScenarioText {
         if (action instanceof Action.Writes a) {
             return "writes " + Quantity.rate(a.perSecond()) + " for " + Quantity.text(a.forHow()) + " keys " + a.keys();
         }
+        if (action instanceof Action.Await a) return "await " + a.who() + " for " + Quantity.text(a.forHow());
         if (action instanceof Action.Network a) return "network " + of(a.change());
         if (action instanceof Action.Partition a) {
             return "partition " + a.groups().stream().map(MemberSet::toString).collect(Collectors.joining(" | "));

@@ -5,22 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.detection.DetectorRule;
+import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.scenario.ScenarioException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@ParameterizedClass
+@EnumSource(ProtocolVersion.class)
 class DetectionStudyTest {
     private static final List<DetectorRule> BOTH = List.of(DetectorRule.REFERENCE, DetectorRule.SELF_DOUBTING);
 
     private static final Duration INITIAL = Duration.ofSeconds(5);
 
-    private static List<DetectionRow> rows(Event event, double loss) {
+    private final ProtocolVersion protocol;
+
+    DetectionStudyTest(ProtocolVersion protocol) {
+        this.protocol = protocol;
+    }
+
+    private List<DetectionRow> rows(Event event, double loss) {
         DetectionPlan plan = new DetectionPlan(
                 List.of(12), List.of(loss), List.of(Duration.ofMillis(100)), BOTH, INITIAL, 250, 60, 2, 1);
         List<DetectionRow> rows = new ArrayList<>();
-        new DetectionStudy(plan).run(event, rows::add);
+        new DetectionStudy(plan, protocol).run(event, rows::add);
         assertThat(rows).hasSize(2);
         return rows;
     }
