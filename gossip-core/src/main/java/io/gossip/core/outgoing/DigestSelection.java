@@ -2,11 +2,13 @@
 package io.gossip.core.outgoing;
 
 import io.gossip.core.identity.Fingerprints;
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.life.Members;
 import io.gossip.core.member.Member;
 import io.gossip.core.state.NodeStates;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ranks the members for a digest that has no room for all: those first whose mention does most good.
@@ -14,9 +16,9 @@ import java.util.random.RandomGenerator;
  * <p>A SYN asks: it names those whose last sign of life is the longest ago, so that everyone has his turn, and the gaps
  * between signs of life stay as even as a failure detector needs them. (Were the latest news pushed in SYNs too, it
  * would spread faster on average, but the longest gaps would grow, and with them the false deaths.) An answer tells:
- * those first that the SYN asked about and of whom it said nothing new, then the others, the latest news first. In both
- * the dead come last, the latest first. Some places are drawn by lot from all, so that news of the dead spreads as
- * well.
+ * of the asker itself, whose ACK brings nothing of members that are not named; then of those that the SYN asked about and
+ * of whom it said nothing new; then of the others, the latest news first. In both the dead come last, the latest first.
+ * Some places are drawn by lot from all, so that news of the dead spreads as well.
  */
 public final class DigestSelection {
     // A rank is a number to sort by: class, age, lot and position, from the highest bits to the lowest.
@@ -26,7 +28,7 @@ public final class DigestSelection {
     private static final int AGE_SHIFT = POSITION_BITS + LOT_BITS;
     private static final int CLASS_SHIFT = AGE_SHIFT + AGE_BITS;
 
-    private static final long DRAWN = 0;
+    private static final long FIRST = 0;
     private static final long ASKED = 1;
     private static final long LIVE = 1;
     private static final long OTHERS = 2;
@@ -56,9 +58,9 @@ public final class DigestSelection {
      *
      * @param nodes who could be named
      * @param places how many are likely to be, about
-     * @param answering whether it answers the digest that was taken in last
+     * @param asker where the digest that was taken in last came from, if this one answers it; null for a SYN
      */
-    public void rank(NodeStates nodes, int places, boolean answering, long nowNanos) {
+    public void rank(NodeStates nodes, int places, @Nullable GossipAddress asker, long nowNanos) {
         if (ranks.length < nodes.size()) {
             ranks = new long[nodes.size() + nodes.size() / 4];
         }
@@ -73,7 +75,8 @@ public final class DigestSelection {
             }
             long lot = Fingerprints.mix(salt + at); // one random number serves all positions
             boolean drawn = (lot >>> 48) < drawnBelow;
-            long rank = drawn ? DRAWN << CLASS_SHIFT : classAndAge(member, answering, nowNanos);
+            boolean asks = asker != null && member.isLive() && members.index.isAt(member.slot(), asker);
+            long rank = drawn || asks ? FIRST << CLASS_SHIFT : classAndAge(member, asker != null, nowNanos);
             ranks[size++] = rank | (lot & ((1 << LOT_BITS) - 1)) << POSITION_BITS | at;
         }
         Arrays.sort(ranks, 0, size);

@@ -62,7 +62,7 @@ public final class Outgoing {
                     compact.question(members.config().maxDatagramBytes() - writer.length() - clusterIdBytes));
             counters.digestBytes = writer.digestBytes();
         } else {
-            digest.write(writer, version, members.config().maxDatagramBytes(), clusterIdBytes, false, List.of());
+            digest.write(writer, version, members.config().maxDatagramBytes(), clusterIdBytes, null);
         }
         writer.clusterId(members.config().clusterId());
         return writer.finish();
@@ -80,7 +80,7 @@ public final class Outgoing {
     public byte @Nullable [] synAck(ProtocolVersion version, Digest peer, GossipAddress target, int maxBytes) {
         writer.begin(version, MessageType.SYN_ACK);
 
-        if (!digest.write(writer, version, maxBytes, EMPTY_DELTA_BYTES, true, members.strangers.at(target))) {
+        if (!digest.write(writer, version, maxBytes, EMPTY_DELTA_BYTES, target)) {
             return null;
         }
         partialDigest = digest.wasPart();

@@ -2,6 +2,7 @@
 package io.gossip.core.outgoing;
 
 import io.gossip.core.engine.Effect;
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.life.Members;
 import io.gossip.core.member.Member;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Our digest as prepared bytes: laid out anew when members come and go, otherwise only its numbers are brought up to date.
@@ -75,18 +77,17 @@ public final class OwnDigest {
 
     /**
      * Writes the digest, whole or in part, so that the message stays within {@code maxBytes} and {@code reserveBytes} are
-     * left behind it; returns false if not even our own entry fits. {@code speakers} are those whom the message goes to:
-     * they are told what we hold of them even if nobody else is, or they would send all of it again each time.
+     * left behind it; returns false if not even our own entry fits. {@code asker} is whom it answers, null for a SYN:
+     * strangers there are told what we hold of them even if nobody else is, or they would send all of it again each time.
      */
     public boolean write(
             DatagramWriter writer,
             ProtocolVersion version,
             int maxBytes,
             int reserveBytes,
-            boolean answering,
-            List<Member> speakers) {
+            @Nullable GossipAddress asker) {
         layOut();
-        boolean fits = writeLaidOut(writer, version, maxBytes, reserveBytes, answering, speakers);
+        boolean fits = writeLaidOut(writer, version, maxBytes, reserveBytes, asker);
         if (image.plainBytes() < WORTH_KEEPING_BYTES && !isNeeded.getAsBoolean()) {
             image = new DigestImage();
             laidOut = NOBODY;
@@ -100,13 +101,12 @@ public final class OwnDigest {
             ProtocolVersion version,
             int maxBytes,
             int reserveBytes,
-            boolean answering,
-            List<Member> speakers) {
+            @Nullable GossipAddress asker) {
         wasPart = false;
         boolean roomy = maxBytes == members.config().maxDatagramBytes();
         int beyondMax = members.config().maxDatagramBytes() - maxBytes;
         if (mayFit(version, maxBytes)) {
-            if (writeWith(speakers, writer, beyondMax + reserveBytes)) {
+            if (asker != null && writeWith(members.strangers.at(asker), writer, beyondMax + reserveBytes)) {
                 return true;
             }
             fill(image, laidOut);
@@ -126,11 +126,11 @@ public final class OwnDigest {
         }
         int reserve = Math.max(reserveBytes, Math.min(PARTIAL_RESERVE_BYTES, maxBytes / 8));
         int room = Math.max(0, maxBytes - reserve - FIXED_BYTES);
-        int named = writePart(writer, firstGuess(version, room, roomy), beyondMax + reserve, answering);
+        int named = writePart(writer, firstGuess(version, room, roomy), beyondMax + reserve, asker);
         if (named >= 0 && roomy) {
             partEntries.put(version, named);
         }
-        return named >= 0 || writePart(writer, 0, beyondMax + reserveBytes, answering) >= 0;
+        return named >= 0 || writePart(writer, 0, beyondMax + reserveBytes, asker) >= 0;
     }
 
     /** Whether the last one that was written left members out. */
@@ -189,9 +189,9 @@ public final class OwnDigest {
     }
 
     /** Tries with fewer and fewer members until it fits; returns how many it named, -1 if not even ourselves fit. */
-    private int writePart(DatagramWriter writer, int mostPlainBytes, int reserveBytes, boolean answering) {
+    private int writePart(DatagramWriter writer, int mostPlainBytes, int reserveBytes, @Nullable GossipAddress asker) {
         int places = (int) Math.min(laidOut.size(), (long) mostPlainBytes * laidOut.size() / (image.plainBytes() + 1));
-        selection.rank(laidOut, places, answering, effects.nowNanos());
+        selection.rank(laidOut, places, asker, effects.nowNanos());
         for (int plainBytes = mostPlainBytes; ; plainBytes -= plainBytes / 16 + 1) {
             int count = fitting(plainBytes);
             if (writer.digest(imageOf(part(count)), reserveBytes)) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,6 +52,16 @@ class DigestSelectionTest {
             members.index.mention(member(mentioned).slot());
         }
         assertThat(ranked(0, true, 7 * SECOND)).as("7 is news of the peer").containsExactly(5, 2, 6, 4, 3, 1, 7);
+    }
+
+    @Test
+    void anAnswerNamesTheAskerFirstAlthoughItWasJustHeard() {
+        for (int i = 1; i <= 3; i++) {
+            live(i, i * SECOND);
+        }
+        members.index.digestBegins();
+        members.index.mention(member(3).slot());
+        assertThat(ranked(0, identity(3).gossipAddress(), 3 * SECOND)).containsExactly(3, 2, 1);
     }
 
     @Test
@@ -107,14 +118,18 @@ class DigestSelectionTest {
         for (int i = 1; i <= 4; i++) {
             live(i, i * SECOND);
         }
-        selection.rank(members.cluster.inOrder(), 0, false, 10 * SECOND);
+        selection.rank(members.cluster.inOrder(), 0, null, 10 * SECOND);
         assertThat(selection.first(2)).containsExactly(0, 1, 2);
         assertThat(selection.first(0)).containsExactly(0);
     }
 
     private List<Integer> ranked(int places, boolean answering, long nowNanos) {
+        return ranked(places, answering ? GossipAddress.parse("127.0.0.1:9999") : null, nowNanos);
+    }
+
+    private List<Integer> ranked(int places, @Nullable GossipAddress asker, long nowNanos) {
         NodeStates nodes = members.cluster.inOrder();
-        selection.rank(nodes, places, answering, nowNanos);
+        selection.rank(nodes, places, asker, nowNanos);
         List<Integer> order = new ArrayList<>();
         for (int place = 0; place < selection.size(); place++) {
             order.add((int) nodes.get(selection.position(place)).identity().generation());
