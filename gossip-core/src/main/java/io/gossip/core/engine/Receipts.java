@@ -56,7 +56,7 @@ final class Receipts {
     private final Push push;
     private final Effects effects;
 
-    /** Several at an address while a member that was started again is still taken for live: answers do not name who gives them. */
+    /** Several at an address while one whose address another has taken still counts as live: answers do not name who gives them. */
     private final Map<GossipAddress, List<Reader>> readers = new HashMap<>();
 
     private final List<Wait> waits = new ArrayList<>();
@@ -98,8 +98,8 @@ final class Receipts {
 
     /** A digest showed how far a member knows us. */
     void heard(GossipAddress source, long version) {
-        for (Reader reader : readers.getOrDefault(source, List.of())) {
-            if (reader.lacks(version) && isPossible(version)) {
+        for (Reader reader : mayKnow(source, version)) {
+            if (reader.lacks(version)) {
                 reader.knows = version;
                 reader.hasSaid = true;
             }
@@ -108,15 +108,18 @@ final class Receipts {
 
     /** A member says how far it knows us. */
     void told(GossipAddress source, long version) {
-        for (Reader reader : readers.getOrDefault(source, List.of())) {
-            if (isPossible(version)) {
-                reader.knows = version;
-                reader.hasSaid = true;
-                // A question that brought it no further would not the second time, either: the rounds have to help
-                // first.
-                reader.isAsked &= version == reader.askedFrom;
+        for (Reader reader : mayKnow(source, version)) {
+            reader.knows = version;
+            reader.hasSaid = true;
+            // A question that brought it no further would not help a second time: the rounds have to, first.
+            if (version != reader.askedFrom) {
+                reader.isAsked = false;
             }
         }
+    }
+
+    private List<Reader> mayKnow(GossipAddress source, long version) {
+        return isPossible(version) ? readers.getOrDefault(source, List.of()) : List.of();
     }
 
     private boolean isPossible(long version) {

@@ -91,20 +91,24 @@ public final class Members implements Admission.Roster {
             detector.stretchIntervals((double) newNanos / oldNanos);
         }
         deadNodes.resize(wanted.deadNodeMemory());
-        if (config.authenticated() != wanted.authenticated()) {
-            inOrder().forEach(member -> handOverHeartbeat(member.slot(), wanted.authenticated(), nowNanos));
+        if (wanted.authenticated() && !config.authenticated()) {
+            tellWhatIsBelieved();
+        } else if (config.authenticated() && !wanted.authenticated()) {
+            believeWhatIsTold(nowNanos);
         }
         config = wanted;
         index.inOrder().forEach(member -> ToldPace.notice(member, config, detector));
     }
 
     /** Where nobody can forge, our digest alone holds what we believe; elsewhere it may lag behind. */
-    private void handOverHeartbeat(int slot, boolean toDigest, long nowNanos) {
-        if (toDigest) {
-            cluster.heartbeat(slot, believedHeartbeat(slot));
-        } else {
-            heartbeats.resume(slot, cluster.heartbeat(slot), nowNanos);
-            relay.start(slot, cluster.heartbeat(slot));
+    private void tellWhatIsBelieved() {
+        inOrder().forEach(member -> cluster.heartbeat(member.slot(), believedHeartbeat(member.slot())));
+    }
+
+    private void believeWhatIsTold(long nowNanos) {
+        for (Member member : inOrder()) {
+            heartbeats.resume(member.slot(), member.node.heartbeat(), nowNanos);
+            relay.start(member.slot(), member.node.heartbeat());
         }
     }
 

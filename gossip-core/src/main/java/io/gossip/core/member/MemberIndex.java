@@ -106,7 +106,7 @@ public final class MemberIndex {
         return member.slot();
     }
 
-    /** So many are about to be looked for. If that is most, bringing the order up to date takes no longer, and serves the next digests too. */
+    /** So many are about to be looked for. If that is most, the order is worth bringing up to date: it serves until members change. */
     public void expectLookups(int count) {
         if (2 * count > size()) {
             inOrder();
@@ -117,7 +117,10 @@ public final class MemberIndex {
         return inOrderVersion == cluster.membershipVersion();
     }
 
-    /** All in identity order, unlisted ones included; the list is replaced when membership changes. */
+    /**
+     * All in identity order, unlisted ones included. The list is replaced when membership changes, and what follows from the order is
+     * brought up to date with it: positions, who shares a node id, and so who is ordinary.
+     */
     public List<Member> inOrder() {
         if (!isInOrder()) {
             inOrderVersion = cluster.membershipVersion();

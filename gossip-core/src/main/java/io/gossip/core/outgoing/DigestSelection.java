@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A SYN asks: it names those whose last sign of life is the longest ago, so that everyone has his turn, and the gaps
  * between signs of life stay as even as a failure detector needs them. (Were the latest news pushed in SYNs too, it
  * would spread faster on average, but the longest gaps would grow, and with them the false deaths.) An answer tells:
- * of the asker itself, whose ACK brings nothing of members that are not named; then of those that the SYN asked about and
+ * of a live asker itself, whose ACK brings nothing of members that are not named; then of those that the SYN asked about and
  * of whom it said nothing new; then of the others, the latest news first. In both the dead come last, the latest first.
  * Some places are drawn by lot from all, so that news of the dead spreads as well.
  */

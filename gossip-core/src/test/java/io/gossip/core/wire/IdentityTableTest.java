@@ -59,6 +59,21 @@ class IdentityTableTest {
         assertThat(table.found()).isSameAs(wanted);
     }
 
+    @ParameterizedTest(name = "among {0}")
+    @ValueSource(ints = {3, 1_000})
+    void eachIsTheNextInItsTurn(int size) {
+        List<NodeIdentity> sorted = IntStream.range(0, size)
+                .mapToObj(i -> identity("node-" + (1000 + i) + "x".repeat(i % 7)))
+                .toList();
+        table.replaceAll(sorted);
+        for (NodeIdentity wanted : sorted) {
+            byte[] bytes = new byte[wanted.wireLength()];
+            wanted.writeTo(bytes, 0);
+            assertThat(table.findNext(bytes, 0, bytes.length)).isEqualTo(bytes.length);
+            assertThat(table.found()).isSameAs(wanted);
+        }
+    }
+
     @Test
     void forgetsThoseWhoLeft() {
         table.replaceAll(List.of(identity("a"), identity("b")));

@@ -14,7 +14,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** A member that was live all through a wait, and is not named at its end, has got what was waited for. */
+/** A member that was live all through a wait, still runs, and is not named at its end, has got what was waited for. */
 final class ReceiptLaw {
     private record Wait(NodeIdentity writer, long version, Set<NodeIdentity> readers) {}
 
