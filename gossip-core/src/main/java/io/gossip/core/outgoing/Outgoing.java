@@ -160,13 +160,20 @@ public final class Outgoing {
         GossipAddress target = member.identity().gossipAddress();
         beginUnasked(version);
         ByteBudget budget = writer.beginDelta(members.config().maxDatagramBytes() - writer.length());
-        long known = member.node.maxVersion();
-        budget.addNodeWithMaxVersion(new NodeHead(member.identity(), 0, known), known);
+        addNothingNew(member.node, member.node.maxVersion(), budget);
         if (asks) {
-            count(deltas.build(Map.of(members.self, ownFromVersion), budget, standing.towards(target, false)));
+            Delta own = deltas.build(Map.of(members.self, ownFromVersion), budget, standing.towards(target, false));
+            count(own);
+            if (own.isEmpty()) { // a value that fills a datagram travels by itself
+                addNothingNew(members.self, ownFromVersion, budget);
+            }
         }
         writer.endDelta();
         return writer.finish();
+    }
+
+    private static void addNothingNew(NodeState node, long version, ByteBudget budget) {
+        budget.addNodeWithMaxVersion(new NodeHead(node.identity(), 0, version), version);
     }
 
     public byte[] badCluster(ProtocolVersion version) {

@@ -26,6 +26,7 @@ class ReceiptsTest {
     private final VirtualCluster cluster = new VirtualCluster(1);
     private final List<VirtualCluster.Node> nodes = new ArrayList<>();
     private final ProtocolVersion protocol;
+    private int datagramBytes = 65_507;
 
     ReceiptsTest(ProtocolVersion protocol) {
         this.protocol = protocol;
@@ -49,7 +50,7 @@ class ReceiptsTest {
                 1,
                 port,
                 Map.of("a", "1"),
-                s -> s.pushPause(pushPause).protocolVersion(protocol),
+                s -> s.pushPause(pushPause).protocolVersion(protocol).maxDatagramBytes(datagramBytes),
                 nodes.isEmpty() ? 0 : 1);
         node.with(access -> access.setReserved(
                 ReservedKeys.CAN, Optional.of(node.engine.config().abilities())));
@@ -139,6 +140,18 @@ class ReceiptsTest {
 
         assertThat(settled(writer)).containsExactly(Set.of());
         assertThat(nodes.get(2).valueOf(writer, "key0")).isEqualTo("x");
+    }
+
+    @Test
+    void aValueThatLeavesNoRoomForAQuestionIsConfirmedWithoutARound() {
+        datagramBytes = 1_232;
+        startAll(3, 0);
+        VirtualCluster.Node writer = nodes.get(0);
+
+        writeAndAwait(writer, "x".repeat(1_125));
+        cluster.run(MOMENT);
+
+        assertThat(settled(writer)).containsExactly(Set.of());
     }
 
     @Test
