@@ -112,7 +112,9 @@ final class PeerChecks {
                     "seed node " + seedNode + " answers TCP but not UDP",
                     "let UDP through to this port, or name the gossip port with --seed: HTTP may have another");
         } else if (probe.udp() != Udp.ANSWERS) {
-            found.warning("seed node " + seedNode + " does not answer", "start it, or take it out of --seed");
+            found.warning(
+                    "seed node " + seedNode + " does not answer",
+                    "start it, check that both have the same secret or none, or take it out of --seed");
         }
     }
 
