@@ -358,6 +358,8 @@ public final class Members implements Admission.Roster {
     /** Takes a dead member off the list; its entry in the digest stays until its time is over. */
     public void unlist(Member member) {
         member.unlisted = true;
+        // One that is dead only for having a successor would be back with that one's end, without a sign of life.
+        detector.forgetIntervals(member.slot());
         index.update(member);
         listingVersion++;
         effects.changed(new ClusterEvent.MemberRemoved(member.identity()));
