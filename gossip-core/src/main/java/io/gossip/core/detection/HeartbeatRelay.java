@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
+import io.gossip.core.member.Columns;
 import io.gossip.core.trust.ToldHeartbeats;
+import java.util.Arrays;
 
 /**
  * Decides which heartbeat of each member to tell others, by the rules of the engine. Members are named as in {@link
@@ -11,6 +13,7 @@ import io.gossip.core.trust.ToldHeartbeats;
  */
 public final class HeartbeatRelay {
     private final ToldHeartbeats heartbeats = new ToldHeartbeats();
+    private long[] told = {};
 
     /** A relay that knows nobody. */
     public HeartbeatRelay() {}
@@ -22,7 +25,7 @@ public final class HeartbeatRelay {
      * @return unsigned
      */
     public long value(int member) {
-        return heartbeats.value(member);
+        return told[member];
     }
 
     /**
@@ -32,7 +35,11 @@ public final class HeartbeatRelay {
      * @param trusted a heartbeat taken on trust, unsigned
      */
     public void start(int member, long trusted) {
-        heartbeats.start(member, trusted);
+        if (member >= told.length) {
+            told = Arrays.copyOf(told, Columns.roomFor(member));
+        }
+        heartbeats.start(member);
+        told[member] = trusted;
     }
 
     /**
@@ -42,7 +49,7 @@ public final class HeartbeatRelay {
      * @param stated what it said, unsigned; earlier statements may arrive later
      */
     public void ownVoice(int member, long stated, long nowNanos) {
-        heartbeats.ownVoice(member, stated, nowNanos);
+        told[member] = heartbeats.afterOwnVoice(member, told[member], stated, nowNanos);
     }
 
     /**
@@ -53,6 +60,6 @@ public final class HeartbeatRelay {
      * @param usualPerSecond the pace to assume of a member whose own was not heard yet, above 0
      */
     public void hearsay(int member, long believed, int usualPerSecond, long nowNanos) {
-        heartbeats.hearsay(member, believed, usualPerSecond, nowNanos);
+        told[member] = heartbeats.afterHearsay(member, told[member], believed, usualPerSecond, nowNanos);
     }
 }

@@ -27,8 +27,8 @@ final class DigestIntake {
     private boolean cameFromLiveMember;
 
     /**
-     * Who speaks, and when: the same for all entries of a digest. So are the time on the clock of {@link Members#hearing} and
-     * the pace to assume of members. Its hearsay is entered when it has ended.
+     * Who speaks, and when: the same for all entries of a digest. So is the time on the clock of {@link Members#hearing}.
+     * Its hearsay is entered when it has ended.
      */
     private record Speaker(
             GossipAddress address,
@@ -38,7 +38,6 @@ final class DigestIntake {
             boolean isAuthenticated,
             long nowNanos,
             long listenedNanos,
-            int usualPerSecond,
             Hearsay hearsay) {}
 
     DigestIntake(
@@ -54,12 +53,6 @@ final class DigestIntake {
         this.counters = counters;
         this.effects = effects;
         this.receipts = receipts;
-    }
-
-    // One beat for the round, and one for each message: of an exchange one side hears one, the other two.
-    private static int usualPerSecond(GossipConfig config) {
-        double roundsPerSecond = 1e9 / config.gossipInterval().toNanos();
-        return (int) Math.max(1, Math.min(1_000_000, (1 + 3 * config.fanout()) * roundsPerSecond));
     }
 
     /** Takes in a digest; {@code reading} is what its buckets tell beside it, null before version 2. */
@@ -79,7 +72,6 @@ final class DigestIntake {
                 members.config().authenticated(),
                 nowNanos,
                 members.hearing.listenedNanos(nowNanos),
-                usualPerSecond(members.config()),
                 Hearsay.begin(members.index.size()));
         if (reading != null) {
             takeBuckets(reading, speaker); // first: whom an entry introduces may get the slot of a stranger
@@ -88,7 +80,6 @@ final class DigestIntake {
         speaker.hearsay()
                 .enter(
                         members,
-                        speaker.usualPerSecond(),
                         speaker.listenedNanos(),
                         nowNanos,
                         (slot, heartbeat) -> weigh(slot, heartbeat, speaker));
@@ -178,9 +169,7 @@ final class DigestIntake {
     }
 
     private void weigh(int slot, long heartbeat, Speaker speaker) {
-        if (speaker.isAuthenticated()) {
-            members.heartbeats.resume(slot, members.cluster.heartbeat(slot), speaker.nowNanos());
-        }
+        members.heartbeats.resume(slot, speaker.nowNanos());
         boolean ownVoice = members.index.isAt(slot, speaker.address());
         boolean ordinary = members.index.isOrdinary(slot);
         cameFromLiveMember |= ownVoice && ordinary;
@@ -193,9 +182,6 @@ final class DigestIntake {
         double phi = members.detector.phi(slot, speaker.listenedNanos());
         BelievedHeartbeats.Verdict verdict =
                 members.heartbeats.observe(slot, heartbeat, ownVoice, phi, speaker.nowNanos());
-        if (ownVoice || verdict != BelievedHeartbeats.Verdict.OLD) {
-            relay(slot, heartbeat, ownVoice, verdict, speaker);
-        }
         switch (verdict) {
             case OLD, FIRST, DISOWNED, OUTVOTED -> {}
             case HELD -> held(members.index.at(slot), heartbeat);
@@ -215,28 +201,7 @@ final class DigestIntake {
             return false;
         }
         // As for who is remembered: what lags behind is no news of someone who was removed.
-        return !member.unlisted || Long.compareUnsigned(heartbeat, members.believedHeartbeat(slot)) > 0;
-    }
-
-    // What our digest shows is not simply what we believe: others may have no way back from a lie.
-    private void relay(
-            int slot, long heartbeat, boolean ownVoice, BelievedHeartbeats.Verdict verdict, Speaker speaker) {
-        long believed = members.heartbeats.believed(slot);
-        if (speaker.isAuthenticated()) {
-            members.cluster.heartbeat(slot, believed);
-            return;
-        }
-        switch (verdict) {
-            case FIRST, REFUTED, OUTVOTED -> members.relay.start(slot, believed);
-            case RISE, ADOPTED_JUMP, OLD, HELD, DISOWNED -> {
-                if (ownVoice) {
-                    members.relay.ownVoice(slot, heartbeat, speaker.nowNanos());
-                } else if (verdict.isSignOfLife()) {
-                    members.relay.hearsay(slot, believed, speaker.usualPerSecond(), speaker.nowNanos());
-                }
-            }
-        }
-        members.cluster.heartbeat(slot, members.relay.value(slot));
+        return !member.unlisted || Long.compareUnsigned(heartbeat, members.heartbeats.believed(slot)) > 0;
     }
 
     private void hearAsStranger(Member member, boolean ownVoice, SourceTrust.Level level) {

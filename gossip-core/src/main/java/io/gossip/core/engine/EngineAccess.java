@@ -214,7 +214,7 @@ final class EngineAccess implements ClusterAccess {
                 silence < 0 ? OptionalLong.empty() : OptionalLong.of(silence),
                 Double.isNaN(timeout) ? OptionalLong.empty() : OptionalLong.of((long) timeout),
                 member.isLive() ? OptionalLong.empty() : OptionalLong.of(Math.max(0, removedIn)),
-                members.believedHeartbeat(slot),
+                members.heartbeats.believed(slot),
                 Optional.ofNullable(member.notBelieved));
     }
 

@@ -35,6 +35,9 @@ final class Greetings {
 
     /** Whom to greet in a round that has written to some already; {@code isNew} in the first rounds. */
     List<GossipAddress> due(boolean isNew, List<GossipAddress> written) {
+        if (!isNew && last.isEmpty()) {
+            return last;
+        }
         List<GossipAddress> due = new ArrayList<>(last);
         // A question in version 2 names nobody: who was greeted so may have seen no rise of our heartbeat yet.
         due.removeIf(address -> versions.towards(address) != ProtocolVersion.V2);
@@ -67,6 +70,6 @@ final class Greetings {
     }
 
     private boolean isOlder(Member member) {
-        return Long.compareUnsigned(members.believedHeartbeat(member.slot()), HEARTBEATS_OF_A_START) > 0;
+        return Long.compareUnsigned(members.heartbeats.believed(member.slot()), HEARTBEATS_OF_A_START) > 0;
     }
 }

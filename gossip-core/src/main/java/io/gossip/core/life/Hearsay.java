@@ -42,15 +42,14 @@ public final class Hearsay {
         heartbeats[size++] = heartbeat;
     }
 
-    /** Lets all count that were noted; {@code usualPerSecond} is the pace to assume of members. */
-    public void enter(Members members, int usualPerSecond, long listenedNanos, long nowNanos, Judge judge) {
+    /** Lets all count that were noted. */
+    public void enter(Members members, long listenedNanos, long nowNanos, Judge judge) {
         if (members.config().authenticated()) {
             SignsOfLife.heard(members, slots, riseOnTrust(members.cluster, judge), listenedNanos);
             return;
         }
         int risen = risePlainly(members.heartbeats, nowNanos);
-        members.relay.hearsay(slots, heartbeats, risen, usualPerSecond, nowNanos);
-        tell(members.cluster, risen);
+        passOn(members.heartbeats, risen, nowNanos);
         SignsOfLife.heard(members, slots, risen, listenedNanos);
         for (int i = risen; i < size; i++) {
             if (members.heartbeats.mayMatter(slots[i], heartbeats[i], members.detector.phi(slots[i], listenedNanos))) {
@@ -60,7 +59,7 @@ public final class Hearsay {
     }
 
     /** Returns how many rose; they stand in front then. */
-    private int risePlainly(BelievedHeartbeats believed, long nowNanos) {
+    private int risePlainly(Heartbeats believed, long nowNanos) {
         int risen = 0;
         for (int i = 0; i < size; i++) {
             if (believed.risePlainly(slots[i], heartbeats[i], nowNanos)) {
@@ -68,6 +67,12 @@ public final class Hearsay {
             }
         }
         return risen;
+    }
+
+    private void passOn(Heartbeats believed, int count, long nowNanos) {
+        for (int i = 0; i < count; i++) {
+            believed.passOn(slots[i], heartbeats[i], nowNanos);
+        }
     }
 
     /**
@@ -102,12 +107,6 @@ public final class Hearsay {
             heartbeats[one] = heartbeats[other];
             slots[other] = slot;
             heartbeats[other] = heartbeat;
-        }
-    }
-
-    private void tell(ClusterState cluster, int count) {
-        for (int i = 0; i < count; i++) {
-            cluster.heartbeat(slots[i], heartbeats[i]);
         }
     }
 }

@@ -21,10 +21,8 @@ import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.state.VersionedValue;
 import io.gossip.core.trust.Admission;
-import io.gossip.core.trust.BelievedHeartbeats;
 import io.gossip.core.trust.SourceTrust;
 import io.gossip.core.trust.Strangers;
-import io.gossip.core.trust.ToldHeartbeats;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +41,7 @@ public final class Members implements Admission.Roster {
     public final DeadNodeMemory deadNodes;
     public final MemberIndex index;
     public final PhiAccrualDetector detector;
-    public final BelievedHeartbeats heartbeats;
-    public final ToldHeartbeats relay = new ToldHeartbeats();
+    public final Heartbeats heartbeats;
     public Hearing hearing;
 
     private GossipConfig config;
@@ -64,7 +61,7 @@ public final class Members implements Admission.Roster {
         this.index = new MemberIndex(cluster);
         this.namesakes = new Namesakes(cluster, index);
         this.detector = new PhiAccrualDetector(config.detector());
-        this.heartbeats = new BelievedHeartbeats(config.detector().phiThreshold());
+        this.heartbeats = new Heartbeats(cluster, config);
         this.strangers = new Strangers(this::config);
         this.deadNodes = new DeadNodeMemory(config.deadNodeMemory());
         this.hearing = config.detector().rule().hearing(config.gossipInterval().toNanos(), config.fanout());
@@ -86,30 +83,13 @@ public final class Members implements Admission.Roster {
         }
         detector.shiftClock(clockShiftNanos);
         detector.reconfigure(settings);
-        heartbeats.reconfigure(settings.phiThreshold());
+        heartbeats.reconfigure(wanted, inOrder(), nowNanos);
         if (newNanos > oldNanos) {
             detector.stretchIntervals((double) newNanos / oldNanos);
         }
         deadNodes.resize(wanted.deadNodeMemory());
-        if (wanted.authenticated() && !config.authenticated()) {
-            tellWhatIsBelieved();
-        } else if (config.authenticated() && !wanted.authenticated()) {
-            believeWhatIsTold(nowNanos);
-        }
         config = wanted;
         index.inOrder().forEach(member -> ToldPace.notice(member, config, detector));
-    }
-
-    /** Where nobody can forge, our digest alone holds what we believe; elsewhere it may lag behind. */
-    private void tellWhatIsBelieved() {
-        inOrder().forEach(member -> cluster.heartbeat(member.slot(), believedHeartbeat(member.slot())));
-    }
-
-    private void believeWhatIsTold(long nowNanos) {
-        for (Member member : inOrder()) {
-            heartbeats.resume(member.slot(), member.node.heartbeat(), nowNanos);
-            relay.start(member.slot(), member.node.heartbeat());
-        }
     }
 
     private long replaceHearing(GossipConfig wanted, long nowNanos) {
@@ -122,12 +102,6 @@ public final class Members implements Admission.Roster {
 
     public @Nullable Member find(NodeIdentity identity) {
         return index.find(identity);
-    }
-
-    /** Unsigned. Where nobody can forge, most rises go into our digest alone, and {@link #heartbeats} lags behind. */
-    public long believedHeartbeat(int slot) {
-        long told = cluster.heartbeat(slot);
-        return Long.compareUnsigned(told, heartbeats.believed(slot)) > 0 ? told : heartbeats.believed(slot);
     }
 
     /** All other members in identity order, unlisted ones included; the list is replaced when membership changes. */
@@ -174,8 +148,6 @@ public final class Members implements Admission.Roster {
         index.add(member);
         detector.begin(member.slot());
         heartbeats.start(member.slot(), heartbeat);
-        relay.start(member.slot(), heartbeat);
-        member.node.heartbeat(heartbeat);
         if (origin == Member.Origin.PROVEN) {
             member.shareable = true;
         } else {
@@ -376,7 +348,7 @@ public final class Members implements Admission.Roster {
 
     /** Forgets a member for good, but for its last heartbeat. */
     public void remove(Member member) {
-        long heartbeat = believedHeartbeat(member.slot());
+        long heartbeat = heartbeats.believed(member.slot());
         forget(member);
         deadNodes.remember(member.identity(), heartbeat);
     }

@@ -19,7 +19,7 @@ import java.util.Arrays;
  *
  * <p>Not asked where senders are authenticated: there is neither a forger nor a reference peer, and what is believed is told.
  *
- * <p>Members are named by their slots, as in {@link BelievedHeartbeats}.
+ * <p>Members are named by their slots, as in {@link BelievedHeartbeats}. What is told of each is kept by the caller.
  */
 public final class ToldHeartbeats {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -35,7 +35,6 @@ public final class ToldHeartbeats {
     private static final long NO_OVERFLOW_NANOS = Long.MAX_VALUE / (HEADROOM * MOST_PER_SECOND);
 
     // by slot
-    private long[] heartbeat = {};
     private byte[] room = {}; // what is left of a step
     private long[] roomNanos = {};
     private boolean[] timed = {};
@@ -47,17 +46,11 @@ public final class ToldHeartbeats {
     private long[] markedHeartbeat = {};
     private long[] markedNanos = {};
 
-    /** The heartbeat to tell others. */
-    public long value(int member) {
-        return heartbeat[member];
-    }
-
     /** Begins with a member, or starts over, from a heartbeat taken on trust. Nothing else may be asked of a slot before. */
-    public void start(int member, long trusted) {
-        if (member >= heartbeat.length) {
+    public void start(int member) {
+        if (member >= room.length) {
             makeRoom(Columns.roomFor(member));
         }
-        heartbeat[member] = trusted;
         room[member] = STEP;
         timed[member] = false;
         perSecond[member] = 0;
@@ -65,7 +58,6 @@ public final class ToldHeartbeats {
     }
 
     private void makeRoom(int slots) {
-        heartbeat = Arrays.copyOf(heartbeat, slots);
         room = Arrays.copyOf(room, slots);
         roomNanos = Arrays.copyOf(roomNanos, slots);
         timed = Arrays.copyOf(timed, slots);
@@ -75,42 +67,36 @@ public final class ToldHeartbeats {
         markedNanos = Arrays.copyOf(markedNanos, slots);
     }
 
-    /** Follows a member's own voice; earlier statements may arrive later. */
-    public void ownVoice(int member, long stated, long nowNanos) {
+    /** What to tell after a member's own voice, instead of {@code told}; earlier statements may arrive later. */
+    public long afterOwnVoice(int member, long told, long stated, long nowNanos) {
         learnPace(member, stated, nowNanos);
-        if (Long.compareUnsigned(stated, heartbeat[member]) > 0) {
-            heartbeat[member] = stated;
-            room[member] = STEP;
-            roomNanos[member] = nowNanos;
-            timed[member] = true;
+        if (Long.compareUnsigned(stated, told) <= 0) {
+            return told;
         }
+        leaveRoom(member, STEP, nowNanos);
+        return stated;
     }
 
     /**
-     * Follows what others say of a member.
+     * What to tell after others spoke of a member, instead of {@code told}.
      *
-     * @param believed what they made us believe, above {@link #value}
+     * @param believed what they made us believe, above {@code told}
      * @param usualPerSecond the pace to assume of a member whose own was not heard yet, above 0
      */
-    public void hearsay(int member, long believed, int usualPerSecond, long nowNanos) {
+    public long afterHearsay(int member, long told, long believed, int usualPerSecond, long nowNanos) {
         int pace = perSecond[member] == 0 ? usualPerSecond : perSecond[member];
         long grown = timed[member] ? grown(HEADROOM * (long) pace, nowNanos - roomNanos[member]) : 0;
         long roomNow = Math.max(1, room[member] + grown);
-        long gap = believed - heartbeat[member];
+        long gap = believed - told;
         long step = gap >= 0 && gap <= roomNow ? gap : roomNow;
-        heartbeat[member] += step;
-        room[member] = (byte) Math.min(roomNow - step, STEP);
-        roomNanos[member] = nowNanos;
-        timed[member] = true;
+        leaveRoom(member, roomNow - step, nowNanos);
+        return told + step;
     }
 
-    /** The same of the first {@code count} of some members; replaces what is believed of each by what to tell. */
-    public void hearsay(int[] members, long[] heartbeats, int count, int usualPerSecond, long nowNanos) {
-        for (int i = 0; i < count; i++) {
-            int member = members[i];
-            hearsay(member, heartbeats[i], usualPerSecond, nowNanos);
-            heartbeats[i] = heartbeat[member];
-        }
+    private void leaveRoom(int member, long left, long nowNanos) {
+        room[member] = (byte) Math.min(left, STEP);
+        roomNanos[member] = nowNanos;
+        timed[member] = true;
     }
 
     private static long grown(long perSecond, long elapsedNanos) {

@@ -25,7 +25,6 @@ class SlotReuseTest {
         for (int second = 0; second < 5; second++) {
             SignsOfLife.heard(members, slot, second * SECOND);
             members.heartbeats.observe(slot, 1_001 + second, true, Double.NaN, second * SECOND);
-            members.relay.ownVoice(slot, 1_001 + second, second * SECOND);
         }
         members.index.digestBegins();
         members.index.mention(slot);
@@ -42,7 +41,6 @@ class SlotReuseTest {
         assertThat(members.detector.silenceNanos(slot, 62 * SECOND)).isEqualTo(-1);
         assertThat(members.detector.phi(slot, 62 * SECOND)).isNaN();
         assertThat(members.heartbeats.believed(slot)).isEqualTo(7);
-        assertThat(members.relay.value(slot)).isEqualTo(7);
         assertThat(second.node.heartbeat()).isEqualTo(7);
         assertThat(members.index.isOrdinary(slot)).isFalse();
         assertThat(members.index.isMentioned(second)).isFalse();

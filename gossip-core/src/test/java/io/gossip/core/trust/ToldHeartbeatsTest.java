@@ -4,6 +4,7 @@ package io.gossip.core.trust;
 import static io.gossip.core.trust.WatchedMember.MEMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.detection.HeartbeatRelay;
 import org.junit.jupiter.api.Test;
 
 class ToldHeartbeatsTest {
@@ -11,7 +12,7 @@ class ToldHeartbeatsTest {
     private static final long SECONDS = 1_000 * MILLIS;
     private static final int USUAL_PER_SECOND = 10;
 
-    private final ToldHeartbeats relayed = new ToldHeartbeats();
+    private final HeartbeatRelay relayed = new HeartbeatRelay();
 
     @Test
     void theMembersOwnVoiceIsPassedOnAsItIs() {

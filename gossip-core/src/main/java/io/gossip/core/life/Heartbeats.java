@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.life;
+
+import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.member.Member;
+import io.gossip.core.state.ClusterState;
+import io.gossip.core.trust.BelievedHeartbeats;
+import io.gossip.core.trust.BelievedHeartbeats.Verdict;
+import io.gossip.core.trust.ToldHeartbeats;
+import java.util.List;
+
+/**
+ * The two heartbeats that we have of each member, by slot: the one we believe, and the one our digest tells, which stands in the
+ * cluster state. Where anybody can forge, what is told follows what is believed, and may lag behind. Where nobody can, they are
+ * one: most rises go into the cluster state alone, and the rules for belief {@linkplain #resume catch up} when they are needed.
+ */
+public final class Heartbeats {
+
+    private final ClusterState cluster;
+    private final BelievedHeartbeats believed;
+    private final ToldHeartbeats told = new ToldHeartbeats();
+    private boolean isAuthenticated;
+
+    /** The pace to assume of a member whose own was not heard yet. */
+    private int usualPerSecond;
+
+    Heartbeats(ClusterState cluster, GossipConfig config) {
+        this.cluster = cluster;
+        this.believed = new BelievedHeartbeats(config.detector().phiThreshold());
+        this.isAuthenticated = config.authenticated();
+        this.usualPerSecond = usualPerSecond(config);
+    }
+
+    // One beat for the round, and one for each message: of an exchange one side hears one, the other two.
+    private static int usualPerSecond(GossipConfig config) {
+        double roundsPerSecond = 1e9 / config.gossipInterval().toNanos();
+        return (int) Math.max(1, Math.min(1_000_000, (1 + 3 * config.fanout()) * roundsPerSecond));
+    }
+
+    void reconfigure(GossipConfig wanted, List<Member> all, long nowNanos) {
+        believed.reconfigure(wanted.detector().phiThreshold());
+        usualPerSecond = usualPerSecond(wanted);
+        if (wanted.authenticated() != isAuthenticated) {
+            all.forEach(member -> unite(member.slot(), nowNanos));
+            isAuthenticated = wanted.authenticated();
+        }
+    }
+
+    private void unite(int slot, long nowNanos) {
+        resume(slot, nowNanos);
+        tellAnew(slot, believed.believed(slot));
+    }
+
+    /** Begins with a member that was just met. */
+    void start(int slot, long heartbeat) {
+        believed.start(slot, heartbeat);
+        tellAnew(slot, heartbeat);
+    }
+
+    private void tellAnew(int slot, long heartbeat) {
+        told.start(slot);
+        cluster.heartbeat(slot, heartbeat);
+    }
+
+    /** Unsigned. */
+    public long believed(int slot) {
+        return isAuthenticated ? cluster.heartbeat(slot) : believed.believed(slot);
+    }
+
+    /** Due before a heartbeat is weighed by {@link #isBelieved} and {@link #observe}. */
+    public void resume(int slot, long nowNanos) {
+        if (isAuthenticated) {
+            believed.resume(slot, cluster.heartbeat(slot), nowNanos);
+        }
+    }
+
+    /** See {@link BelievedHeartbeats#isBelieved}. */
+    public boolean isBelieved(int slot, long heartbeat) {
+        return believed.isBelieved(slot, heartbeat);
+    }
+
+    /** See {@link BelievedHeartbeats#mayMatter}. */
+    boolean mayMatter(int slot, long heartbeat, double phi) {
+        return believed.mayMatter(slot, heartbeat, phi);
+    }
+
+    /** Judges a heartbeat as {@link BelievedHeartbeats#observe} does, and has our digest follow. */
+    public Verdict observe(int slot, long heartbeat, boolean ownVoice, double phi, long nowNanos) {
+        Verdict verdict = believed.observe(slot, heartbeat, ownVoice, phi, nowNanos);
+        if (isAuthenticated || verdict.startsAnew()) {
+            tellAnew(slot, believed.believed(slot));
+        } else if (ownVoice) {
+            cluster.heartbeat(slot, told.afterOwnVoice(slot, cluster.heartbeat(slot), heartbeat, nowNanos));
+        } else if (verdict.isSignOfLife()) {
+            passOn(slot, believed.believed(slot), nowNanos);
+        }
+        return verdict;
+    }
+
+    /** See {@link BelievedHeartbeats#risePlainly}; what it believes has to be {@linkplain #passOn passed on}. */
+    boolean risePlainly(int slot, long heartbeat, long nowNanos) {
+        return believed.risePlainly(slot, heartbeat, nowNanos);
+    }
+
+    /** Has our digest follow a heartbeat that others made us believe, in steps: its readers may have no way back from a lie. */
+    void passOn(int slot, long heartbeat, long nowNanos) {
+        cluster.heartbeat(slot, told.afterHearsay(slot, cluster.heartbeat(slot), heartbeat, usualPerSecond, nowNanos));
+    }
+}
