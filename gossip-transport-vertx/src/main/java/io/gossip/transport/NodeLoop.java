@@ -226,22 +226,20 @@ final class NodeLoop {
     // All datagrams first, then the application: its handlers must not delay an answer. Each group keeps its order.
     private Future<Void> perform(List<Effect> effects) {
         Future<Void> sent = DONE;
-        List<ClusterEvent> changes = new ArrayList<>();
+        int sends = 0;
         for (Effect effect : effects) {
             if (effect instanceof Effect.Send send) {
                 if (phase == Phase.LEAVING) {
                     goodbye.sent(send);
                 }
                 sent = both(sent, socket.send(send.datagram(), send.target(), send.purpose()));
-            } else if (effect instanceof Effect.Changed changed) {
-                changes.add(changed.event());
+                sends++;
             }
         }
         log.stepped(effects);
-        if (!changes.isEmpty()) {
-            changed(List.copyOf(changes));
+        if (sends < effects.size()) {
+            report(effects);
         }
-        effects.forEach(this::tell);
         if (phase == Phase.LEAVING) {
             lastSent = both(lastSent, sent);
             if (goodbye.isAnswered()) {
@@ -249,6 +247,19 @@ final class NodeLoop {
             }
         }
         return sent;
+    }
+
+    private void report(List<Effect> effects) {
+        List<ClusterEvent> changes = new ArrayList<>();
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Changed changed) {
+                changes.add(changed.event());
+            }
+        }
+        if (!changes.isEmpty()) {
+            changed(List.copyOf(changes));
+        }
+        effects.forEach(this::tell);
     }
 
     private void changed(List<ClusterEvent> changes) {

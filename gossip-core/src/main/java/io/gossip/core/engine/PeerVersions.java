@@ -80,6 +80,11 @@ final class PeerVersions {
                 member != null && (member.isLive() || !member.everLive) ? readBy(member) : ProtocolVersion.V0);
     }
 
+    /** As {@link #inTurn}, of a member that was live when the round began. Where all read the same, it is not looked for. */
+    ProtocolVersion inTurnOfLive(GossipAddress target) {
+        return !isAlone && readByAll == ProtocolVersion.V2 ? forReaderOf(readByAll) : inTurn(target);
+    }
+
     /** The version for a SYN of a round, which more will follow. */
     ProtocolVersion inTurn(GossipAddress target) {
         Member member = byAddress.get(target);

@@ -236,7 +236,7 @@ final class Rounds {
 
     private void sendSyns(PeerSelection targets, long nowNanos) {
         for (GossipAddress target : targets.live()) {
-            sendInTurn(target, Effect.Purpose.LIVE, nowNanos);
+            send(syn(versions.inTurnOfLive(target)), target, Effect.Purpose.LIVE, nowNanos);
         }
         if (targets.dead() != null) {
             sendInTurn(targets.dead(), Effect.Purpose.DEAD, nowNanos);

@@ -156,8 +156,12 @@ public final class Digest {
         /** Room for more entries than this was made by an unusual digest, and is not kept. */
         private static final int KEPT_ENTRIES = 8_192;
 
-        private NodeIdentity[] identities;
-        private long[] numbers;
+        // Most digests of version 2 name nobody.
+        private static final NodeIdentity[] NOBODY = {};
+        private static final long[] NO_NUMBERS = {};
+
+        private NodeIdentity[] identities = NOBODY;
+        private long[] numbers = NO_NUMBERS;
         private int size;
 
         /**
@@ -166,8 +170,9 @@ public final class Digest {
          * @param expectedEntries room made at once; grows on demand
          */
         public Builder(int expectedEntries) {
-            identities = new NodeIdentity[Math.max(4, expectedEntries)];
-            numbers = new long[3 * identities.length];
+            if (expectedEntries > 0) {
+                makeRoom(expectedEntries);
+            }
         }
 
         /**
@@ -179,8 +184,7 @@ public final class Digest {
          */
         public void add(NodeIdentity identity, long heartbeat, long lastGcVersion, long maxVersion) {
             if (size == identities.length) {
-                identities = Arrays.copyOf(identities, 2 * size);
-                numbers = Arrays.copyOf(numbers, 6 * size);
+                makeRoom(Math.max(4, 2 * size));
             }
             identities[size] = identity;
             numbers[3 * size] = heartbeat;
@@ -189,11 +193,16 @@ public final class Digest {
             size++;
         }
 
+        private void makeRoom(int entries) {
+            identities = Arrays.copyOf(identities, entries);
+            numbers = Arrays.copyOf(numbers, 3 * entries);
+        }
+
         /** Begins another digest in the same arrays: the one built before is not valid any more. */
         public void restart() {
             if (identities.length > KEPT_ENTRIES) {
-                identities = new NodeIdentity[4];
-                numbers = new long[3 * identities.length];
+                identities = NOBODY;
+                numbers = NO_NUMBERS;
             }
             size = 0;
         }

@@ -10,13 +10,32 @@ import java.util.Map;
 
 /** The engine's running totals. Plain fields, because everything that counts is in the engine and on one thread. */
 public final class Counters {
+    /** By type of datagram. */
     private static final class Tally {
-        long datagrams;
-        long bytes;
+        private static final DatagramType[] TYPES = DatagramType.values();
+
+        private final long[] datagrams = new long[TYPES.length];
+        private final long[] bytes = new long[TYPES.length];
+
+        @SuppressWarnings("EnumOrdinal") // never stored or sent
+        void count(DatagramType type, int length) {
+            datagrams[type.ordinal()]++;
+            bytes[type.ordinal()] += length;
+        }
+
+        Map<DatagramType, Traffic> traffic() {
+            Map<DatagramType, Traffic> traffic = new EnumMap<>(DatagramType.class);
+            for (int i = 0; i < TYPES.length; i++) {
+                if (datagrams[i] > 0) {
+                    traffic.put(TYPES[i], new Traffic(datagrams[i], bytes[i]));
+                }
+            }
+            return traffic;
+        }
     }
 
-    private final Map<DatagramType, Tally> received = new EnumMap<>(DatagramType.class);
-    private final Map<DatagramType, Tally> sent = new EnumMap<>(DatagramType.class);
+    private final Tally received = new Tally();
+    private final Tally sent = new Tally();
     private final Map<DecodeError, Long> refused = new EnumMap<>(DecodeError.class);
 
     public long rounds;
@@ -41,17 +60,11 @@ public final class Counters {
     public boolean answered;
 
     public void received(DatagramType type, int bytes) {
-        count(received, type, bytes);
+        received.count(type, bytes);
     }
 
     public void sent(DatagramType type, int bytes) {
-        count(sent, type, bytes);
-    }
-
-    private static void count(Map<DatagramType, Tally> tallies, DatagramType type, int bytes) {
-        Tally tally = tallies.computeIfAbsent(type, t -> new Tally());
-        tally.datagrams++;
-        tally.bytes += bytes;
+        sent.count(type, bytes);
     }
 
     public void refused(DecodeError error) {
@@ -62,8 +75,8 @@ public final class Counters {
             EngineStats.Members members, long revivals, int hearsay, long keys, long stateBytes, boolean superseded) {
         return new EngineStats(
                 rounds,
-                traffic(received),
-                traffic(sent),
+                received.traffic(),
+                sent.traffic(),
                 refused,
                 badClusters,
                 members,
@@ -90,11 +103,5 @@ public final class Counters {
                 noticesWithheld,
                 superseded,
                 answered);
-    }
-
-    private static Map<DatagramType, Traffic> traffic(Map<DatagramType, Tally> tallies) {
-        Map<DatagramType, Traffic> traffic = new EnumMap<>(DatagramType.class);
-        tallies.forEach((type, tally) -> traffic.put(type, new Traffic(tally.datagrams, tally.bytes)));
-        return traffic;
     }
 }
