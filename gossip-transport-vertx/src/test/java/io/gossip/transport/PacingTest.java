@@ -84,12 +84,12 @@ class PacingTest {
     }
 
     @Test
-    void roundsAreDueAtTwentyMomentsOfAnInterval() {
-        assertThat(RoundClock.nearestMoment(7 * INTERVAL + 24_000_000, INTERVAL))
+    void roundsRunAtTenMomentsOfAnInterval() {
+        assertThat(RoundClock.nearestMoment(7 * INTERVAL + 49_000_000, INTERVAL))
                 .isEqualTo(7 * INTERVAL);
-        assertThat(RoundClock.nearestMoment(26_000_000, INTERVAL)).isEqualTo(50_000_000);
-        assertThat(RoundClock.nearestMoment(-26_000_000, INTERVAL)).isEqualTo(-50_000_000);
+        assertThat(RoundClock.nearestMoment(51_000_000, INTERVAL)).isEqualTo(100_000_000);
+        assertThat(RoundClock.nearestMoment(-51_000_000, INTERVAL)).isEqualTo(-100_000_000);
         assertThat(RoundClock.nearestMoment(Long.MAX_VALUE, INTERVAL) - Long.MAX_VALUE)
-                .isBetween(-25_000_000L, 25_000_000L);
+                .isBetween(-50_000_000L, 50_000_000L);
     }
 }

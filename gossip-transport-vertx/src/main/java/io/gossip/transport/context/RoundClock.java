@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Has rounds run one interval apart, however long each takes. Confined. */
 public final class RoundClock {
-    /** Members that were started together must not stay in step: each gap varies by up to 5 % either way. */
+    /** Members that were started together must not stay in step: each due time moves by up to 5 % of the interval either way. */
     private static final double JITTER = 0.05;
 
     /**
-     * Rounds are due at so many moments of each interval, a jitter apart. Waking a processor takes longer than a round does, so members
-     * on one machine share that; those on other machines have other clocks.
+     * A round runs at that of so many moments of each interval which is nearest to its due time, so a gap is off by a tenth at most.
+     * Waking a processor takes longer than a round does: members on one machine share that, those on others have other clocks.
      */
-    private static final int MOMENTS = 20;
+    private static final int MOMENTS = 10;
 
     private final NodeContext context;
     private final RandomGenerator jitter;
@@ -87,8 +87,8 @@ public final class RoundClock {
             long now = System.nanoTime();
             lastDueNanos = dueNanos;
             long paceNanos = Math.min(nextNanos, intervalNanos);
-            dueNanos = nearestMoment(nextDueNanos(dueNanos, now, paceNanos, jitter.nextDouble()), paceNanos);
-            timer = context.runAt(dueNanos, this::tick);
+            dueNanos = nextDueNanos(dueNanos, now, paceNanos, jitter.nextDouble());
+            timer = context.runAt(nearestMoment(dueNanos, paceNanos), this::tick);
         }
     }
 
@@ -110,7 +110,7 @@ public final class RoundClock {
         return dueNanos - nowNanos > 0 ? dueNanos : nowNanos;
     }
 
-    /** {@return the nearest time at which rounds are due} */
+    /** {@return the nearest time at which rounds run} */
     public static long nearestMoment(long nanos, long intervalNanos) {
         long apartNanos = intervalNanos / MOMENTS;
         return Math.floorDiv(nanos + apartNanos / 2, apartNanos) * apartNanos;
