@@ -3,6 +3,7 @@
 //! See `--help`. Prints one JSON line.
 
 use std::collections::VecDeque;
+use std::io;
 use std::net::{SocketAddr, UdpSocket};
 use std::os::fd::AsRawFd;
 use std::time::{Duration, Instant};
@@ -19,10 +20,24 @@ const HELP: &str = "udp-pingpong --target IP:PORT (--file SYN | --empty-syn CLUS
   --stale-by K         with --digest-syn: lower the max version of the node with the highest one by K
   --bump               with --digest-syn: every SYN carries heartbeats one higher than the last one
   --ack                answer every SYN-ACK with an ACK of an empty delta (a whole handshake)
+  --poll               do not sleep while waiting: on the loopback the server pays for waking its client
   --bind IP:PORT       the address to ask from (default any free port); a server may trust a known one more
   --pid PID            also report the CPU the server process used per reply (Linux /proc)
   --save FILE          write the SYN that is replayed
 --digest-syn asks the server once with an empty SYN and sends its own digest back: nothing is stale.";
+
+const PATIENCE: Duration = Duration::from_millis(500);
+
+/// Waits equally long whether or not the socket blocks.
+fn receive(socket: &UdpSocket, buf: &mut [u8]) -> io::Result<usize> {
+    let from = Instant::now();
+    loop {
+        match socket.recv(buf) {
+            Err(e) if e.kind() == io::ErrorKind::WouldBlock && from.elapsed() < PATIENCE => {}
+            result => return result,
+        }
+    }
+}
 
 fn arg(args: &[String], name: &str) -> Option<String> {
     args.iter().position(|a| a == name).map(|i| args.get(i + 1).unwrap_or_else(|| die(&format!("{name} wants a value"))).clone())
@@ -64,7 +79,7 @@ fn main() {
         libc::setsockopt(socket.as_raw_fd(), libc::SOL_SOCKET, libc::SO_SNDBUF, &size as *const _ as *const _, 4);
     }
     socket.connect(target).unwrap();
-    socket.set_read_timeout(Some(Duration::from_millis(500))).unwrap();
+    socket.set_read_timeout(Some(PATIENCE)).unwrap();
     let mut buf = vec![0u8; 65_536];
 
     let mut entries = Vec::new();
@@ -113,6 +128,8 @@ fn main() {
     let ack = has("--ack").then(|| wire::empty_ack(version));
     let outstanding = asked.min((131_072 / syn.len()).max(1));
 
+    socket.set_nonblocking(has("--poll")).unwrap();
+
     let mut latencies: Vec<u32> = Vec::with_capacity(4 << 20);
     let (mut replies, mut reply_bytes, mut lost, mut other, mut last_type, mut last_len) = (0u64, 0u64, 0u64, 0u64, 255u8, 0usize);
     let mut in_flight: VecDeque<Instant> = VecDeque::new();
@@ -158,7 +175,7 @@ fn main() {
                 break;
             }
         }
-        match socket.recv(&mut buf) {
+        match receive(&socket, &mut buf) {
             Ok(n) => {
                 silent = 0;
                 let Ok((_, kind, _)) = wire::open(&buf[..n]) else {
