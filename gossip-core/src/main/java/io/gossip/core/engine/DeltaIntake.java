@@ -3,6 +3,8 @@ package io.gossip.core.engine;
 
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.identity.Utf8;
 import io.gossip.core.life.Members;
 import io.gossip.core.member.Member;
 import io.gossip.core.reconcile.Delta;
@@ -10,12 +12,16 @@ import io.gossip.core.report.Counters;
 import io.gossip.core.report.Effects;
 import io.gossip.core.state.AppliedDelta;
 import io.gossip.core.state.DeltaVerdict;
+import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.trust.SourceTrust;
 import io.gossip.core.trust.StateBounds;
+import java.util.List;
 
 /** Applies received deltas, node by node, from those who may bring them. */
 final class DeltaIntake {
+
+    private static final int MOST_BYTES_PER_CHAR = 3;
     private final Members members;
     private final Effects effects;
     private final Counters counters;
@@ -102,6 +108,26 @@ final class DeltaIntake {
         }
         if (applied.reset() || ReservedKeys.anyIn(applied.changes())) {
             members.noticeKeys(member, nowNanos);
+        }
+        warnOfLongEntries(member.identity(), applied.changes());
+    }
+
+    private void warnOfLongEntries(NodeIdentity owner, List<KeyChange> changes) {
+        int room = WriteRules.room(members.config(), owner);
+        for (KeyChange change : changes) {
+            // Hardly any is worth counting.
+            boolean mayBeLong = MOST_BYTES_PER_CHAR
+                            * (change.key().length() + (long) change.value().length())
+                    > room;
+            int bytes = mayBeLong ? Utf8.length(change.key()) + Utf8.length(change.value()) : 0;
+            if (bytes > room) {
+                effects.notice(
+                        Effect.Notice.Kind.ENTRY_TOO_LONG,
+                        "key '" + WriteRules.shown(change.key()) + "' of " + owner + " and its value take " + bytes
+                                + " bytes, and our datagrams have room for " + room
+                                + ": this node passes on neither it nor later keys of that member. Shorten it, and give"
+                                + " all members the same max-datagram");
+            }
         }
     }
 }

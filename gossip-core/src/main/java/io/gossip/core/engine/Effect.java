@@ -120,7 +120,9 @@ public sealed interface Effect {
             /** The user's extra liveness predicate threw; the node counts as not passing. */
             PREDICATE_FAILED,
             /** The state of a live member lacks the fitting signature of a trusted signer. */
-            NOT_BELIEVED
+            NOT_BELIEVED,
+            /** A member has a key and value that do not fit our datagrams: we pass on nothing of it from there on. */
+            ENTRY_TOO_LONG
         }
     }
 }

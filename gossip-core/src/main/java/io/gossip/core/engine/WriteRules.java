@@ -2,6 +2,7 @@
 package io.gossip.core.engine;
 
 import io.gossip.core.engine.RefusedWriteException.Reason;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.outgoing.DeltaStanding;
 
@@ -15,10 +16,14 @@ final class WriteRules {
     private final boolean sparesRustPeers;
 
     WriteRules(GossipConfig config) {
-        int identityBytes = config.self().wireLength();
-        this.room = config.maxDatagramBytes() - OVERHEAD_BYTES - identityBytes;
+        this.room = room(config, config.self());
         this.maxEntryBytes = Math.max(1, Math.min(config.maxEntryBytes(), room));
         this.sparesRustPeers = config.profile() == Profile.INTEROP;
+    }
+
+    /** How many bytes a key and its value may take that this node is to send. */
+    static int room(GossipConfig config, NodeIdentity owner) {
+        return config.maxDatagramBytes() - OVERHEAD_BYTES - owner.wireLength();
     }
 
     static void checkUserKey(String key, GossipConfig config) {
@@ -53,7 +58,7 @@ final class WriteRules {
         }
     }
 
-    private static String shown(String key) {
+    static String shown(String key) {
         return Utf8.shortened(key, 80);
     }
 }

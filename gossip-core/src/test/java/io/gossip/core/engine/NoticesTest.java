@@ -46,6 +46,23 @@ class NoticesTest {
     }
 
     @Test
+    void anEntryThatIsTooLongToBePassedOnIsToldOfOnce() {
+        Map<String, String> keys = Map.of("fits", "x".repeat(1_100), "long", "€".repeat(400));
+        VirtualCluster.Node owner = cluster.start("owner", 1, 1, keys, b -> b);
+        VirtualCluster.Node small = cluster.start("small", 1, 2, Map.of(), b -> b.maxDatagramBytes(1_232), 1);
+        VirtualCluster.Node usual = cluster.start("usual", 3, 1);
+
+        cluster.run(VirtualCluster.INTERVAL.multipliedBy(20));
+
+        assertThat(notices(small, Effect.Notice.Kind.ENTRY_TOO_LONG))
+                .singleElement()
+                .asString()
+                .contains("key 'long' of owner", "1204 bytes", "max-datagram");
+        assertThat(notices(owner, Effect.Notice.Kind.ENTRY_TOO_LONG)).isEmpty();
+        assertThat(notices(usual, Effect.Notice.Kind.ENTRY_TOO_LONG)).isEmpty();
+    }
+
+    @Test
     void whatIsReplacedTakesNoRoom() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.maxStateBytes(1 << 20));
         VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
