@@ -3,7 +3,6 @@ package io.gossip.core.engine;
 
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.life.Members;
 import io.gossip.core.member.Member;
@@ -109,25 +108,33 @@ final class DeltaIntake {
         if (applied.reset() || ReservedKeys.anyIn(applied.changes())) {
             members.noticeKeys(member, nowNanos);
         }
-        warnOfLongEntries(member.identity(), applied.changes());
+        boolean hasEnded = member.unlisted || (member.everLive && !member.isLive());
+        if (!hasEnded && !member.warnedOfLongEntry) {
+            warnOfLongEntry(member, applied.changes());
+        }
     }
 
-    private void warnOfLongEntries(NodeIdentity owner, List<KeyChange> changes) {
-        int room = WriteRules.room(members.config(), owner);
+    private void warnOfLongEntry(Member owner, List<KeyChange> changes) {
+        int room = WriteRules.room(members.config(), owner.identity());
         for (KeyChange change : changes) {
-            // Hardly any is worth counting.
-            boolean mayBeLong = MOST_BYTES_PER_CHAR
-                            * (change.key().length() + (long) change.value().length())
-                    > room;
-            int bytes = mayBeLong ? Utf8.length(change.key()) + Utf8.length(change.value()) : 0;
-            if (bytes > room) {
+            if (isLonger(change, room)) {
+                owner.warnedOfLongEntry = true;
+                String key = ReservedKeys.isSecret(change.key())
+                        ? "an entry of a shared map or of the bus"
+                        : "key '" + WriteRules.shown(change.key()) + "'";
                 effects.notice(
                         Effect.Notice.Kind.ENTRY_TOO_LONG,
-                        "key '" + WriteRules.shown(change.key()) + "' of " + owner + " and its value take " + bytes
-                                + " bytes, and our datagrams have room for " + room
-                                + ": this node passes on neither it nor later keys of that member. Shorten it, and give"
-                                + " all members the same max-datagram");
+                        key + " of " + owner.identity() + " takes more than the " + room
+                                + " bytes that surely fit our datagrams: this node may fail to pass it on, and all later"
+                                + " keys of that member. Shorten it, and give all members the same max-datagram");
+                return;
             }
         }
+    }
+
+    // Most are too short to be worth counting their bytes.
+    private static boolean isLonger(KeyChange change, int bytes) {
+        long chars = (long) change.key().length() + change.value().length();
+        return MOST_BYTES_PER_CHAR * chars > bytes && Utf8.length(change.key()) + Utf8.length(change.value()) > bytes;
     }
 }

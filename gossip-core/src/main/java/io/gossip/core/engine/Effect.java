@@ -121,7 +121,7 @@ public sealed interface Effect {
             PREDICATE_FAILED,
             /** The state of a live member lacks the fitting signature of a trusted signer. */
             NOT_BELIEVED,
-            /** A member has a key and value that do not fit our datagrams: we pass on nothing of it from there on. */
+            /** A member has a key and value longer than we could write: what does not fit our datagrams holds up its later keys. */
             ENTRY_TOO_LONG
         }
     }

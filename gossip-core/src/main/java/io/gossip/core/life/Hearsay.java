@@ -59,19 +59,19 @@ public final class Hearsay {
     }
 
     /** Returns how many rose; they stand in front then. */
-    private int risePlainly(Heartbeats believed, long nowNanos) {
+    private int risePlainly(Heartbeats known, long nowNanos) {
         int risen = 0;
         for (int i = 0; i < size; i++) {
-            if (believed.risePlainly(slots[i], heartbeats[i], nowNanos)) {
+            if (known.risePlainly(slots[i], heartbeats[i], nowNanos)) {
                 swap(i, risen++);
             }
         }
         return risen;
     }
 
-    private void passOn(Heartbeats believed, int count, long nowNanos) {
+    private void passOn(Heartbeats known, int count, long nowNanos) {
         for (int i = 0; i < count; i++) {
-            believed.passOn(slots[i], heartbeats[i], nowNanos);
+            known.passOn(slots[i], heartbeats[i], nowNanos);
         }
     }
 

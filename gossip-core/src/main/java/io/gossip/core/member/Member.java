@@ -87,6 +87,9 @@ public final class Member {
     public int ownRises;
     /** Whether we have written to it because it was there before us. */
     public boolean greeted;
+
+    /** Whether it was said that one of its entries is too long for our datagrams. */
+    public boolean warnedOfLongEntry;
     /** The look at all members in which it was last asked to speak for itself, by {@code Suspects}; 0 for never. */
     public long askedInSweep;
 

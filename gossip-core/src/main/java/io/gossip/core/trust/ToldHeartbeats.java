@@ -46,7 +46,7 @@ public final class ToldHeartbeats {
     private long[] markedHeartbeat = {};
     private long[] markedNanos = {};
 
-    /** Begins with a member, or starts over, from a heartbeat taken on trust. Nothing else may be asked of a slot before. */
+    /** Begins with a member, or starts over. Nothing else may be asked of a slot before. */
     public void start(int member) {
         if (member >= room.length) {
             makeRoom(Columns.roomFor(member));

@@ -13,6 +13,7 @@ import io.gossip.core.state.NodeDelta;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -46,20 +47,37 @@ class NoticesTest {
     }
 
     @Test
-    void anEntryThatIsTooLongToBePassedOnIsToldOfOnce() {
-        Map<String, String> keys = Map.of("fits", "x".repeat(1_100), "long", "€".repeat(400));
-        VirtualCluster.Node owner = cluster.start("owner", 1, 1, keys, b -> b);
-        VirtualCluster.Node small = cluster.start("small", 1, 2, Map.of(), b -> b.maxDatagramBytes(1_232), 1);
+    void entriesThatAreTooLongToBePassedOnAreToldOfOnceForEachMember() {
+        VirtualCluster.Node small = cluster.start("small", 1, 1, Map.of(), b -> b.maxDatagramBytes(1_232));
+        VirtualCluster.Node owner = cluster.start("owner", 1, 2, Map.of("fits", "x".repeat(1_100)), b -> b, 1);
         VirtualCluster.Node usual = cluster.start("usual", 3, 1);
 
-        cluster.run(VirtualCluster.INTERVAL.multipliedBy(20));
+        for (int signs = 400; signs < 403; signs++) {
+            String value = "€".repeat(signs);
+            owner.with(access -> access.set("long", value));
+            cluster.run(VirtualCluster.INTERVAL.multipliedBy(10));
+        }
 
         assertThat(notices(small, Effect.Notice.Kind.ENTRY_TOO_LONG))
                 .singleElement()
                 .asString()
-                .contains("key 'long' of owner", "1204 bytes", "max-datagram");
-        assertThat(notices(owner, Effect.Notice.Kind.ENTRY_TOO_LONG)).isEmpty();
+                .contains("key 'long' of owner", "max-datagram");
         assertThat(notices(usual, Effect.Notice.Kind.ENTRY_TOO_LONG)).isEmpty();
+    }
+
+    @Test
+    void theKeyOfALongWebSessionIsNotTold() {
+        VirtualCluster.Node small = cluster.start("small", 1, 1, Map.of(), b -> b.maxDatagramBytes(1_232));
+        VirtualCluster.Node owner = cluster.start("owner", 2, 1);
+
+        owner.with(access -> access.setReserved("gossip:map/8/sessions/s4711", Optional.of("x".repeat(2_000))));
+        cluster.run(VirtualCluster.INTERVAL.multipliedBy(10));
+
+        assertThat(notices(small, Effect.Notice.Kind.ENTRY_TOO_LONG))
+                .singleElement()
+                .asString()
+                .contains("shared map")
+                .doesNotContain("4711");
     }
 
     @Test
