@@ -10,6 +10,7 @@ import io.gossip.transport.name.NodeNames;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,31 @@ class PacingTest {
         assertThat(names).allMatch(name -> name.matches("server:\\[::1]:10000-[a-z]+-[a-z]+-[a-z]+"));
         // 50 draws from 2^18 collide once in 200 runs, twice in 80,000.
         assertThat(names).hasSizeGreaterThanOrEqualTo(48);
+    }
+
+    @Test
+    void aMemberWandersThroughAllMomentsByGapsWithinATenthOfTheInterval() {
+        RandomGenerator random = new SplittableRandom(7);
+        Set<Long> gaps = new HashSet<>();
+        Set<Long> moments = new HashSet<>();
+        RoundClock.Turn turn = new RoundClock.Turn(0, 0, 0);
+        for (int round = 0; round < 10_000; round++) {
+            RoundClock.Turn next =
+                    RoundClock.Turn.after(turn.dueNanos(), turn.runNanos(), INTERVAL, random.nextDouble());
+            gaps.add(next.runNanos() - turn.runNanos());
+            moments.add(next.runNanos() % INTERVAL);
+            turn = next;
+        }
+        assertThat(gaps).containsExactlyInAnyOrder(900_000_000L, INTERVAL, 1_100_000_000L);
+        assertThat(moments).hasSize(10);
+    }
+
+    @Test
+    void aChangedIntervalCountsFromARoundThatRanEarlyAndNotFromItsDueTime() {
+        assertThat(RoundClock.Turn.after(40_000_000, 100, INTERVAL, 0.5).lastNanos())
+                .isEqualTo(100);
+        assertThat(RoundClock.Turn.after(-40_000_000, 100, INTERVAL, 0.5).lastNanos())
+                .isEqualTo(-40_000_000);
     }
 
     @Test

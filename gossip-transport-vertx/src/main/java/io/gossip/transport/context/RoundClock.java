@@ -85,10 +85,26 @@ public final class RoundClock {
         } finally {
             // Nobody can have stopped us meanwhile: who closes a node in one of its handlers is heard later.
             long now = System.nanoTime();
-            lastDueNanos = dueNanos;
-            long paceNanos = Math.min(nextNanos, intervalNanos);
-            dueNanos = nextDueNanos(dueNanos, now, paceNanos, jitter.nextDouble());
-            timer = context.runAt(nearestMoment(dueNanos, paceNanos), this::tick);
+            Turn turn = Turn.after(dueNanos, now, Math.min(nextNanos, intervalNanos), jitter.nextDouble());
+            lastDueNanos = turn.lastNanos();
+            dueNanos = turn.dueNanos();
+            timer = context.runAt(turn.runNanos(), this::tick);
+        }
+    }
+
+    /**
+     * The times of the next round.
+     *
+     * @param lastNanos when the one before was due, or ended if that was sooner: a changed interval counts from there
+     * @param dueNanos not rounded, for that would undo the jitter
+     * @param runNanos the moment at which it runs
+     */
+    public record Turn(long lastNanos, long dueNanos, long runNanos) {
+
+        /** The turn after a round that was due at one time and has ended at another; {@code chance} is uniform in 0 … 1. */
+        public static Turn after(long dueNanos, long nowNanos, long intervalNanos, double chance) {
+            long next = nextDueNanos(dueNanos, nowNanos, intervalNanos, chance);
+            return new Turn(dueNanos - nowNanos < 0 ? dueNanos : nowNanos, next, nearestMoment(next, intervalNanos));
         }
     }
 
