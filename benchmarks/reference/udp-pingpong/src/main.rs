@@ -219,8 +219,9 @@ fn main() {
     latencies.sort_unstable();
     let pct = |p: f64| latencies.get(((latencies.len() as f64 - 1.0) * p) as usize).map_or("null".into(), |n| format!("{:.1}", *n as f64 / 1e3));
     println!(
-        "{{\"bench\":\"udp-pingpong\",\"version\":{version},\"outstanding\":{outstanding},\"seconds\":{elapsed:.2},\"ack\":{},\"bump\":{bump},\"digest_nodes\":{},\"syn_bytes\":{},\"reply_type\":{last_type},\"reply_bytes_last\":{last_len},\"reply_bytes_mean\":{:.0},\"replies\":{replies},\"replies_per_s\":{:.0},\"p50_us\":{},\"p99_us\":{},\"max_us\":{},\"server_cpu_us_per_reply\":{cpu_us},\"lost\":{lost},\"other\":{other}}}",
+        "{{\"bench\":\"udp-pingpong\",\"version\":{version},\"outstanding\":{outstanding},\"seconds\":{elapsed:.2},\"ack\":{},\"poll\":{},\"bump\":{bump},\"digest_nodes\":{},\"syn_bytes\":{},\"reply_type\":{last_type},\"reply_bytes_last\":{last_len},\"reply_bytes_mean\":{:.0},\"replies\":{replies},\"replies_per_s\":{:.0},\"p50_us\":{},\"p99_us\":{},\"max_us\":{},\"server_cpu_us_per_reply\":{cpu_us},\"lost\":{lost},\"other\":{other}}}",
         ack.is_some(),
+        has("--poll"),
         entries.len(),
         syn.len(),
         reply_bytes as f64 / replies.max(1) as f64,
