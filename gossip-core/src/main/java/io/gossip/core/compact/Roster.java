@@ -45,7 +45,7 @@ final class Roster {
         this.checksBefore = new int[nodes.size() + 1];
         for (int at = 0; at < slots.length; at++) {
             fingerprints[at] = nodes.identity(at).fingerprint();
-            slots[at] = at == ownPosition ? SELF : nodes.get(at).slot();
+            slots[at] = nodes.get(at).slot();
             checksBefore[at + 1] = checksBefore[at] + check(at, 0);
         }
         divide(HashRange.ALL);
@@ -124,16 +124,16 @@ final class Roster {
     }
 
     int slot(int at) {
-        return slots[at];
+        return at == ownPosition ? SELF : slots[at];
     }
 
     long heartbeat(int at) {
-        return nodes.heartbeat(at);
+        return members.cluster.heartbeat(slots[at]);
     }
 
     /** How far the nearest heartbeat with these low bits is ahead of the one we have: a guess, until a check has confirmed it. */
     int lead(int at, char lowBits) {
-        return (short) (lowBits - nodes.heartbeat(at));
+        return (short) (lowBits - heartbeat(at));
     }
 
     /** What a member with a number adds to a check. */
@@ -165,7 +165,7 @@ final class Roster {
     }
 
     private int versionCheck(int at) {
-        return check(at, isReplaced(slots[at]) ? 0 : nodes.maxVersion(at));
+        return check(at, isReplaced(slot(at)) ? 0 : nodes.maxVersion(at));
     }
 
     /**
@@ -187,7 +187,7 @@ final class Roster {
         char[] heartbeats = new char[end(range) - start];
         int check = 0;
         for (int i = 0; i < heartbeats.length; i++) {
-            long heartbeat = nodes.heartbeat(start + i);
+            long heartbeat = heartbeat(start + i);
             heartbeats[i] = (char) heartbeat;
             check += check(start + i, heartbeat);
         }
@@ -214,7 +214,7 @@ final class Roster {
         long[] numbers = new long[3 * (end - start)];
         int next = 0;
         for (int at = start; at < end; at++) {
-            numbers[next++] = nodes.heartbeat(at);
+            numbers[next++] = heartbeat(at);
             numbers[next++] = nodes.lastGcVersion(at);
             numbers[next++] = nodes.maxVersion(at);
         }

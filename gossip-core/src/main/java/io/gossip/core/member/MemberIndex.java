@@ -34,6 +34,7 @@ public final class MemberIndex {
 
     // by slot
     private @Nullable Member[] bySlot = {};
+    private GossipAddress[] addresses = {};
     private int[] addressHashes = {};
     private boolean[] ordinary = {};
     private boolean[] mentioned = {};
@@ -49,13 +50,15 @@ public final class MemberIndex {
         }
         byIdentity.put(member.identity(), member);
         bySlot[slot] = member;
-        addressHashes[slot] = member.identity().gossipAddress().hashCode();
+        addresses[slot] = member.identity().gossipAddress();
+        addressHashes[slot] = addresses[slot].hashCode();
         ordinary[slot] = false;
         mentioned[slot] = false;
     }
 
     private void makeRoom(int length) {
         bySlot = Arrays.copyOf(bySlot, length);
+        addresses = Arrays.copyOf(addresses, length);
         addressHashes = Arrays.copyOf(addressHashes, length);
         ordinary = Arrays.copyOf(ordinary, length);
         mentioned = Arrays.copyOf(mentioned, length);
@@ -177,10 +180,10 @@ public final class MemberIndex {
 
     /** Whether this is the address that the member advertises. */
     public boolean isAt(int slot, GossipAddress address) {
-        return mayBeAt(slot, address) && at(slot).identity().gossipAddress().equals(address);
+        return mayBeAt(slot, address) && addresses[slot].equals(address);
     }
 
-    /** The same without a look at the member, and so true for another address once in a great while. */
+    /** The same without a look at the address, and so true for another address once in a great while. */
     public boolean mayBeAt(int slot, GossipAddress address) {
         return addressHashes[slot] == address.hashCode();
     }
