@@ -43,12 +43,12 @@ choose_jvm_options() { # COMMAND
     # collector or heap beyond its limit, or may have them in a file. A simulation grows all the time.
     local views='@|-Xm[sn]|-XX:[^ ]*(GC|New|Initial|MinHeap|HeapFree|OptionsFile|Flags=)'
     if [[ $1 != simulate && ! $all =~ $views ]]; then
-        jvm_options+=(-XX:InitialRAMPercentage=0 -XX:NewSize=7m -XX:NewRatio=4 -Xlog:gc+ergo=off)
-        jvm_options+=(-XX:MinHeapFreeRatio=15 -XX:MinHeapDeltaBytes=32m -XX:MarkSweepDeadRatio=0)
+        jvm_options+=(-XX:InitialRAMPercentage=0 -XX:NewSize=6m -XX:NewRatio=4 -Xlog:gc+ergo=off)
+        jvm_options+=(-XX:MinHeapFreeRatio=10 -XX:MinHeapDeltaBytes=32m -XX:MarkSweepDeadRatio=0)
         # The first compiler's code is soon replaced, and its memory is never given back.
         jvm_options+=(-XX:C1MaxInlineSize=10)
         # Spares a start several full collections; a limit might be below it.
-        [[ $all =~ -Xmx|MaxHeapSize|MaxRAM ]] || jvm_options+=(-Xms26m)
+        [[ $all =~ -Xmx|MaxHeapSize|MaxRAM ]] || jvm_options+=(-Xms24m)
     fi
     # Without memory a member would hang, and nobody would start it again.
     [[ ! $1 =~ ^(node|-.*)?$ || $all == *ExitOnOutOfMemoryError* ]] || jvm_options+=(-XX:+ExitOnOutOfMemoryError)

@@ -123,7 +123,7 @@ class TarballIT {
                 home.resolve("bin/gossip").toString()));
 
         assertThat(said).doesNotContain("warning");
-        assertThat(said.contains("MinHeapFreeRatio=15")).isEqualTo(isTight);
+        assertThat(said.contains("MinHeapFreeRatio=10")).isEqualTo(isTight);
     }
 
     @ParameterizedTest
