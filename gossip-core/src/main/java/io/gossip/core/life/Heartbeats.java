@@ -87,7 +87,9 @@ public final class Heartbeats {
     /** Judges a heartbeat as {@link BelievedHeartbeats#observe} does, and has our digest follow. */
     public Verdict observe(int slot, long heartbeat, boolean ownVoice, double phi, long nowNanos) {
         Verdict verdict = believed.observe(slot, heartbeat, ownVoice, phi, nowNanos);
-        if (isAuthenticated || verdict.startsAnew()) {
+        if (isAuthenticated) {
+            cluster.heartbeat(slot, believed.believed(slot));
+        } else if (verdict.startsAnew()) {
             tellAnew(slot, believed.believed(slot));
         } else if (ownVoice) {
             cluster.heartbeat(slot, told.afterOwnVoice(slot, cluster.heartbeat(slot), heartbeat, nowNanos));

@@ -225,15 +225,15 @@ public final class BelievedHeartbeats {
         return rise(member, heartbeat, phi, nowNanos);
     }
 
-    /** Believes a heartbeat if {@link #observe} would from anybody, whatever phi is: greater, no leap nor behind one, and nothing is in doubt. */
+    /** Believes a heartbeat if {@link #observe} would from anybody, whatever phi is: greater, no leap, and nothing is in doubt. */
     public boolean risePlainly(int member, long heartbeat, long nowNanos) {
         long rise = heartbeat - believed[member];
         boolean isPlain = isGreaterByLittle(member, heartbeat)
-                && !leapt[member]
                 && doubts[member] == null
                 && usualRises.isWithin(member, rise, hearsayGaps);
         if (isPlain) {
             usualRises.learn(member, rise);
+            leapt[member] = false;
             advance(member, heartbeat, nowNanos);
         }
         return isPlain;
