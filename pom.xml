@@ -6,7 +6,7 @@
 
   <groupId>io.gossip</groupId>
   <artifactId>gossip-parent</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>gossip</name>
@@ -53,7 +53,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same sources give the same jar bytes. Raise it with each release. -->
-    <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-26T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Libraries -->
     <jspecify.version>1.0.1</jspecify.version>

@@ -13,4 +13,4 @@ labels:
     includeTemplates: true
 images:
   - name: gossip
-    newTag: 0.2.0-SNAPSHOT
+    newTag: 0.3.0-SNAPSHOT

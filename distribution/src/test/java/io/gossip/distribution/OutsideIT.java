@@ -4,6 +4,7 @@ package io.gossip.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,11 +48,16 @@ class OutsideIT {
 
     /** But for corrections of wrong results, each with its reason in the line above it. */
     @Test
-    void stillHasAllThatTheLastReleaseHad() throws IOException {
+    void stillHasAllThatAnyReleaseHad() throws IOException {
         Set<String> corrections = Files.readAllLines(FILES.resolve("corrections.txt")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .collect(Collectors.toSet());
-        SortedSet<String> released = new TreeSet<>(Files.readAllLines(FILES.resolve("0.1.0.txt")));
+        SortedSet<String> released = new TreeSet<>();
+        try (DirectoryStream<Path> releases = Files.newDirectoryStream(FILES, "[0-9]*.txt")) {
+            for (Path release : releases) {
+                released.addAll(Files.readAllLines(release));
+            }
+        }
         assertThat(released).containsAll(corrections);
         released.removeAll(corrections);
 
