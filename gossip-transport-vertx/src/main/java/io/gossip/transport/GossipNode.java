@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ public final class GossipNode {
     private final @Nullable LifePort port;
     private final NodeCalls calls;
     private final Handover handover;
+    private final Map<Class<?>, Object> extensions = new ConcurrentHashMap<>();
 
     GossipNode(
             NodeContext context,
@@ -353,6 +355,30 @@ public final class GossipNode {
     /** {@return its part in consistent data; empty if it takes none} */
     public Optional<GroupPart> group() {
         return handover.part();
+    }
+
+    /**
+     * Attaches an extension to this node, replacing any earlier one of the same type. This method is for the modules of
+     * gossip: it lets one module offer an object to another without either depending on the other. The node only stores
+     * the extension. May be called from any thread.
+     *
+     * @param type the type under which {@link #extension} finds it
+     * @param extension the object to attach; must be thread-safe
+     * @param <T> the type of the extension
+     */
+    public <T> void attach(Class<T> type, T extension) {
+        extensions.put(type, type.cast(extension));
+    }
+
+    /**
+     * Looks up an extension. This method is for the modules of gossip, and may be called from any thread.
+     *
+     * @param type exactly the type that was passed to {@link #attach}
+     * @param <T> the type of the extension
+     * @return the extension, or empty if none has been attached under this type
+     */
+    public <T> Optional<T> extension(Class<T> type) {
+        return Optional.ofNullable(type.cast(extensions.get(type)));
     }
 
     /**

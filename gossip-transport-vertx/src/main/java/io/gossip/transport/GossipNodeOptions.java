@@ -261,6 +261,21 @@ public class GossipNodeOptions extends NodeSettings {
         return set(MAX_STATE_BYTES, value);
     }
 
+    /**
+     * Sets the limit on the cluster manager's eventually consistent maps, which hold web sessions. Keys, values and 200
+     * bytes per entry count towards it. Every member stores every entry, so the smallest limit among the members applies.
+     * At the limit, writes that add data fail. A higher limit needs more heap on every member.
+     *
+     * <p>Only the cluster manager uses this option. A change needs a restart.
+     *
+     * @param value 1,048,576 to 1,099,511,627,776 bytes, or null for the default: a quarter of the maximum heap, or
+     *     {@link #getMaxStateBytes} if that is set higher
+     * @return these options
+     */
+    public GossipNodeOptions setMaxMapBytes(@Nullable Long value) {
+        return set(MAX_MAP_BYTES, value);
+    }
+
     /** Sets the longest datagram that this node sends: 512 to 65,507 bytes. */
     public GossipNodeOptions setMaxDatagramBytes(int value) {
         return set(MAX_DATAGRAM_BYTES, value);

@@ -168,6 +168,13 @@ public final class NodeOptionTable {
             null,
             "most bytes held of all members: keys, values and 128 bytes per entry"
                     + " (default: 1/4 of the heap, at most 1GiB)");
+    static final Option<Long> MAX_MAP_BYTES = OPTIONS.fixed(
+            "maxMapBytes",
+            Form.bytes(1L << 20, 1L << 40),
+            null,
+            "limit on the cluster manager's eventually consistent maps: keys, values and 200 bytes per entry;"
+                    + " the smallest limit among the members applies"
+                    + " (default: 1/4 of the heap, or max-state-bytes if that is set higher)");
     static final Option<Integer> MAX_DATAGRAM_BYTES = OPTIONS.fixed(
             "maxDatagramBytes",
             Form.bytes(LEAST_DATAGRAM_BYTES, 65_507),

@@ -248,6 +248,11 @@ abstract class NodeSettings {
         return values.find(MAX_STATE_BYTES);
     }
 
+    /** {@return the limit in bytes on the cluster manager's eventually consistent maps, or null for the default} */
+    public @Nullable Long getMaxMapBytes() {
+        return values.find(MAX_MAP_BYTES);
+    }
+
     /** {@return most bytes of a datagram that this node sends} */
     public int getMaxDatagramBytes() {
         return values.get(MAX_DATAGRAM_BYTES);

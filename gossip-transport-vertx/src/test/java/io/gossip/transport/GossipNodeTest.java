@@ -95,6 +95,20 @@ class GossipNodeTest {
     }
 
     @Test
+    void findsTheLatestExtensionUnderTheTypeItWasAttachedWith() {
+        GossipNode node = fixture.start(fixture.options("x"));
+        assertThat(node.extension(CharSequence.class)).isEmpty();
+
+        node.attach(CharSequence.class, "first");
+        node.attach(CharSequence.class, "second");
+
+        assertThat(node.extension(CharSequence.class)).contains("second");
+        assertThat(node.extension(String.class)).isEmpty();
+        assertThat(fixture.start(fixture.options("y")).extension(CharSequence.class))
+                .isEmpty();
+    }
+
+    @Test
     void advertisesAnotherAddressWithTheBoundPort() {
         GossipNode node =
                 udp.start(udp.options("x").setListenAddress("0.0.0.0:0").setAdvertiseAddress("localhost:0"));

@@ -149,6 +149,7 @@ final class LiveKeysIT {
         changes.put("max-entry-bytes", "1000");
         changes.put("max-stream-bytes", "1MiB");
         changes.put("max-state-bytes", "2MiB");
+        changes.put("max-map-bytes", "3MiB");
         changes.put("reply-limit", "1");
         changes.put("dead-node-memory", "7");
         changes.put("max-datagram", "1232");

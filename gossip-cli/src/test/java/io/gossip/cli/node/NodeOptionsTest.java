@@ -122,6 +122,7 @@ final class NodeOptionsTest {
                 "--max-entry-bytes=1KiB",
                 "--max-stream-bytes=1MiB",
                 "--max-state-bytes=3GiB",
+                "--max-map-bytes=5GiB",
                 "--max-datagram=1232",
                 "--reply-limit=0",
                 "--receive-buffer=2MiB",
@@ -144,6 +145,7 @@ final class NodeOptionsTest {
                         .setMaxEntryBytes(1_024)
                         .setMaxStreamBytes(1 << 20)
                         .setMaxStateBytes(3L << 30)
+                        .setMaxMapBytes(5L << 30)
                         .setMaxDatagramBytes(1_232)
                         .setReplyLimitBytes(0)
                         .setReceiveBufferBytes(2 << 20)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** What members say of the clustered event bus, for the cluster manager, which writes it, and for whoever shows it. */
+/** Internal: types that the cluster manager shares with the modules that show its state or store its values. Not API. */
 @NullMarked
 package io.gossip.transport.bus;
 
