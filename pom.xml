@@ -540,23 +540,38 @@
           </executions>
         </plugin>
 
-        <!-- Deterministic modules list this plugin: no clock, no chance and no waiting of their own. -->
         <plugin>
           <groupId>de.thetaphi</groupId>
           <artifactId>forbiddenapis</artifactId>
           <version>${forbiddenapis.version}</version>
-          <configuration>
-            <signaturesFiles>
-              <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis/deterministic.txt</signaturesFile>
-            </signaturesFiles>
-          </configuration>
           <executions>
+            <!-- Deterministic modules give this execution its goal: no clock, no chance and no waiting of their own. -->
             <execution>
               <id>deterministic</id>
+              <phase>process-classes</phase>
+              <configuration>
+                <signaturesFiles>
+                  <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis/deterministic.txt</signaturesFile>
+                </signaturesFiles>
+              </configuration>
+            </execution>
+            <execution>
+              <id>timers</id>
               <phase>process-classes</phase>
               <goals>
                 <goal>check</goal>
               </goals>
+              <configuration>
+                <signaturesFiles>
+                  <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis/timers.txt</signaturesFile>
+                </signaturesFiles>
+                <!-- Some modules have no Vert.x, and some lack optional dependencies of their dependencies. -->
+                <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
+                <failOnMissingClasses>false</failOnMissingClasses>
+                <excludes>
+                  <exclude>io/gossip/transport/context/VertxTimers.class</exclude>
+                </excludes>
+              </configuration>
             </execution>
           </executions>
         </plugin>
@@ -676,6 +691,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>de.thetaphi</groupId>
+        <artifactId>forbiddenapis</artifactId>
       </plugin>
     </plugins>
   </build>

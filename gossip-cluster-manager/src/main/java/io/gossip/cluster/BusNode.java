@@ -8,6 +8,8 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.bus.BusKeys;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -51,7 +53,7 @@ final class BusNode {
     private final GossipNode node;
     private final BusMembers members;
     private final SharedMaps maps;
-    private final long sweeper;
+    private final TimerHandle sweeper;
     private final OwnConsumers consumers = new OwnConsumers();
     private final Reunions reunions;
     private final Confirmations writes;
@@ -68,7 +70,7 @@ final class BusNode {
         this.writes = new Confirmations(version -> node.awaitKnown(version, members.readers(), PATIENCE));
         this.registrations =
                 new Confirmations(version -> node.awaitKnown(version, members.readers(), REGISTRATION_PATIENCE));
-        this.sweeper = vertx.setPeriodic(SWEEP_MILLIS, timer -> sweep());
+        this.sweeper = VertxTimers.setPeriodic(vertx, SWEEP_MILLIS, timer -> sweep());
     }
 
     /**
@@ -233,7 +235,7 @@ final class BusNode {
 
     /** Says goodbye, and stops the node when the others know. */
     Future<Void> leave() {
-        vertx.cancelTimer(sweeper);
+        sweeper.cancel();
         return node.close();
     }
 }

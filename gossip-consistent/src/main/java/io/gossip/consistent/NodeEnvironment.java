@@ -9,6 +9,8 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.bus.GroupKey;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.lifeline.Mail;
 import io.vertx.core.Future;
@@ -159,13 +161,8 @@ final class NodeEnvironment implements Environment {
     }
 
     @Override
-    public long setTimer(long delayMillis, Runnable task) {
-        return context.setTimer(Math.max(1, delayMillis), timer -> task.run());
-    }
-
-    @Override
-    public void cancelTimer(long timer) {
-        context.owner().cancelTimer(timer);
+    public TimerHandle setTimer(long delayMillis, Runnable task) {
+        return VertxTimers.setTimer(context, delayMillis, task);
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.outgoing.OutgoingMessage;
 import io.gossip.messaging.outgoing.PendingReplies;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -45,11 +47,11 @@ final class Messenger {
         return endpoint.loop.call(() -> {
             closing = true;
             Promise<Void> enough = Promise.promise();
-            long timer = endpoint.vertx.setTimer(
-                    endpoint.options.getCloseTimeout().toMillis(), late -> enough.tryComplete());
+            TimerHandle timer = VertxTimers.setTimer(
+                    endpoint.vertx, endpoint.options.getCloseTimeout().toMillis(), () -> enough.tryComplete());
             sender.flushed().onComplete(done -> enough.tryComplete());
             return enough.future().map(nothing -> {
-                endpoint.vertx.cancelTimer(timer);
+                timer.cancel();
                 return sender.unconfirmed().values().stream()
                         .mapToInt(Integer::intValue)
                         .sum();

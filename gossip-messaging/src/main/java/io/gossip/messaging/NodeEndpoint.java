@@ -15,6 +15,8 @@ import io.gossip.messaging.peers.Contact;
 import io.gossip.messaging.peers.PeerDirectory;
 import io.gossip.messaging.peers.Routes;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.gossip.transport.option.Option;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -32,10 +34,10 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
     private final Sender sender;
     private final Messenger messenger;
     private final Receiver<IncomingMessage> receiver;
-    private final Map<PeerId, Long> deadTimers = new HashMap<>();
+    private final Map<PeerId, TimerHandle> deadTimers = new HashMap<>();
     private volatile Map<PeerId, Peer> peers = Map.of();
     private volatile @Nullable Handler<Map<PeerId, Peer>> peersHandler;
-    private long resendTimer = -1;
+    private TimerHandle resendTimer = TimerHandle.NONE;
 
     NodeEndpoint(Place place, MessagingOptions options, Metering metering) {
         super(place, options, metering, false);
@@ -63,15 +65,15 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
     }
 
     private void watchStalled() {
-        vertx.cancelTimer(resendTimer);
+        resendTimer.cancel();
         long ticks = Math.max(1, options.getResendDelay().toMillis() / Sender.RESEND_TICKS);
-        resendTimer = vertx.setPeriodic(ticks, timer -> sender.resendStalled());
+        resendTimer = VertxTimers.setPeriodic(vertx, ticks, timer -> sender.resendStalled());
     }
 
     @Override
     void ended(String reason) {
-        vertx.cancelTimer(resendTimer);
-        deadTimers.values().forEach(vertx::cancelTimer);
+        resendTimer.cancel();
+        deadTimers.values().forEach(TimerHandle::cancel);
         deadTimers.clear();
         messenger.close();
         replies.close();
@@ -160,15 +162,16 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
         if (directory().mayReturn(peer)) {
             deadTimers.computeIfAbsent(
                     peer,
-                    dead -> vertx.setTimer(options.getDeadPeerPatience().toMillis(), late -> {
-                        deadTimers.remove(dead);
-                        sender.giveUp(dead, Reason.PEER_GONE, dead + " died before it confirmed");
-                    }));
+                    dead -> VertxTimers.setTimer(
+                            vertx, options.getDeadPeerPatience().toMillis(), () -> {
+                                deadTimers.remove(dead);
+                                sender.giveUp(dead, Reason.PEER_GONE, dead + " died before it confirmed");
+                            }));
             return;
         }
-        Long timer = deadTimers.remove(peer);
+        TimerHandle timer = deadTimers.remove(peer);
         if (timer != null) {
-            vertx.cancelTimer(timer);
+            timer.cancel();
         }
         if (!directory().isLive(peer)) {
             sender.giveUp(peer, Reason.PEER_GONE, peer + " left the cluster before it confirmed");

@@ -5,6 +5,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.transport.context.NodeContext;
+import io.gossip.transport.context.TimerHandle;
 import io.gossip.transport.file.FileWatch;
 import io.gossip.transport.log.Failures;
 import io.gossip.transport.option.OptionException;
@@ -52,7 +53,7 @@ final class SecretKeeper {
     private BiConsumer<String, String> teller = (key, value) -> {};
     private Supplier<Future<List<MemberSnapshot>>> members = () -> Future.succeededFuture(List.of());
     private String complaint = "";
-    private long timer;
+    private TimerHandle timer = TimerHandle.NONE;
     private boolean isStopped;
 
     /** What a changed file says, with what was made of it off the event loop. */
@@ -142,7 +143,7 @@ final class SecretKeeper {
 
     void stop() {
         isStopped = true;
-        context.cancelTimer(timer);
+        timer.cancel();
     }
 
     /** Tells the log and the other members. */

@@ -3,6 +3,7 @@ package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.context.Backoff;
+import io.gossip.transport.context.TimerHandle;
 import io.gossip.transport.context.Timers;
 import io.gossip.transport.log.Failures;
 import io.gossip.transport.name.HostResolver;
@@ -24,7 +25,6 @@ import java.util.stream.Collectors;
 final class SeedRefresh {
     private static final long FIRST_RETRY_MILLIS = 1_000;
     private static final long LONGEST_RETRY_MILLIS = 60_000;
-    private static final long NO_TIMER = -1;
 
     /** What is known of each seed node: its address, or the last good answer for its name. */
     private Map<HostPort, Set<GossipAddress>> known;
@@ -39,7 +39,7 @@ final class SeedRefresh {
     private Set<GossipAddress> handedOut = Set.of();
     private boolean alone = true;
     private boolean stopped;
-    private long timer = NO_TIMER;
+    private TimerHandle timer = TimerHandle.NONE;
 
     SeedRefresh(List<String> seedNodes, HostResolver resolver, Timers timers, Logger logger, long refreshMillis) {
         this.known = known(seedNodes, Map.of());
@@ -88,10 +88,8 @@ final class SeedRefresh {
         failing.retainAll(known.keySet());
         refreshMillis = newRefreshMillis;
         whileAlone = backoff(newRefreshMillis);
-        if (timer != NO_TIMER) {
-            timers.cancelTimer(timer);
-            timer = NO_TIMER;
-        }
+        timer.cancel();
+        timer = TimerHandle.NONE;
         handOut();
         if (!stopped && !names().isEmpty()) {
             lookUp();
@@ -105,8 +103,8 @@ final class SeedRefresh {
         if (lostTheLast) {
             whileAlone.reset();
             // Without a timer a lookup is under way, which sets the next one.
-            if (timer != NO_TIMER) {
-                timers.cancelTimer(timer);
+            if (timer != TimerHandle.NONE) {
+                timer.cancel();
                 schedule();
             }
         }
@@ -114,14 +112,12 @@ final class SeedRefresh {
 
     void stop() {
         stopped = true;
-        if (timer != NO_TIMER) {
-            timers.cancelTimer(timer);
-            timer = NO_TIMER;
-        }
+        timer.cancel();
+        timer = TimerHandle.NONE;
     }
 
     private Future<Void> lookUp() {
-        timer = NO_TIMER;
+        timer = TimerHandle.NONE;
         Map<HostPort, Set<GossipAddress>> asked = known;
         List<Future<Void>> lookups =
                 names().stream().map(name -> lookUp(asked, name)).toList();

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.transport.context.TimerHandle;
 import io.gossip.transport.context.Timers;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +15,10 @@ final class ManualTimers implements Timers {
     private long last;
 
     @Override
-    public long setTimer(long delayMillis, Runnable task) {
-        pending.put(++last, new Pending(delayMillis, task));
-        return last;
-    }
-
-    @Override
-    public void cancelTimer(long timer) {
-        pending.remove(timer);
+    public TimerHandle setTimer(long delayMillis, Runnable task) {
+        long id = ++last;
+        pending.put(id, new Pending(delayMillis, task));
+        return () -> pending.remove(id);
     }
 
     List<Long> delays() {

@@ -5,6 +5,7 @@ import io.gossip.cli.config.Configuration;
 import io.gossip.cli.config.CutGuard;
 import io.gossip.cli.console.Failures;
 import io.gossip.cli.console.RunException;
+import io.gossip.transport.context.VertxTimers;
 import io.gossip.transport.file.ConfigException;
 import io.gossip.transport.file.ConfigKey;
 import io.gossip.transport.file.FileWatch;
@@ -126,12 +127,12 @@ final class ReloadableMember {
         if (files.isEmpty()) {
             return;
         }
-        vertx.setPeriodic(millisBetweenLooks, timer -> {
+        VertxTimers.setPeriodic(vertx, millisBetweenLooks, timer -> {
             if (looking.compareAndSet(false, true)) {
                 try {
                     look(vertx, server);
                 } catch (RejectedExecutionException closing) {
-                    vertx.cancelTimer(timer); // Vert.x ends, and its workers ended before its timers
+                    timer.cancel(); // Vert.x ends, and its workers ended before its timers
                 }
             }
         });

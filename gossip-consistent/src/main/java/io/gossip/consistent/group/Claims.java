@@ -3,6 +3,7 @@ package io.gossip.consistent.group;
 
 import io.gossip.consistent.message.Message;
 import io.gossip.consistent.state.Command;
+import io.gossip.transport.context.TimerHandle;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +43,8 @@ final class Claims {
         private boolean isAnswered;
         private boolean isOverdue;
         private long token;
-        private long timeout;
-        private long question;
+        private TimerHandle timeout = TimerHandle.NONE;
+        private TimerHandle question = TimerHandle.NONE;
 
         Claim(String lock) {
             this.lock = lock;
@@ -103,7 +104,7 @@ final class Claims {
                 stopWaiting();
                 held.complete(this);
             } else {
-                environment.cancelTimer(question);
+                question.cancel();
                 question = environment.setTimer(given > 0 ? 1 : ASK_MILLIS, this::ask);
             }
         }
@@ -113,8 +114,8 @@ final class Claims {
         }
 
         private void stopWaiting() {
-            environment.cancelTimer(timeout);
-            environment.cancelTimer(question);
+            timeout.cancel();
+            question.cancel();
         }
 
         private void giveUp(Throwable reason) {

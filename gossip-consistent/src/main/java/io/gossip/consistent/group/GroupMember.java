@@ -9,6 +9,7 @@ import io.gossip.consistent.state.Answer;
 import io.gossip.consistent.state.Command;
 import io.gossip.consistent.state.Fact;
 import io.gossip.transport.bus.GroupKey;
+import io.gossip.transport.context.TimerHandle;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,7 +50,7 @@ public final class GroupMember {
     private String published = "";
     private int ticks;
     private int troubledTicks;
-    private long timer;
+    private TimerHandle timer = TimerHandle.NONE;
     private @Nullable Departure departure;
     private boolean isStopped;
     private long refused;
@@ -375,7 +376,7 @@ public final class GroupMember {
         if (!isStopped) {
             isStopped = true;
             stopVoting();
-            environment.cancelTimer(timer);
+            timer.cancel();
             calls.stop();
             sessionEnded();
         }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.group;
 
+import io.gossip.transport.context.TimerHandle;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -120,7 +121,7 @@ final class World {
         }
 
         @Override
-        public long setTimer(long delayMillis, Runnable task) {
+        public TimerHandle setTimer(long delayMillis, Runnable task) {
             long timer = nextNumber++;
             timers.add(timer);
             events.add(new Event(nowNanos + TimeUnit.MILLISECONDS.toNanos(delayMillis), timer, this, () -> {
@@ -128,12 +129,7 @@ final class World {
                     task.run();
                 }
             }));
-            return timer;
-        }
-
-        @Override
-        public void cancelTimer(long timer) {
-            timers.remove(timer);
+            return () -> timers.remove(timer);
         }
 
         @Override

@@ -11,6 +11,8 @@ import io.gossip.core.wire.DecodeError;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.bus.GroupKey;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.store.StoreHealth;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -97,12 +99,12 @@ public final class NodeMeters {
         return node.withState(sampler).map(first -> {
             NodeMeters meters = new NodeMeters(registry, node, first);
             meters.register();
-            long timer = vertx.setPeriodic(PERIOD_MILLIS, tick -> {
+            TimerHandle timer = VertxTimers.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
                 node.group().ifPresent(part -> part.status().onSuccess(meters::note));
             });
             return () -> {
-                vertx.cancelTimer(timer);
+                timer.cancel();
                 meters.close();
             };
         });

@@ -2,6 +2,8 @@
 package io.gossip.eventbus.service;
 
 import io.gossip.eventbus.ClusterPicture;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +58,7 @@ public final class HeldPictures {
     void release(long number) {
         @Nullable Reader reader = readers.remove(number);
         if (reader != null) {
-            vertx.cancelTimer(reader.timer);
+            reader.timer.cancel();
         }
     }
 
@@ -65,8 +67,8 @@ public final class HeldPictures {
     }
 
     private void keep(long number, ClusterPicture picture) {
-        readers.put(number, new Reader(picture, vertx.setTimer(IDLE_MILLIS, timer -> release(number))));
+        readers.put(number, new Reader(picture, VertxTimers.setTimer(vertx, IDLE_MILLIS, () -> release(number))));
     }
 
-    private record Reader(ClusterPicture picture, long timer) {}
+    private record Reader(ClusterPicture picture, TimerHandle timer) {}
 }

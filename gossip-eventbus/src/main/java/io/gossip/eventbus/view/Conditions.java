@@ -2,6 +2,8 @@
 package io.gossip.eventbus.view;
 
 import io.gossip.eventbus.ClusterPicture;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -34,7 +36,7 @@ final class Conditions {
         } else {
             waiters.add(waiter);
             long millis = (timeout.compareTo(FOR_EVER) < 0 ? timeout : FOR_EVER).toMillis();
-            waiter.timer = vertx.setTimer(Math.max(1, millis), timer -> giveUp(waiter, millis));
+            waiter.timer = VertxTimers.setTimer(vertx, millis, () -> giveUp(waiter, millis));
             check(waiter, current.get());
         }
     }
@@ -71,7 +73,7 @@ final class Conditions {
 
     private void settle(Waiter waiter, Future<ClusterPicture> result) {
         waiters.remove(waiter);
-        vertx.cancelTimer(waiter.timer);
+        waiter.timer.cancel();
         result.onComplete(waiter.promise);
     }
 
@@ -82,7 +84,7 @@ final class Conditions {
     private static final class Waiter {
         private final Predicate<? super ClusterPicture> condition;
         private final Promise<ClusterPicture> promise;
-        private long timer = -1;
+        private TimerHandle timer = TimerHandle.NONE;
 
         private Waiter(Predicate<? super ClusterPicture> condition, Promise<ClusterPicture> promise) {
             this.condition = condition;

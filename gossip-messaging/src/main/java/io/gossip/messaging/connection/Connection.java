@@ -7,6 +7,8 @@ import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.FrameException;
 import io.gossip.messaging.frame.FrameReader;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -45,7 +47,7 @@ public final class Connection {
     private final Owner owner;
     private final Supplier<Limits> limits;
     private final Batch batch = new Batch();
-    private long aliveTimer;
+    private TimerHandle aliveTimer = TimerHandle.NONE;
     private boolean isFlushDue;
     private long waitingBytes;
     private boolean full;
@@ -87,8 +89,8 @@ public final class Connection {
     }
 
     // One by one: the timeout may be set anew.
-    private long nextCheck() {
-        return vertx.setTimer(Math.max(1, limits.get().silenceMillis() / SIGNS_PER_TIMEOUT), timer -> checkAlive());
+    private TimerHandle nextCheck() {
+        return VertxTimers.setTimer(vertx, limits.get().silenceMillis() / SIGNS_PER_TIMEOUT, this::checkAlive);
     }
 
     /** What carries it. */
@@ -250,8 +252,8 @@ public final class Connection {
     // and large frames as well.
     private void hangUp() {
         socket.close();
-        long force = vertx.setTimer(FAREWELL_MILLIS, late -> cut());
-        socket.closeHandler(nothing -> vertx.cancelTimer(force));
+        TimerHandle force = VertxTimers.setTimer(vertx, FAREWELL_MILLIS, this::cut);
+        socket.closeHandler(nothing -> force.cancel());
         socket.resume(); // what still comes is thrown away
     }
 
@@ -262,7 +264,7 @@ public final class Connection {
 
     private void finish() {
         closed = true;
-        vertx.cancelTimer(aliveTimer);
+        aliveTimer.cancel();
         // Not at once: the owner may be in the middle of something.
         vertx.runOnContext(nothing -> owner.closed(this, closeReason));
     }

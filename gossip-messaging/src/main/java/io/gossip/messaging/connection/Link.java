@@ -3,6 +3,8 @@ package io.gossip.messaging.connection;
 
 import io.gossip.messaging.frame.Frame;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
@@ -27,7 +29,7 @@ public final class Link implements Connection.Owner {
     private final Owner owner;
     private boolean wanted;
     private boolean connecting;
-    private long retryTimer = -1;
+    private TimerHandle retryTimer = TimerHandle.NONE;
     private long openedNanos;
     private @Nullable Connection connection;
     private @Nullable Connection open;
@@ -89,10 +91,8 @@ public final class Link implements Connection.Owner {
     /** Does not connect again until wanted; an open connection stays. */
     public void rest() {
         wanted = false;
-        if (retryTimer >= 0) {
-            vertx.cancelTimer(retryTimer);
-            retryTimer = -1;
-        }
+        retryTimer.cancel();
+        retryTimer = TimerHandle.NONE;
     }
 
     public void close(String reason) {
@@ -115,15 +115,15 @@ public final class Link implements Connection.Owner {
     }
 
     private void dial() {
-        if (connecting || connection != null || retryTimer >= 0) {
+        if (connecting || connection != null || retryTimer != TimerHandle.NONE) {
             return;
         }
         long wait = backoffs.remainingMillis(address, System.nanoTime());
         if (wait == 0) {
             connect();
         } else {
-            retryTimer = vertx.setTimer(wait, timer -> {
-                retryTimer = -1;
+            retryTimer = VertxTimers.setTimer(vertx, wait, () -> {
+                retryTimer = TimerHandle.NONE;
                 connect();
             });
         }

@@ -2,6 +2,8 @@
 package io.gossip.messaging.outgoing;
 
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -23,17 +25,17 @@ public final class PendingReplies {
         private final Set<PeerId> unreachable = new HashSet<>();
         private final Map<PeerId, Buffer> replies = new HashMap<>();
         private final Promise<Map<PeerId, Buffer>> outcome = Promise.promise();
-        private final long timer;
+        private final TimerHandle timer;
 
         Pending(long sequence, Set<PeerId> asked, Duration timeout) {
             this.sequence = sequence;
             this.missing = new HashSet<>(asked);
-            timer = vertx.setTimer(Math.max(1, timeout.toMillis()), late -> finish());
+            timer = VertxTimers.setTimer(vertx, timeout.toMillis(), this::finish);
         }
 
         void settle() {
             if (unreachable.containsAll(missing)) {
-                vertx.cancelTimer(timer);
+                timer.cancel();
                 finish();
             }
         }
@@ -78,7 +80,7 @@ public final class PendingReplies {
     /** Nothing is waited for any longer. */
     public void close() {
         Set.copyOf(bySequence.values()).forEach(pending -> {
-            vertx.cancelTimer(pending.timer);
+            pending.timer.cancel();
             pending.finish();
         });
     }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event-loop context on which one node lives. Only this class and the UDP socket touch {@code
+ * The event-loop context on which one node lives. Only this package and the UDP socket touch {@code
  * io.vertx.core.internal}, which is no stable API.
  *
  * <p>Why a context of its own: {@code Vertx.close()} closes every socket made on its contexts before anyone can say
@@ -101,8 +101,8 @@ public final class NodeContext implements Timers {
     }
 
     @Override
-    public long setTimer(long delayMillis, Runnable task) {
-        return context.setTimer(Math.max(1, delayMillis), timer -> task.run());
+    public TimerHandle setTimer(long delayMillis, Runnable task) {
+        return VertxTimers.setTimer(context, delayMillis, task);
     }
 
     /** Runs a task at a time of {@link System#nanoTime}; those of one moment wake the event loop once, which timers in milliseconds do not. */
@@ -110,11 +110,6 @@ public final class NodeContext implements Timers {
         return context.nettyEventLoop()
                 .schedule(
                         () -> context.emit(ignored -> task.run()), dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-    }
-
-    @Override
-    public void cancelTimer(long timer) {
-        vertx.cancelTimer(timer);
     }
 
     private static <T extends @Nullable Object> void settle(Callable<Future<T>> task, Completable<T> promise) {

@@ -7,7 +7,7 @@ import java.util.Set;
 /** Timers that can be cancelled all at once. Confined. */
 public final class PendingTimers {
     private final Timers timers;
-    private final Set<Long> pending = new HashSet<>();
+    private final Set<TimerHandle> pending = new HashSet<>();
 
     public PendingTimers(Timers timers) {
         this.timers = timers;
@@ -15,7 +15,7 @@ public final class PendingTimers {
 
     /** Runs the task once, later, on the context. */
     public void set(long delayMillis, Runnable task) {
-        long[] timer = new long[1];
+        TimerHandle[] timer = {TimerHandle.NONE};
         timer[0] = timers.setTimer(delayMillis, () -> {
             pending.remove(timer[0]);
             task.run();
@@ -24,7 +24,7 @@ public final class PendingTimers {
     }
 
     public void cancelAll() {
-        pending.forEach(timers::cancelTimer);
+        pending.forEach(TimerHandle::cancel);
         pending.clear();
     }
 }

@@ -3,8 +3,6 @@ package io.gossip.transport.context;
 
 /** Timers of one context. Confined to it. */
 public interface Timers {
-    /** Runs the task once, later, on the context; {@return a number to cancel it by} */
-    long setTimer(long delayMillis, Runnable task);
-
-    void cancelTimer(long timer);
+    /** Runs the task once, later, on the context; {@return the handle that cancels it} */
+    TimerHandle setTimer(long delayMillis, Runnable task);
 }

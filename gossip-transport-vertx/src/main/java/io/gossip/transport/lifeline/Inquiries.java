@@ -3,6 +3,7 @@ package io.gossip.transport.lifeline;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.context.TimerHandle;
 import io.gossip.transport.context.Timers;
 import java.util.HashMap;
 import java.util.List;
@@ -105,7 +106,7 @@ final class Inquiries {
         private int tries;
         private long connectNanos;
         private @Nullable Connection connection;
-        private long timer;
+        private TimerHandle timer = TimerHandle.NONE;
 
         Inquiry(NodeIdentity member, boolean witnessed) {
             this.member = member;
@@ -140,7 +141,7 @@ final class Inquiries {
         @Override
         public void ended(Connection.End how) {
             connection = null;
-            timers.cancelTimer(timer);
+            timer.cancel();
             switch (how) {
                 case REFUSED -> {
                     long refusedMillis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - connectNanos);
@@ -190,7 +191,7 @@ final class Inquiries {
         }
 
         private void release() {
-            timers.cancelTimer(timer);
+            timer.cancel();
             if (connection != null) {
                 connection.close();
                 connection = null;

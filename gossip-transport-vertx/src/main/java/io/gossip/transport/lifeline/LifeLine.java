@@ -6,6 +6,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.context.Backoff;
+import io.gossip.transport.context.TimerHandle;
 import io.gossip.transport.context.Timers;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -149,7 +150,7 @@ public final class LifeLine {
         private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS);
         private boolean isRefusalSuspicious;
         private @Nullable Connection connection;
-        private long timer;
+        private TimerHandle timer = TimerHandle.NONE;
 
         Line(NodeIdentity neighbour, boolean isRefusalSuspicious) {
             this.neighbour = neighbour;
@@ -185,7 +186,7 @@ public final class LifeLine {
         }
 
         void stop(boolean hasLeft) {
-            timers.cancelTimer(timer);
+            timer.cancel();
             end(connection, hasLeft);
         }
     }
@@ -202,7 +203,7 @@ public final class LifeLine {
     private final class Guest implements Connection.Owner {
         final Connection connection;
         private @Nullable NodeIdentity other;
-        private long timer;
+        private TimerHandle timer = TimerHandle.NONE;
 
         Guest(Connection connection) {
             this.connection = connection;
@@ -226,7 +227,7 @@ public final class LifeLine {
 
         @Override
         public void ended(Connection.End how) {
-            timers.cancelTimer(timer);
+            timer.cancel();
             guests.remove(this);
             if (how == Connection.End.CLOSED && other != null) {
                 inquire(other, true);
@@ -234,7 +235,7 @@ public final class LifeLine {
         }
 
         void stop(boolean hasLeft) {
-            timers.cancelTimer(timer);
+            timer.cancel();
             end(connection, hasLeft);
         }
     }

@@ -2,6 +2,7 @@
 package io.gossip.transport.memory;
 
 import io.gossip.transport.context.NodeContext;
+import io.gossip.transport.context.TimerHandle;
 import io.gossip.transport.log.Failures;
 import io.gossip.transport.log.LimitedLog;
 import io.gossip.transport.store.MemberMemory;
@@ -178,13 +179,13 @@ public final class StoreWriter {
         next = context.promise();
         underWay = done.future();
         long startNanos = System.nanoTime();
-        long watch = context.setTimer(patience.batchMillis(), () -> overdue(startNanos));
+        TimerHandle watch = context.setTimer(patience.batchMillis(), () -> overdue(startNanos));
         Future<Void> append = context.callBlocking(() -> {
             store.append(batch);
             return null;
         });
         append.onComplete(answer -> {
-            context.cancelTimer(watch);
+            watch.cancel();
             underWay = null;
             bytesUnderWay = 0;
             answered(answer.cause());

@@ -6,6 +6,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
+import io.gossip.transport.context.TimerHandle;
 import io.gossip.transport.context.Timers;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,14 +122,10 @@ final class Stage implements Connection.Network, Timers, LifeLine.Node {
     public void close() {}
 
     @Override
-    public long setTimer(long delayMillis, Runnable task) {
-        timers.put(++lastTimer, new Due(nowMillis + delayMillis, task));
-        return lastTimer;
-    }
-
-    @Override
-    public void cancelTimer(long timer) {
-        timers.remove(timer);
+    public TimerHandle setTimer(long delayMillis, Runnable task) {
+        long id = ++lastTimer;
+        timers.put(id, new Due(nowMillis + delayMillis, task));
+        return () -> timers.remove(id);
     }
 
     @Override

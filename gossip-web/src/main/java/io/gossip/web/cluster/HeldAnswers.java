@@ -3,6 +3,8 @@ package io.gossip.web.cluster;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
 import io.gossip.web.request.ProblemException;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
@@ -49,7 +51,7 @@ public final class HeldAnswers implements ClusterFollower {
         }
         Held one = new Held(isStill, goOn);
         held.add(one);
-        one.timer = vertx.setTimer(millis, timer -> {
+        one.timer = VertxTimers.setTimer(vertx, millis, () -> {
             one.isOver = true;
             one.look();
         });
@@ -89,7 +91,7 @@ public final class HeldAnswers implements ClusterFollower {
     private final class Held {
         private final BooleanSupplier isStill;
         private final Runnable goOn;
-        private long timer;
+        private TimerHandle timer = TimerHandle.NONE;
         private boolean isOver;
 
         Held(BooleanSupplier isStill, Runnable goOn) {
@@ -104,7 +106,7 @@ public final class HeldAnswers implements ClusterFollower {
         }
 
         boolean forget() {
-            vertx.cancelTimer(timer);
+            timer.cancel();
             return held.remove(this);
         }
     }

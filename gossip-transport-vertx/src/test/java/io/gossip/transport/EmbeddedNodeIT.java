@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Vertx;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A node shares Vert.x and the JVM with an application, and leaves the application's part of them alone. */
+class EmbeddedNodeIT {
+    private final Vertx application = Vertx.vertx();
+    private final Vertx elsewhere = Vertx.vertx();
+
+    @AfterEach
+    void close() {
+        Waiting.get(application.close());
+        Waiting.get(elsewhere.close());
+    }
+
+    @Test
+    void keepsTheFirstTimerOfTheApplicationWhenMembersJoinAndLeave() {
+        long timer = application.setPeriodic(TimeUnit.HOURS.toMillis(1), id -> {});
+        assertThat(timer).as("the id that an unassigned field holds").isZero();
+        GossipNode node = Waiting.get(GossipNode.start(application, options()));
+        GossipNode neighbour = Waiting.get(GossipNode.start(
+                elsewhere, options().addSeedNode(node.listenAddress().toString())));
+        awaitLiveMembers(node, 2);
+
+        Waiting.get(neighbour.close());
+        awaitLiveMembers(node, 1);
+        Waiting.get(node.close());
+
+        assertThat(application.cancelTimer(timer)).as("the timer still exists").isTrue();
+    }
+
+    private static GossipNodeOptions options() {
+        return new GossipNodeOptions().setListenAddress("127.0.0.1:0");
+    }
+
+    private void awaitLiveMembers(GossipNode node, int count) {
+        Waiting.until(elsewhere, () -> node.liveNodes().map(live -> live.size() == count));
+    }
+}
