@@ -1,50 +1,45 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.transport.bus.SharedObjects;
-import io.gossip.transport.bus.TextMap;
+import io.gossip.transport.bus.EncodedMap;
+import io.gossip.transport.bus.ValueFormat;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One shared map: the last writer wins. What would have to compare before it sets is refused. */
-final class SharedMap<K, V> extends TextMap<K, V> {
+final class SharedMap<K, V> extends EncodedMap<K, V, String> {
     private final String name;
     private final BusNode node;
 
     SharedMap(String name, BusNode node) {
+        super(ValueFormat.TEXT);
         this.name = name;
         this.node = node;
     }
 
     @Override
-    public Future<@Nullable V> get(K key) {
+    protected Future<@Nullable String> getEncoded(String key) {
         String full = fullKey(key);
         return node.read(maps -> maps.latest(full)).map(this::value);
     }
 
     @Override
-    public Future<Void> put(K key, V value) {
-        return write(key, text(value), Long.MAX_VALUE).mapEmpty();
-    }
-
-    @Override
-    public Future<Void> put(K key, V value, long ttlMillis) {
+    protected Future<Void> putEncoded(String key, String value, long ttlMillis) {
         long nowMillis = System.currentTimeMillis();
-        long expiresAtMillis = nowMillis + Math.min(ttlMillis, Long.MAX_VALUE - nowMillis);
-        return expiring(
-                ttlMillis, () -> write(key, text(value), expiresAtMillis).mapEmpty());
+        long expiresAtMillis =
+                ttlMillis == NO_EXPIRY ? Long.MAX_VALUE : nowMillis + Math.min(ttlMillis, Long.MAX_VALUE - nowMillis);
+        return write(key, value, expiresAtMillis).mapEmpty();
     }
 
     @Override
-    public Future<@Nullable V> remove(K key) {
+    protected Future<@Nullable String> removeEncoded(String key) {
         return write(key, null, Long.MAX_VALUE).map(this::value);
     }
 
     // What held before is not read here: a value of a class that is gone must not fail the write that replaces it.
-    private Future<@Nullable SharedEntry> write(K key, @Nullable String value, long expiresAtMillis) {
+    private Future<@Nullable SharedEntry> write(String key, @Nullable String value, long expiresAtMillis) {
         String full = fullKey(key);
         return node.write(
                 full,
@@ -67,11 +62,11 @@ final class SharedMap<K, V> extends TextMap<K, V> {
 
     @Override
     public Future<Integer> size() {
-        return texts().map(Map::size);
+        return encodedEntries().map(Map::size);
     }
 
     @Override
-    protected Future<Map<String, String>> texts() {
+    protected Future<Map<String, String>> encodedEntries() {
         return node.read(maps -> maps.visible(name, System.currentTimeMillis()));
     }
 
@@ -110,13 +105,11 @@ final class SharedMap<K, V> extends TextMap<K, V> {
         return Refusals.comparing("replaceIfPresent");
     }
 
-    private @Nullable V value(@Nullable SharedEntry entry) {
-        return entry == null || !entry.isVisible(System.currentTimeMillis())
-                ? null
-                : SharedObjects.read(Objects.requireNonNull(entry.value()));
+    private @Nullable String value(@Nullable SharedEntry entry) {
+        return entry == null || !entry.isVisible(System.currentTimeMillis()) ? null : entry.value();
     }
 
-    private String fullKey(K key) {
-        return SharedMaps.key(name, text(key));
+    private String fullKey(String key) {
+        return SharedMaps.key(name, key);
     }
 }

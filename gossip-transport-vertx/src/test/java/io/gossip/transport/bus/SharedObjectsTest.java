@@ -33,7 +33,8 @@ class SharedObjectsTest {
     void readsBackWhatItWrote(Object object) {
         String text = SharedObjects.write(object);
 
-        assertThat(SharedObjects.<Object>read(text)).isEqualTo(object);
+        assertThat(SharedObjects.<Object>read(text, SharedObjects.callerClassLoader()))
+                .isEqualTo(object);
         assertThat(SharedObjects.write(object)).isEqualTo(text);
     }
 
