@@ -8,15 +8,12 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.bus.BusKeys;
+import io.gossip.transport.context.DedicatedLoop;
 import io.gossip.transport.context.TimerHandle;
 import io.gossip.transport.context.VertxTimers;
 import io.vertx.core.Closeable;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.CloseFuture;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.lang.System.Logger;
@@ -50,6 +47,7 @@ final class BusNode {
     private static final long DRAIN_MILLIS = 20;
 
     private final Vertx vertx;
+    private final DedicatedLoop loop;
     private final GossipNode node;
     private final BusMembers members;
     private final SharedMaps maps;
@@ -61,7 +59,8 @@ final class BusNode {
     /** In a field, since Vert.x holds its hooks weakly. */
     private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
 
-    private BusNode(Vertx vertx, GossipNode node, BusMembers members) {
+    private BusNode(Vertx vertx, DedicatedLoop loop, GossipNode node, BusMembers members) {
+        this.loop = loop;
         this.vertx = vertx;
         this.node = node;
         this.members = members;
@@ -80,10 +79,17 @@ final class BusNode {
      * @return the running node, when it follows all changes
      */
     static Future<BusNode> start(Vertx vertx, GossipNodeOptions options, Consumer<BusMembers> begun) {
-        return onItsOwn(vertx, () -> GossipNode.start(vertx, options)).compose(node -> {
+        DedicatedLoop loop = new DedicatedLoop(vertx);
+        return loop.start(() -> startOn(loop, vertx, options, begun));
+    }
+
+    // Called on the loop, so the observer is called within each step of the node.
+    private static Future<BusNode> startOn(
+            DedicatedLoop loop, Vertx vertx, GossipNodeOptions options, Consumer<BusMembers> begun) {
+        return GossipNode.start(vertx, options).compose(node -> {
             BusMembers members = new BusMembers(node.self());
             begun.accept(members);
-            BusNode bus = new BusNode(vertx, node, members);
+            BusNode bus = new BusNode(vertx, loop, node, members);
             ((VertxInternal) vertx).closeFuture().add(bus.closeHook);
             return node.observe(
                             first -> {
@@ -93,19 +99,6 @@ final class BusNode {
                             bus::changed)
                     .map(bus);
         });
-    }
-
-    // A node ends with the context that starts it, and Vert.x ends all of its own before the verticles: their last
-    // messages would find nobody. This context nobody ends; the cluster manager leaves when all else is done.
-    private static Future<GossipNode> onItsOwn(Vertx vertx, Supplier<Future<GossipNode>> start) {
-        ContextInternal context = ((VertxInternal) vertx)
-                .contextBuilder()
-                .withThreadingModel(ThreadingModel.EVENT_LOOP)
-                .withCloseFuture(new CloseFuture())
-                .build();
-        Promise<GossipNode> started = context.promise();
-        context.runOnContext(now -> start.get().onComplete(started));
-        return started.future();
     }
 
     GossipNode node() {
@@ -233,9 +226,9 @@ final class BusNode {
                 : say(BusKeys.CLOSING, "").compose(known -> vertx.timer(DRAIN_MILLIS)));
     }
 
-    /** Says goodbye, and stops the node when the others know. */
+    /** Leaves gracefully, stops the node when the others know, and then ends its event loop. */
     Future<Void> leave() {
         sweeper.cancel();
-        return node.close();
+        return node.close().eventually(loop::close);
     }
 }

@@ -40,7 +40,9 @@ import org.jspecify.annotations.Nullable;
  * is there with the module {@code gossip-consistent} and {@link GossipNodeOptions#setExpectedMembers}: locks, counters, and maps that
  * compare before they set. Else it fails with a sentence that says so. High availability ({@code setHAEnabled}) is not offered.
  *
- * <p><b>Threads:</b> thread-safe, as {@link ClusterManager} asks for.
+ * <p><b>Threads:</b> thread-safe, as {@link ClusterManager} asks for. The node has an event loop of its own, so a blocked verticle does not
+ * stop its heartbeats or cost it its locks. Futures complete on the caller's context, or on a shared one if the caller has none. A
+ * {@link NodeListener} runs on the context that set it, or on a worker thread if it was set without one.
  */
 public class GossipClusterManager implements ClusterManager {
     private static final Logger LOG = System.getLogger(GossipClusterManager.class.getName());
@@ -50,13 +52,12 @@ public class GossipClusterManager implements ClusterManager {
     private static final String WEB_SESSIONS = "vertx-web.sessions";
 
     private final Supplier<GossipNodeOptions> options;
+    private final ListenerDispatcher listeners = new ListenerDispatcher();
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable BusMembers members;
     private volatile @Nullable BusNode bus;
     private volatile @Nullable BusSecurity security;
     private volatile @Nullable NodeInfo info;
-    private volatile @Nullable RegistrationListener registrationListener;
-    private volatile @Nullable NodeListener nodeListener;
     private volatile @Nullable AgreedData agreed;
     private volatile Set<String> eventualMaps = Set.of(WEB_SESSIONS);
 
@@ -103,7 +104,8 @@ public class GossipClusterManager implements ClusterManager {
 
     /**
      * The gossip node behind the cluster, for whoever wants to use it as well, such as {@code new GossipVerticle(options,
-     * manager.node())}: one process is one member. It is ended with the Vert.x that it clusters.
+     * manager.node())}: one process is one member. It is ended with the Vert.x that it clusters. Its handlers run on the context
+     * that set them. A function passed to {@link GossipNode#withState} runs on the node's own event loop and must not block.
      *
      * @return the node; null before the cluster was joined and after it was left
      */
@@ -115,6 +117,7 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public void init(Vertx vertx) {
         this.vertx = vertx;
+        listeners.init(vertx);
     }
 
     @Override
@@ -122,8 +125,8 @@ public class GossipClusterManager implements ClusterManager {
         Vertx owner = Objects.requireNonNull(vertx, "init first");
         owner.executeBlocking(options::get) // which may read a file
                 .compose(own -> BusNode.start(owner, own, book -> {
-                    book.registrationListener(registrationListener);
-                    book.nodeListener(nodeListener);
+                    book.registrationListener(listeners);
+                    book.nodeListener(listeners);
                     members = book;
                 }))
                 .compose(joined -> {
@@ -131,6 +134,7 @@ public class GossipClusterManager implements ClusterManager {
                     security = BusSecurity.of(owner, joined.node());
                     return joined.announce().compose(said -> joined.meet()).compose(met -> agree(joined.node()));
                 })
+                .recover(failure -> Future.<Void>future(this::leave).transform(left -> Future.failedFuture(failure)))
                 .onComplete(promise);
     }
 
@@ -160,6 +164,7 @@ public class GossipClusterManager implements ClusterManager {
         agreed = null;
         (data == null ? Future.<Void>succeededFuture() : data.leave())
                 .eventually(() -> left == null ? Future.succeededFuture() : left.leave())
+                .andThen(done -> listeners.release())
                 .onComplete(promise);
     }
 
@@ -181,20 +186,12 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void nodeListener(NodeListener listener) {
-        nodeListener = listener;
-        BusMembers book = members;
-        if (book != null) {
-            book.nodeListener(listener);
-        }
+        listeners.nodeListener(listener);
     }
 
     @Override
     public void registrationListener(RegistrationListener listener) {
-        registrationListener = listener;
-        BusMembers book = members;
-        if (book != null) {
-            book.registrationListener(listener);
-        }
+        listeners.registrationListener(listener);
     }
 
     @Override
@@ -218,7 +215,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void addRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
-        whileJoined(running -> running.register(address, registration, true), promise);
+        whileJoined(running -> afterUpdates(running, running.register(address, registration, true)), promise);
     }
 
     @Override
@@ -227,13 +224,18 @@ public class GossipClusterManager implements ClusterManager {
         if (running == null) {
             promise.succeed(); // all have gone with the member
         } else {
-            running.register(address, registration, false).onComplete(promise);
+            afterUpdates(running, running.register(address, registration, false))
+                    .onComplete(promise);
         }
     }
 
     @Override
     public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
-        whileJoined(running -> running.onContext(() -> book().registrations(address)), promise);
+        whileJoined(running -> afterUpdates(running, running.onContext(() -> book().registrations(address))), promise);
+    }
+
+    private <T> Future<T> afterUpdates(BusNode running, Future<T> result) {
+        return listeners.afterUpdates(result, running.node().callbacks().promise());
     }
 
     @Override

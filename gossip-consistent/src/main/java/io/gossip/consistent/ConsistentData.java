@@ -7,6 +7,7 @@ import io.gossip.consistent.state.Answer;
 import io.gossip.consistent.state.Command;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.context.Callbacks;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.Future;
@@ -60,8 +61,10 @@ public final class ConsistentData implements GroupPart {
     private final NodeEnvironment environment;
     private final ContextInternal context;
     private final GroupMember member;
+    private final Callbacks callbacks;
 
-    private ConsistentData(NodeEnvironment environment) {
+    private ConsistentData(NodeEnvironment environment, Callbacks callbacks) {
+        this.callbacks = callbacks;
         this.environment = environment;
         this.context = environment.context();
         this.member = environment.member();
@@ -86,11 +89,12 @@ public final class ConsistentData implements GroupPart {
         Promise<ConsistentData> begun = Promise.promise();
         Future<ConsistentData> former = JOINED.putIfAbsent(node, begun.future());
         if (former == null) {
-            begin(node, expected).onComplete(begun);
+            // Called from the node's context, so that its handlers run there even if that is a dedicated event loop.
+            node.withState(access -> begin(node, expected).onComplete(begun)).onFailure(begun::tryFail);
             begun.future().onFailure(failure -> JOINED.remove(node));
             node.termination().onComplete(ended -> JOINED.remove(node));
         }
-        Promise<ConsistentData> answer = promise();
+        Promise<ConsistentData> answer = node.callbacks().promise();
         (former == null ? begun.future() : former).onComplete(answer);
         return answer.future();
     }
@@ -102,7 +106,7 @@ public final class ConsistentData implements GroupPart {
             node.termination()
                     .onComplete(ended ->
                             joined.context().runOnContext(now -> joined.member().stop()));
-            ConsistentData data = new ConsistentData(joined);
+            ConsistentData data = new ConsistentData(joined, node.callbacks());
             node.takePart(data);
             return data;
         });
@@ -131,7 +135,8 @@ public final class ConsistentData implements GroupPart {
     public Future<GossipLock> lock(String name, Duration patience) {
         String lock = wellFormed(name);
         long patienceMillis = (patience.compareTo(LONGEST) < 0 ? patience : LONGEST).toMillis();
-        return onContext(() -> member.acquire(lock, patienceMillis)).map(held -> new GroupLock(context, held));
+        return onContext(() -> member.acquire(lock, patienceMillis))
+                .map(held -> new GroupLock(context, callbacks, held));
     }
 
     @Override
@@ -156,14 +161,9 @@ public final class ConsistentData implements GroupPart {
                 : onContext(() -> member.call(command)).map(reader);
     }
 
-    private static <T> Promise<T> promise() {
-        ContextInternal caller = ContextInternal.current();
-        return caller == null ? Promise.promise() : caller.promise();
-    }
-
     @SuppressWarnings("FutureReturnValueIgnored") // the promise has it
     private <T> Future<T> onContext(Supplier<CompletableFuture<T>> task) {
-        Promise<T> promise = promise();
+        Promise<T> promise = callbacks.promise();
         try {
             // A task that throws fails as one that answers so.
             context.runOnContext(now -> CompletableFuture.completedFuture(task)
@@ -176,7 +176,7 @@ public final class ConsistentData implements GroupPart {
                         }
                     }));
         } catch (RejectedExecutionException closed) {
-            promise.fail(new IllegalStateException("Vert.x is closed", closed));
+            return Future.failedFuture(new IllegalStateException("Vert.x is closed", closed));
         }
         return promise.future();
     }

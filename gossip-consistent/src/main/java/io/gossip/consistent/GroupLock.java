@@ -2,12 +2,13 @@
 package io.gossip.consistent;
 
 import io.gossip.consistent.group.HeldLock;
+import io.gossip.transport.context.Callbacks;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.RejectedExecutionException;
 
 /** A lock, released on the context of the node. */
-record GroupLock(ContextInternal context, HeldLock held) implements GossipLock {
+record GroupLock(ContextInternal context, Callbacks callbacks, HeldLock held) implements GossipLock {
     @Override
     public long token() {
         return held.token();
@@ -26,7 +27,7 @@ record GroupLock(ContextInternal context, HeldLock held) implements GossipLock {
     public Future<Void> lost() {
         ContextInternal caller = ContextInternal.current();
         return caller == null
-                ? Future.fromCompletionStage(held.lost())
+                ? callbacks.relay(Future.fromCompletionStage(held.lost()))
                 : Future.fromCompletionStage(held.lost(), caller);
     }
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.local.LocalDelivery;
 import io.gossip.eventbus.local.LocalMember;
@@ -13,6 +15,7 @@ import io.gossip.eventbus.service.JsonRequests;
 import io.gossip.eventbus.service.NodeService;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.Reconfiguration;
+import io.gossip.transport.Subscription;
 import io.gossip.transport.Transport;
 import io.gossip.transport.UdpTransport;
 import io.gossip.transport.store.MemberStore;
@@ -20,6 +23,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -28,9 +32,11 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -264,7 +270,12 @@ public class GossipVerticle extends VerticleBase {
         node.termination().onComplete(ended -> member.leave()); // whoever ends it
         member.protect(node.connectionSecurity());
         member.serve(service);
-        Publisher publisher = new Publisher(node.clusterId(), told(member, addresses, options.isJsonPublications()));
+        // Publishing runs the application's interceptors, which must stay off the event loop of a cluster manager's
+        // node.
+        Executor publishing = node.callbacks().executor();
+        member.notifyOn(publishing);
+        Publisher publisher =
+                new Publisher(node.clusterId(), told(member, addresses, publishing, options.isJsonPublications()));
         return consumer.completion()
                 .compose(registered -> node.configure(host.noted(Optional.empty()), access -> {
                     if (givenNode != null) {
@@ -275,7 +286,8 @@ public class GossipVerticle extends VerticleBase {
                     host.configured(access, options.getService());
                     return true;
                 }))
-                .compose(told -> node.observe(
+                .compose(told -> observeOnNode(
+                        node,
                         snapshot -> {
                             publisher.announce(snapshot);
                             Instant now = Instant.now();
@@ -292,11 +304,18 @@ public class GossipVerticle extends VerticleBase {
                 .onSuccess(measured -> running = serving);
     }
 
+    /** The service reads the picture together with the state, so the picture changes within the node's step. */
+    private static Future<Subscription> observeOnNode(
+            GossipNode node, Handler<ClusterSnapshot> first, Handler<List<ClusterEvent>> changes) {
+        return node.withState(access -> node.observe(first, changes)).compose(observing -> observing);
+    }
+
     /** Who hears of each publication, in this order: whoever hears a record may look for the picture. */
-    private Consumer<ClusterPublication> told(LocalMember member, GossipAddresses addresses, boolean inJson) {
+    private Consumer<ClusterPublication> told(
+            LocalMember member, GossipAddresses addresses, Executor publishing, boolean inJson) {
         Consumer<ClusterPublication> all = member::changed;
-        all = all.andThen(publication ->
-                vertx.eventBus().publish(address(addresses, publication), publication, LocalDelivery.once()));
+        all = all.andThen(publication -> publishing.execute(
+                () -> vertx.eventBus().publish(address(addresses, publication), publication, LocalDelivery.once())));
         return inJson ? all.andThen(new JsonPublications(vertx, addresses)) : all;
     }
 

@@ -12,6 +12,8 @@ import io.gossip.core.event.PrefixListeners;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeSnapshot;
+import io.gossip.transport.context.Callbacks;
+import io.gossip.transport.context.EventDelivery;
 import io.gossip.transport.context.NodeCalls;
 import io.gossip.transport.context.NodeContext;
 import io.gossip.transport.group.GroupPart;
@@ -24,6 +26,7 @@ import io.gossip.transport.store.StoreHealth;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Collections;
@@ -33,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,10 @@ import org.jspecify.annotations.Nullable;
  * One running member: an engine, its socket and its timer on one Vert.x event loop.
  *
  * <p>Handlers are called on the context of the node, one after another; an exception in one is logged and contained.
+ *
+ * <p>The node of a cluster manager is different, because its event loop is reserved for it. Its handlers run in order on the context
+ * that set them, and its futures complete on the caller's context. A caller without a context gets a shared one of Vert.x. Only the
+ * functions passed to {@link #withState} and {@link #configure}, and the liveness predicate, run on that loop.
  *
  * <p><b>Threads:</b> thread-safe; what touches the state is run on the context of the node.
  */
@@ -178,7 +186,8 @@ public final class GossipNode {
     }
 
     /**
-     * Runs a function with the state, on the node's context.
+     * Runs a function with the state, on the node's context. That holds for the node of a cluster manager too: a function that blocks
+     * stops its heartbeats, and callbacks that the function registers also run on the node's event loop.
      *
      * @param function gets access for the time of the call; must not block
      * @param <T> what it returns
@@ -266,7 +275,7 @@ public final class GossipNode {
      * with all changes of one step, in order; null for nobody).
      */
     public GossipNode changeHandler(@Nullable Handler<List<ClusterEvent>> handler) {
-        loop.listeners().changeHandler(handler);
+        loop.listeners().changeHandler(callbacks().bind(handler));
         return this;
     }
 
@@ -279,6 +288,9 @@ public final class GossipNode {
      *     the subscription to hear no more
      */
     public Future<Subscription> observe(Handler<ClusterSnapshot> first, Handler<List<ClusterEvent>> changes) {
+        if (!callbacks().isDirect()) {
+            return observeOnCaller(first, changes);
+        }
         return context.call(() -> loop.withState(Map.of(), ClusterAccess::snapshot)
                 .map(snapshot -> {
                     first.handle(snapshot);
@@ -286,15 +298,47 @@ public final class GossipNode {
                 }));
     }
 
+    private Future<Subscription> observeOnCaller(Handler<ClusterSnapshot> first, Handler<List<ClusterEvent>> changes) {
+        EventDelivery delivery = new EventDelivery(callbacks());
+        Promise<Void> begun = Promise.promise();
+        Handler<ClusterSnapshot> begin = snapshot -> delivery.execute(() -> {
+            try {
+                first.handle(snapshot);
+            } catch (Throwable failure) {
+                delivery.end();
+                begun.fail(failure);
+                return;
+            }
+            begun.complete();
+        });
+        return context.call(() -> observe(begin, events -> delivery.execute(() -> changes.handle(events))))
+                .compose(observing -> begun.future()
+                        .onFailure(failure -> observing.cancel())
+                        .<Subscription>map(done -> () -> {
+                            delivery.end();
+                            return observing.cancel();
+                        }));
+    }
+
     /**
      * Subscribes to keys that are set by any member, this one included.
      *
      * @param prefix what the keys start with; empty for all keys
-     * @param listener called on the node's context, after the change, with the key behind the prefix
+     * @param listener called like the other handlers, after the change, with the key behind the prefix
      * @return completes when the listener will hear of every later change; cancel the subscription to hear no more
      */
     public Future<Subscription> subscribe(String prefix, PrefixListeners.KeyListener listener) {
-        return context.call(() -> Future.succeededFuture(until(loop.listeners().subscribe(prefix, listener)::close)));
+        EventDelivery delivery = new EventDelivery(callbacks());
+        return context.call(() -> {
+            PrefixListeners.Registration registration = loop.listeners()
+                    .subscribe(
+                            prefix,
+                            (key, value, owner) -> delivery.execute(() -> listener.onChange(key, value, owner)));
+            return Future.succeededFuture(until(() -> {
+                registration.close();
+                delivery.end();
+            }));
+        });
     }
 
     private Subscription until(Runnable end) {
@@ -303,7 +347,8 @@ public final class GossipNode {
 
     /** Sets who is told that this node is far behind and may want to catch up by other means (null for nobody). */
     public GossipNode catchUpHandler(@Nullable Runnable handler) {
-        loop.listeners().catchUpHandler(handler);
+        Executor caller = callbacks().executor();
+        loop.listeners().catchUpHandler(handler == null ? null : () -> caller.execute(handler));
         return this;
     }
 
@@ -312,7 +357,7 @@ public final class GossipNode {
      * the states of all live nodes, in identity order; null for nobody).
      */
     public GossipNode liveNodesHandler(@Nullable Handler<List<NodeSnapshot>> handler) {
-        loop.listeners().liveNodesHandler(handler);
+        loop.listeners().liveNodesHandler(callbacks().bind(handler));
         if (handler != null) {
             context.run(() -> loop.handle(new Input.LiveNodesWatched()));
         }
@@ -321,18 +366,23 @@ public final class GossipNode {
 
     /** Sets who is told what an operator should know (null for nobody); it is logged in any case. */
     public GossipNode noticeHandler(@Nullable Handler<Effect.Notice> handler) {
-        loop.listeners().noticeHandler(handler);
+        loop.listeners().noticeHandler(callbacks().bind(handler));
         return this;
     }
 
     /**
      * Sets who is told how long each gossip round took: choosing peers, putting the datagrams together and handing them
-     * to the socket, judging who is alive, and what the handlers of the application did because of it (called on the
-     * node's context after each round; null for nobody).
+     * to the socket, judging who is alive, and what the handlers of the application did because of it (called
+     * after each round; null for nobody).
      */
     public GossipNode roundHandler(@Nullable Handler<Duration> handler) {
-        loop.listeners().roundHandler(handler);
+        loop.listeners().roundHandler(callbacks().bind(handler));
         return this;
+    }
+
+    /** For the modules of gossip: promises and executors that keep the caller's code off a dedicated event loop. */
+    public Callbacks callbacks() {
+        return context.callbacks();
     }
 
     /** For the modules of gossip: what protects TCP connections between members by the secrets of this node. */
@@ -411,7 +461,7 @@ public final class GossipNode {
 
     /** {@return completes when the node has stopped; fails with the reason after an abnormal end} */
     public Future<Void> termination() {
-        return loop.ended();
+        return callbacks().relay(loop.ended());
     }
 
     /** {@return how the socket is doing, now} */

@@ -9,8 +9,10 @@ import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -41,6 +43,7 @@ class ClusterManagerIT {
     private final Vertx outside = Vertx.vertx();
     private final WebClient client = WebClient.create(outside);
     private final List<Vertx> clustered = new ArrayList<>();
+    private final List<GossipClusterManager> managers = new ArrayList<>();
     private final List<String> seedNodes = new ArrayList<>();
 
     @AfterEach
@@ -69,6 +72,7 @@ class ClusterManagerIT {
         Vertx vertx =
                 WebFixture.await(Vertx.builder().withClusterManager(manager).buildClustered());
         clustered.add(vertx);
+        managers.add(manager);
         seedNodes.add(
                 Objects.requireNonNull(manager.node()).self().gossipAddress().toString());
         GossipServerOptions options = options(new GossipNodeOptions());
@@ -83,6 +87,30 @@ class ClusterManagerIT {
 
     private JsonObject get(GossipServer server, String uri) {
         return send(HttpMethod.GET, server, uri).bodyAsJsonObject();
+    }
+
+    @Test
+    void runsNoInterceptorOnTheEventLoopOfTheNode() {
+        startMember("a");
+        Vertx vertx = clustered.get(0);
+        GossipNode node = Objects.requireNonNull(managers.get(0).node());
+        Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+        Promise<Void> published = Promise.promise();
+        vertx.eventBus().addOutboundInterceptor(delivery -> {
+            threads.add(Thread.currentThread());
+            if (delivery.message().address().equals("gossip.keys")) {
+                published.tryComplete();
+            }
+            delivery.next();
+        });
+
+        Thread nodeThread = WebFixture.await(node.withState(access -> {
+            access.set("color", "red");
+            return Thread.currentThread();
+        }));
+
+        WebFixture.await(published.future());
+        assertThat(threads).doesNotContain(nodeThread);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ public final class LocalMember implements Shareable {
     private volatile @Nullable ClusterPicture picture;
     private volatile @Nullable GossipService service;
     private volatile ConnectionSecurity security = ConnectionSecurity.NONE;
+    private volatile Executor notifications = Runnable::run;
     private volatile boolean hasLeft;
 
     private LocalMember(Vertx vertx, GossipAddresses addresses) {
@@ -87,6 +89,11 @@ public final class LocalMember implements Shareable {
         return member == null ? ConnectionSecurity.NONE : member.security;
     }
 
+    /** Sets the executor that notifies readers of new pictures, in order; before the first picture is shown. */
+    public void notifyOn(Executor executor) {
+        notifications = executor;
+    }
+
     /** Has calls answered from now on. */
     public void serve(GossipService answers) {
         service = answers;
@@ -123,7 +130,8 @@ public final class LocalMember implements Shareable {
 
     private void tell(ClusterPicture next, @Nullable ClusterPublication publication) {
         picture = next;
-        vertx.eventBus().publish(address(addresses), new Shown(this, next, publication), LocalDelivery.once());
+        Shown shown = new Shown(this, next, publication);
+        notifications.execute(() -> vertx.eventBus().publish(address(addresses), shown, LocalDelivery.once()));
     }
 
     private static String address(GossipAddresses addresses) {

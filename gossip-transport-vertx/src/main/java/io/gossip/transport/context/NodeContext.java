@@ -30,12 +30,14 @@ public final class NodeContext implements Timers {
     private final VertxInternal vertx;
     private final ContextInternal context;
     private final CloseFuture parent;
+    private final Callbacks callbacks;
     private @Nullable Closeable hook;
 
-    private NodeContext(VertxInternal vertx, ContextInternal context, CloseFuture parent) {
+    private NodeContext(VertxInternal vertx, ContextInternal context, CloseFuture parent, Callbacks callbacks) {
         this.vertx = vertx;
         this.context = context;
         this.parent = parent;
+        this.callbacks = callbacks;
     }
 
     /** On the caller's event loop if the caller runs on one, else on the next one. */
@@ -50,7 +52,11 @@ public final class NodeContext implements Timers {
             builder.withEventLoop(caller.nettyEventLoop());
         }
         CloseFuture parent = caller != null && ofThisVertx ? caller.closeFuture() : owner.closeFuture();
-        return new NodeContext(owner, builder.build(), parent);
+        return new NodeContext(owner, builder.build(), parent, Callbacks.of(ofThisVertx ? caller : null));
+    }
+
+    public Callbacks callbacks() {
+        return callbacks;
     }
 
     public Vertx vertx() {
@@ -79,14 +85,13 @@ public final class NodeContext implements Timers {
         context.runOnContext(ignored -> task.run());
     }
 
-    /** Like {@link #run}; a future that fails when the event loop is gone. Completes on the context of the caller. */
+    /** Like {@link #run}; a future that fails when the event loop is gone. Completes where {@link Callbacks#promise} does. */
     public <T extends @Nullable Object> Future<T> call(Callable<Future<T>> task) {
-        ContextInternal caller = ContextInternal.current();
-        Promise<T> promise = caller == null ? Promise.promise() : caller.promise();
+        Promise<T> promise = callbacks.promise();
         try {
             run(() -> settle(task, promise));
         } catch (RejectedExecutionException e) {
-            promise.fail(new IllegalStateException("Vert.x is closed", e));
+            return Future.failedFuture(new IllegalStateException("Vert.x is closed", e));
         }
         return promise.future();
     }
