@@ -11,10 +11,13 @@ import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import io.gossip.transport.store.MemberStore;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +68,22 @@ class GivenNodeTest {
                 picture -> picture.member("b")
                         .filter(member -> member.value("news").isPresent())
                         .isPresent());
+    }
+
+    @Test
+    void metersDoNotReplaceTheRoundHandlerOfTheApplication() throws InterruptedException {
+        Semaphore rounds = new Semaphore(0);
+        node.roundHandler(duration -> rounds.release());
+
+        String deployment = deploy(new GossipVerticle(options(), node).meterRegistry(new SimpleMeterRegistry()));
+        rounds.drainPermits();
+        assertThat(rounds.tryAcquire(2, 60, TimeUnit.SECONDS))
+                .as("while deployed")
+                .isTrue();
+
+        Waiting.result(neighbourhood.vertx.undeploy(deployment));
+        rounds.drainPermits();
+        assertThat(rounds.tryAcquire(2, 60, TimeUnit.SECONDS)).as("afterwards").isTrue();
     }
 
     @Test

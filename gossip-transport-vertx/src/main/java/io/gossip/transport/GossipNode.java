@@ -385,6 +385,22 @@ public final class GossipNode {
         return context.callbacks();
     }
 
+    /**
+     * Adds an observer of the duration of each gossip round, without replacing the {@link #roundHandler}. May be called
+     * from any thread.
+     *
+     * @param observer called like the other handlers, after each round
+     * @return the subscription; cancel it to remove the observer
+     */
+    public Subscription observeRounds(Handler<Duration> observer) {
+        EventDelivery delivery = new EventDelivery(callbacks());
+        Runnable remove = loop.listeners().observeRounds(duration -> delivery.execute(() -> observer.handle(duration)));
+        return until(() -> {
+            remove.run();
+            delivery.end();
+        });
+    }
+
     /** For the modules of gossip: what protects TCP connections between members by the secrets of this node. */
     public ConnectionSecurity connectionSecurity() {
         return socket.security();

@@ -9,6 +9,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.wire.DecodeError;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.bus.GroupKey;
 import io.gossip.transport.context.TimerHandle;
@@ -50,6 +51,7 @@ public final class NodeMeters {
     private final GossipNode node;
     private final Tags tags;
     private final List<Meter> meters = new ArrayList<>();
+    private @Nullable Subscription roundDurations;
     private volatile Sample sample;
     private volatile long refusedOperations;
     private volatile boolean groupWorks;
@@ -124,7 +126,9 @@ public final class NodeMeters {
     }
 
     private void close() {
-        node.roundHandler(null);
+        if (roundDurations != null) {
+            roundDurations.cancel();
+        }
         meters.forEach(registry::remove);
         meters.clear();
     }
@@ -135,7 +139,7 @@ public final class NodeMeters {
                 .description("How long a gossip round kept the event loop")
                 .tags(tags)
                 .register(registry));
-        node.roundHandler(rounds::record);
+        roundDurations = node.observeRounds(rounds::record);
         traffic();
         for (DecodeError error : DecodeError.values()) {
             counter(

@@ -30,6 +30,7 @@ public final class Listeners {
     private final LimitedLog log;
     private final PrefixListeners prefixes;
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
+    private final List<Handler<Duration>> roundObservers = new CopyOnWriteArrayList<>();
     private volatile @Nullable Handler<List<ClusterEvent>> changeHandler;
     private volatile @Nullable Runnable catchUpHandler;
     private volatile @Nullable Handler<List<NodeSnapshot>> liveNodesHandler;
@@ -59,6 +60,12 @@ public final class Listeners {
 
     public void roundHandler(@Nullable Handler<Duration> handler) {
         roundHandler = handler;
+    }
+
+    /** Adds an observer of round durations; {@return the action that removes it} */
+    public Runnable observeRounds(Handler<Duration> observer) {
+        roundObservers.add(observer);
+        return () -> roundObservers.remove(observer);
     }
 
     /** {@return what ends it} */
@@ -99,6 +106,7 @@ public final class Listeners {
         if (handler != null) {
             tell("round handler", handler, Duration.ofNanos(nanos));
         }
+        roundObservers.forEach(observer -> tell("round observer", observer, Duration.ofNanos(nanos)));
     }
 
     private <E> void tell(String who, @Nullable Handler<E> handler, E event) {
