@@ -573,6 +573,26 @@
                 </excludes>
               </configuration>
             </execution>
+            <execution>
+              <id>library</id>
+              <phase>process-classes</phase>
+              <goals>
+                <goal>check</goal>
+              </goals>
+              <configuration>
+                <signaturesFiles>
+                  <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis/library.txt</signaturesFile>
+                </signaturesFiles>
+                <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
+                <failOnMissingClasses>false</failOnMissingClasses>
+                <!-- Programs own their process. -->
+                <excludes>
+                  <exclude>io/gossip/benchmarks/**</exclude>
+                  <exclude>io/gossip/cli/**</exclude>
+                  <exclude>io/gossip/examples/**</exclude>
+                </excludes>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
 

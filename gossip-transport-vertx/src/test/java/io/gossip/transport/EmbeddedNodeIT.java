@@ -4,6 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
+import java.security.Security;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,15 @@ class EmbeddedNodeIT {
         Waiting.get(node.close());
 
         assertThat(application.cancelTimer(timer)).as("the timer still exists").isTrue();
+    }
+
+    @Test
+    void keepsTheDnsCacheSettingsOfTheJvm() {
+        Waiting.get(GossipNode.start(application, options()));
+
+        // These are the JDK's defaults. Comparing with earlier values would miss a change by the node of another test.
+        assertThat(Security.getProperty("networkaddress.cache.ttl")).isNull();
+        assertThat(Security.getProperty("networkaddress.cache.negative.ttl")).isEqualTo("10");
     }
 
     private static GossipNodeOptions options() {

@@ -29,6 +29,7 @@ final class Foreground {
      * @throws RunException if they could not start; nothing runs any more then
      */
     static int run(Streams streams, Function<MemberProcess, Future<List<String>>> starter) {
+        NameCache.shorten();
         MemberProcess process = new MemberProcess();
         ShutdownHook hook = ShutdownHook.arm(() -> process.stop().toCompletionStage());
         try {

@@ -4,9 +4,7 @@ package io.gossip.transport.name;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.context.NodeContext;
 import io.vertx.core.Future;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -46,13 +44,7 @@ public interface HostResolver {
      * thread.
      */
     static HostResolver ofTheSystem(NodeContext context) {
-        NameCache.shorten();
-        return host -> context.callBlocking(() -> lookUp(host));
-    }
-
-    private static List<byte[]> lookUp(String host) throws UnknownHostException {
-        return Arrays.stream(InetAddress.getAllByName(host))
-                .map(InetAddress::getAddress)
-                .toList();
+        SystemResolver resolver = new SystemResolver(System.getProperty(SystemResolver.HOSTS_FILE));
+        return host -> context.callBlocking(() -> resolver.resolve(host, System.nanoTime()));
     }
 }

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.name;
+package io.gossip.cli.node;
 
 import java.security.Security;
 
 /**
- * The JVM keeps what it knows of a name: 30 s, and 10 s that there is no such name. A member that is alone looks its seed
- * nodes up after one second, then two, four and so on; it would get the old answer each time. So the JVM is told to keep names
- * for a second, unless somebody has told it anything else. That works until the JVM looks up its first name.
+ * Shortens the DNS cache of this process to one second, unless the operator has configured it. The JVM's defaults are 30 s
+ * for an answer and 10 s for a failure, during which a member would keep using addresses that are gone. The setting is
+ * JVM-wide, so only the program changes it, never the library. It has no effect after the JVM's first lookup.
  */
-public final class NameCache {
+final class NameCache {
     private static final String ANSWERS = "networkaddress.cache.ttl";
     private static final String FAILURES = "networkaddress.cache.negative.ttl";
     private static final String USUAL_FAILURES = "10"; // as the JDK's own file has it
@@ -16,7 +16,7 @@ public final class NameCache {
 
     private NameCache() {}
 
-    public static void shorten() {
+    static void shorten() {
         if (Security.getProperty(ANSWERS) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(ANSWERS, SECONDS);
         }

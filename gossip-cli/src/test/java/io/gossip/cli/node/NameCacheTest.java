@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.name;
+package io.gossip.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
