@@ -114,7 +114,8 @@ public final class ConsistentData implements GroupPart {
 
     /**
      * A map by its name. Keys and values are strings, numbers, buffers, or what is {@code ClusterSerializable} or {@code
-     * Serializable}; two are equal if they have the same bytes.
+     * Serializable}. Keys are compared by their serialized form. Values also match if they are {@linkplain Object#equals equal}.
+     * A time to live of 0 or below means no expiry.
      */
     public <K, V> AsyncMap<K, V> map(String name) {
         return new GroupMap<>(this, wellFormed(name));

@@ -9,6 +9,7 @@ import io.gossip.transport.bus.SharedObjects;
 import io.gossip.transport.bus.ValueFormat;
 import io.vertx.core.Future;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A linearizable map in the Raft group. Keys and values are replicated in the text form. */
@@ -98,7 +99,74 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
     }
 
     private Future<Boolean> compareAndSet(String key, V expected, @Nullable String value, long ttlMillis) {
-        String text = SharedObjects.writeForLookup(expected);
-        return data.ask(Command.put(Verb.PUT_IF_EQUAL, name, key, text, value, ttlMillis), Answer::isDone);
+        return new CompareAndSet(key, SharedObjects.writeForLookup(expected), value, ttlMillis).start();
+    }
+
+    /**
+     * One call of {@code replaceIfPresent} or {@code removeIfPresent}.
+     *
+     * <p>Voters compare serialized forms, which can differ between equal objects. A failed attempt returns the current form. If that
+     * deserializes to an equal object, the next attempt expects exactly that form. Failed attempts change nothing, so the call is
+     * linearized at its last attempt, which either wrote or saw a different value.
+     */
+    private final class CompareAndSet {
+        /** A further attempt is needed only if another writer has just stored an equal value in a different form. */
+        private static final int MAX_ATTEMPTS = 100;
+
+        private final ClassLoader loader = SharedObjects.callerClassLoader();
+        private final String key;
+        private final String expected;
+        private final @Nullable String value;
+        private final long ttlMillis;
+
+        CompareAndSet(String key, String expected, @Nullable String value, long ttlMillis) {
+            this.key = key;
+            this.expected = expected;
+            this.value = value;
+            this.ttlMillis = ttlMillis;
+        }
+
+        Future<Boolean> start() {
+            return attempt(expected, MAX_ATTEMPTS);
+        }
+
+        private Future<Boolean> attempt(String form, int attemptsLeft) {
+            if (attemptsLeft == 0) {
+                return Future.failedFuture(new IllegalStateException("Compare-and-set lost to concurrent writes "
+                        + MAX_ATTEMPTS + " times and changed nothing. Try again."));
+            }
+            Command command = Command.put(Verb.PUT_IF_EQUAL, name, key, form, value, ttlMillis);
+            return data.ask(command, answer -> answer).compose(answer -> {
+                String current = answer.text();
+                if (answer.isDone() || current == null) {
+                    return Future.succeededFuture(answer.isDone());
+                }
+                return isExpected(current)
+                        .compose(isEqual ->
+                                isEqual ? attempt(current, attemptsLeft - 1) : Future.succeededFuture(false));
+            });
+        }
+
+        private Future<Boolean> isExpected(String current) {
+            if (!SharedObjects.hasUnstableForm(current) || !SharedObjects.hasUnstableForm(expected)) {
+                return Future.succeededFuture(false);
+            }
+            if (current.equals(expected)) {
+                return Future.succeededFuture(true);
+            }
+            // The comparison uses a copy, because the caller may have changed its object since the call.
+            // An unreadable value equals nothing.
+            return decode(current, loader)
+                    .otherwiseEmpty()
+                    .compose(stored -> stored == null
+                            ? Future.succeededFuture(false)
+                            : decode(expected, loader).otherwiseEmpty().map(copy -> isEqual(stored, copy)));
+        }
+
+        // The second test is for classes without equals: it recognizes an unchanged result of get.
+        private boolean isEqual(V stored, @Nullable V copy) {
+            return Objects.deepEquals(copy, stored)
+                    || SharedObjects.writeForLookup(stored).equals(expected);
+        }
     }
 }
