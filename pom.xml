@@ -406,7 +406,6 @@
             <parameter>
               <onlyModified>true</onlyModified>
               <ignoreMissingClasses>true</ignoreMissingClasses>
-              <ignoreMissingOldVersion>true</ignoreMissingOldVersion> <!-- a module that is new -->
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
             </parameter>
@@ -768,11 +767,12 @@
     <!--
       `mvn -Papi-check verify -DskipTests` compares the API of each library module with that of the last release, which
       `.ci/baseline` builds, and fails where code that was written for it would no longer compile or link.
+      `-Dgossip.baseline.version=V` selects an earlier release.
     -->
     <profile>
       <id>api-check</id>
       <properties>
-        <gossip.baseline.version>0.1.0</gossip.baseline.version>
+        <gossip.baseline.version>0.2.0</gossip.baseline.version>
         <gossip.baseline>${maven.multiModuleProjectDirectory}/target/baseline</gossip.baseline>
       </properties>
       <build>
@@ -804,6 +804,14 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
+            <configuration>
+              <!-- By path: a dependency would end up in the common local repository. -->
+              <oldVersion>
+                <file>
+                  <path>${gossip.baseline}/repository/io/gossip/${project.artifactId}/${gossip.baseline.version}/${project.artifactId}-${gossip.baseline.version}.jar</path>
+                </file>
+              </oldVersion>
+            </configuration>
             <executions>
               <execution>
                 <id>api-check</id>
@@ -812,12 +820,58 @@
                   <goal>cmp</goal>
                 </goals>
                 <configuration>
-                  <!-- By path: a dependency would end up in the common local repository. -->
-                  <oldVersion>
-                    <file>
-                      <path>${gossip.baseline}/repository/io/gossip/${project.artifactId}/${gossip.baseline.version}/${project.artifactId}-${gossip.baseline.version}.jar</path>
-                    </file>
-                  </oldVersion>
+                  <parameter>
+                    <!-- The packages that any release documents as internal. -->
+                    <excludes>
+                      <exclude>io.gossip.*.internal</exclude>
+                      <exclude>io.gossip.consistent.group</exclude>
+                      <exclude>io.gossip.consistent.message</exclude>
+                      <exclude>io.gossip.consistent.state</exclude>
+                      <exclude>io.gossip.core.bytes</exclude>
+                      <exclude>io.gossip.core.compact</exclude>
+                      <exclude>io.gossip.core.life</exclude>
+                      <exclude>io.gossip.core.member</exclude>
+                      <exclude>io.gossip.core.outgoing</exclude>
+                      <exclude>io.gossip.core.report</exclude>
+                      <exclude>io.gossip.core.signed</exclude>
+                      <exclude>io.gossip.core.trust</exclude>
+                      <exclude>io.gossip.eventbus.json</exclude>
+                      <exclude>io.gossip.eventbus.local</exclude>
+                      <exclude>io.gossip.eventbus.member</exclude>
+                      <exclude>io.gossip.eventbus.service</exclude>
+                      <exclude>io.gossip.eventbus.table</exclude>
+                      <exclude>io.gossip.eventbus.view</exclude>
+                      <exclude>io.gossip.messaging.connection</exclude>
+                      <exclude>io.gossip.messaging.incoming</exclude>
+                      <exclude>io.gossip.messaging.meter</exclude>
+                      <exclude>io.gossip.messaging.outgoing</exclude>
+                      <exclude>io.gossip.messaging.peers</exclude>
+                      <exclude>io.gossip.transport.bus</exclude>
+                      <exclude>io.gossip.transport.context</exclude>
+                      <exclude>io.gossip.transport.event</exclude>
+                      <exclude>io.gossip.transport.file</exclude>
+                      <exclude>io.gossip.transport.lifeline</exclude>
+                      <exclude>io.gossip.transport.log</exclude>
+                      <exclude>io.gossip.transport.memory</exclude>
+                      <exclude>io.gossip.transport.name</exclude>
+                      <exclude>io.gossip.transport.option</exclude>
+                      <exclude>io.gossip.transport.seal</exclude>
+                      <exclude>io.gossip.transport.tls</exclude>
+                      <exclude>io.gossip.transport.udp</exclude>
+                      <exclude>io.gossip.web.api</exclude>
+                      <exclude>io.gossip.web.cluster</exclude>
+                      <exclude>io.gossip.web.compare</exclude>
+                      <exclude>io.gossip.web.document</exclude>
+                      <exclude>io.gossip.web.kept</exclude>
+                      <exclude>io.gossip.web.openapi</exclude>
+                      <exclude>io.gossip.web.operation</exclude>
+                      <exclude>io.gossip.web.pace</exclude>
+                      <exclude>io.gossip.web.page</exclude>
+                      <exclude>io.gossip.web.request</exclude>
+                      <exclude>io.gossip.web.security</exclude>
+                      <exclude>io.gossip.web.stream</exclude>
+                    </excludes>
+                  </parameter>
                 </configuration>
               </execution>
             </executions>

@@ -133,9 +133,15 @@
       </properties>
     </profile>
 
-    <!-- The last release has no such module to compare with. -->
+    <!-- Release 0.1.0 does not have this module. -->
     <profile>
-      <id>api-check</id>
+      <id>api-check-0.1.0</id>
+      <activation>
+        <property>
+          <name>gossip.baseline.version</name>
+          <value>0.1.0</value>
+        </property>
+      </activation>
       <properties>
         <japicmp.skip>true</japicmp.skip>
       </properties>

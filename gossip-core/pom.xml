@@ -73,24 +73,6 @@
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
       <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <!-- What the module does not export. -->
-            <excludes>
-              <exclude>io.gossip.core.bytes</exclude>
-              <exclude>io.gossip.core.life</exclude>
-              <exclude>io.gossip.core.member</exclude>
-              <exclude>io.gossip.core.outgoing</exclude>
-              <exclude>io.gossip.core.report</exclude>
-              <exclude>io.gossip.core.signed</exclude>
-              <exclude>io.gossip.core.trust</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>

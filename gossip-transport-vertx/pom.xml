@@ -118,4 +118,37 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- These types are API although their packages are internal, so the parent's check excludes them. -->
+    <profile>
+      <id>api-check</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>api-check-single-types</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <parameter>
+                    <includes>
+                      <include>io.gossip.transport.lifeline.Mail</include>
+                      <include>io.gossip.transport.option.OptionException</include>
+                      <include>io.gossip.transport.tls.ConnectionSecurity</include>
+                    </includes>
+                  </parameter>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -94,32 +94,6 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <!--
-              The same, and what was internal in the last release (kept, pace); a pattern would leave out the classes of
-              io.gossip.web as well.
-            -->
-            <excludes>
-              <exclude>io.gossip.web.api</exclude>
-              <exclude>io.gossip.web.cluster</exclude>
-              <exclude>io.gossip.web.compare</exclude>
-              <exclude>io.gossip.web.document</exclude>
-              <exclude>io.gossip.web.kept</exclude>
-              <exclude>io.gossip.web.openapi</exclude>
-              <exclude>io.gossip.web.operation</exclude>
-              <exclude>io.gossip.web.pace</exclude>
-              <exclude>io.gossip.web.page</exclude>
-              <exclude>io.gossip.web.request</exclude>
-              <exclude>io.gossip.web.security</exclude>
-              <exclude>io.gossip.web.stream</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>

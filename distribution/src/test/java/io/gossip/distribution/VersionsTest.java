@@ -46,6 +46,15 @@ class VersionsTest {
     }
 
     @Test
+    void theDependenciesInTheDocsNameThisVersion() {
+        assertThat(List.of("docs/cluster-manager.md", "docs/consistent-data.md"))
+                .allSatisfy(page -> assertThat(found(
+                                "gossip-[a-z-]+</artifactId>\\s*<version>([^<]+)<",
+                                SourceTree.read(SourceTree.path(page))))
+                        .containsOnly(SourceTree.version()));
+    }
+
+    @Test
     void chartAndManifestsNameThisVersion() {
         String chart = SourceTree.read(SourceTree.path("deploy/helm/gossip/Chart.yaml"));
         assertThat(Manifests.tree(chart).path("version").asString()).isEqualTo(SourceTree.version());
