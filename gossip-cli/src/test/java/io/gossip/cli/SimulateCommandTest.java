@@ -58,6 +58,19 @@ final class SimulateCommandTest {
     }
 
     @Test
+    void nodeDefaultsEnableTheLifeLine() throws IOException {
+        String file = file("""
+                scenario killed
+                at 10s crash 3
+                at 10s expect 1-2 sees-dead 3 within 100ms
+                """);
+
+        assertThat(Run.of("simulate", file).status()).isEqualTo(1);
+        assertThat(Run.of("simulate", file, "--node-defaults").status()).isZero();
+        assertThat(Run.of("simulate", "--list", "--node-defaults").status()).isEqualTo(2);
+    }
+
+    @Test
     void readsScenariosAsEditorsSaveThem() throws IOException {
         String text = "scenario t\nabout M\u00fcller\ninterval 100ms\nexpect converged within 20s\n";
         for (byte[] saved : List.of(

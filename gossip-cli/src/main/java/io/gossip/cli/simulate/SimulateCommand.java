@@ -89,6 +89,11 @@ public final class SimulateCommand implements Callable<Integer> {
     @Nullable
     DetectorRule detector;
 
+    @Option(
+            names = "--node-defaults",
+            description = "run FILE with protocol V2 and the life line, which a node uses by default")
+    boolean nodeDefaults;
+
     @ArgGroup(validate = false)
     StudyOptions study = new StudyOptions();
 
@@ -116,6 +121,9 @@ public final class SimulateCommand implements Callable<Integer> {
         if (asked != 1) {
             throw wrongUsage("give one of FILE, --explore, --detection-study, --scale-study and --list");
         }
+        if (nodeDefaults && file == null) {
+            throw wrongUsage("--node-defaults applies only to a scenario: give FILE");
+        }
         if (study.scale) {
             return studyScale();
         }
@@ -132,10 +140,11 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     private int run(Scenario scenario) {
-        Scenario chosen = scenario.toBuilder()
-                .randomSeed(randomSeed == null ? scenario.randomSeed() : randomSeed)
-                .detectorRule(detector == null ? scenario.engine().detectorRule() : detector)
-                .build();
+        Scenario chosen = (nodeDefaults ? scenario.withNodeDefaults() : scenario)
+                .toBuilder()
+                        .randomSeed(randomSeed == null ? scenario.randomSeed() : randomSeed)
+                        .detectorRule(detector == null ? scenario.engine().detectorRule() : detector)
+                        .build();
         long start = System.nanoTime();
         RunResult result = Simulation.run(chosen);
         double wallSeconds = (System.nanoTime() - start) / 1e9;
@@ -147,8 +156,10 @@ public final class SimulateCommand implements Callable<Integer> {
         write(json, JsonReport.of(result) + "\n");
         write(html, HtmlReport.of(result));
         if (!result.passed()) {
-            String rule = detector == null ? "" : " --detector " + detector.word();
-            streams.err().println("replay: gossip simulate " + file + " --random-seed " + chosen.randomSeed() + rule);
+            String options = (detector == null ? "" : " --detector " + detector.word())
+                    + (nodeDefaults ? " --node-defaults" : "");
+            streams.err()
+                    .println("replay: gossip simulate " + file + " --random-seed " + chosen.randomSeed() + options);
         }
         return result.passed() ? 0 : LAW_BROKEN;
     }

@@ -111,7 +111,8 @@ final class World {
         if (member.engine != null) {
             long lifeLineNanos = scenario.engine().lifeLine().toNanos();
             if (lifeLineNanos > 0 && participants.isNew(member.number)) {
-                planTask(nowNanos + lifeLineNanos, () -> processGone(member, member.identity()));
+                NodeIdentity ended = member.identity(); // a restart replaces it before the task runs
+                planTask(nowNanos + lifeLineNanos, () -> processGone(member, ended));
             }
             member.engine = null;
             member.stoppedAtNanos = nowNanos;

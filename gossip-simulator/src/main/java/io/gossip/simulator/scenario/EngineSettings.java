@@ -45,7 +45,10 @@ public record EngineSettings(
         MemberSet rustLike,
         Duration lifeLine,
         boolean sealed) {
-    /** The defaults of the product. */
+    /**
+     * The settings of a scenario that specifies none. They are the defaults of a node, except that the protocol is V0 and the
+     * life line is off; see {@link Scenario#withNodeDefaults}.
+     */
     public static final EngineSettings DEFAULT = new EngineSettings(
             Duration.ofSeconds(1),
             ProtocolVersion.V0,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.scenario;
 
+import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -47,6 +48,9 @@ public record Scenario(
         List<Step> steps,
         List<Expectation> expectations,
         Set<String> excused) {
+    /** The simulated time from the end of a process until the life line reports it, unless a scenario sets its own. */
+    private static final Duration LIFE_LINE_DELAY = Duration.ofMillis(20);
+
     /**
      * An action and its moment.
      *
@@ -86,6 +90,17 @@ public record Scenario(
     /** Starts from the defaults (one word). */
     public static ScenarioBuilder builder(String name) {
         return new ScenarioBuilder(name);
+    }
+
+    /**
+     * Returns this scenario with protocol V2 and the life line, which a node uses by default and a scenario does not. The
+     * protocol is replaced even if the scenario names one. All other settings, the actions and the expectations are kept.
+     */
+    public Scenario withNodeDefaults() {
+        return toBuilder()
+                .protocol(ProtocolVersion.V2)
+                .lifeLine(engine.lifeLine().isZero() ? LIFE_LINE_DELAY : engine.lifeLine())
+                .build();
     }
 
     /** {@return a builder that starts from this scenario} */

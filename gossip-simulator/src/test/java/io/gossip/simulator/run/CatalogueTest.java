@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs every scenario of the catalogue; {@code -Dgossip.randomSeed=N} runs them with another random seed. */
+/**
+ * Runs every scenario of the catalogue as written and with the defaults of a node. {@code -Dgossip.randomSeed=N} selects another
+ * random seed.
+ */
 class CatalogueTest {
     private static final int LARGE = 300;
 
@@ -27,26 +30,54 @@ class CatalogueTest {
     @ParameterizedTest
     @MethodSource("fast")
     void everyLawHolds(String name) {
-        run(name);
+        run(Catalogue.read(name), "");
+    }
+
+    @ParameterizedTest
+    @MethodSource("fast")
+    void everyLawHoldsWithNodeDefaults(String name) {
+        run(Catalogue.read(name).withNodeDefaults(), " --node-defaults");
     }
 
     @Tag("simulation")
     @ParameterizedTest
     @MethodSource("slow")
     void everyLawHoldsAmongHundreds(String name) {
-        run(name);
+        run(Catalogue.read(name), "");
     }
 
-    private static void run(String name) {
-        Scenario scenario = Catalogue.read(name);
+    @Tag("simulation")
+    @ParameterizedTest
+    @MethodSource("slow")
+    void everyLawHoldsAmongHundredsWithNodeDefaults(String name) {
+        run(Catalogue.read(name).withNodeDefaults(), " --node-defaults");
+    }
+
+    @Test
+    void lifeLineReportsAProcessThatIsRestartedAtOnce() {
+        // Nobody hears the new process, and the silence of the old one would take seconds to notice.
+        Scenario restart = Scenario.parse("""
+                scenario restart
+                members 4
+                duration 21s
+                at 20s link 4 -> 1-3 loss 100%
+                at 20s restart 4 new
+                """);
+
+        assertThat(Simulation.run(restart).detectionSeconds()).isEmpty();
+        assertThat(Simulation.run(restart.withNodeDefaults()).detectionSeconds())
+                .hasSize(3);
+    }
+
+    private static void run(Scenario scenario, String replayOptions) {
         Long seed = Long.getLong("gossip.randomSeed");
         RunResult result = Simulation.run(
                 seed == null ? scenario : scenario.toBuilder().randomSeed(seed).build());
         System.out.println(SummaryText.oneLine(result));
         assertThat(result.violations())
                 .as(
-                        "replay: gossip simulate %s --random-seed %d",
-                        name, result.scenario().randomSeed())
+                        "replay: gossip simulate %s --random-seed %d%s",
+                        scenario.name(), result.scenario().randomSeed(), replayOptions)
                 .isEmpty();
     }
 
