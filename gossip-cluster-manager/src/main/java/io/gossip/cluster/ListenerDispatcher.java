@@ -12,7 +12,9 @@ import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -41,6 +43,7 @@ final class ListenerDispatcher implements NodeListener, RegistrationListener {
 
     private final ThreadPoolExecutor routing = new ThreadPoolExecutor(
             1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), ListenerDispatcher::newThread);
+    private final Map<String, Integer> queuedUpdates = new ConcurrentHashMap<>();
     private volatile @Nullable Context worker;
     private volatile @Nullable Bound<NodeListener> nodes;
     private volatile @Nullable Bound<RegistrationListener> registrations;
@@ -91,19 +94,34 @@ final class ListenerDispatcher implements NodeListener, RegistrationListener {
         return caller.future();
     }
 
-    /** Asking the listener would run its code on the node, so it is asked when the update is delivered. */
+    /**
+     * An update lists all consumers of an address, so unwanted ones are expensive. The listener of Vert.x answers with a map lookup and
+     * is asked here. Any other listener is application code, and is asked only when the update is delivered.
+     *
+     * <p>An update that is still queued always gets its successor: the listener may want the address again by then, and would keep the
+     * outdated list.
+     */
     @Override
     public boolean wantsUpdatesFor(String address) {
-        return registrations != null;
+        Bound<RegistrationListener> bound = registrations;
+        return bound != null
+                && (queuedUpdates.containsKey(address)
+                        || !bound.listener().getClass().getName().startsWith("io.vertx.core.")
+                        || bound.listener().wantsUpdatesFor(address));
     }
 
     @Override
     public void registrationsUpdated(RegistrationUpdateEvent event) {
         Bound<RegistrationListener> bound = registrations;
         if (bound != null) {
+            queuedUpdates.merge(event.address(), 1, Integer::sum);
             deliver(bound.context(), "RegistrationListener", () -> {
-                if (bound.listener().wantsUpdatesFor(event.address())) {
-                    bound.listener().registrationsUpdated(event);
+                try {
+                    if (bound.listener().wantsUpdatesFor(event.address())) {
+                        bound.listener().registrationsUpdated(event);
+                    }
+                } finally {
+                    queuedUpdates.computeIfPresent(event.address(), (address, count) -> count == 1 ? null : count - 1);
                 }
             });
         }
