@@ -37,6 +37,18 @@
       <artifactId>gossip-consistent</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Needed only for ClusterHealthCheck. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-health-check</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- Needed only for ClusterMetrics. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -4,6 +4,7 @@ package io.gossip.transport.bus;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -65,7 +66,12 @@ public record ClusterManagerStatus(
         /** Writing to a map. */
         WRITE,
         /** Leaving the cluster gracefully. */
-        LEAVE
+        LEAVE;
+
+        /** {@return the name in JSON and in meter tags} */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /**
@@ -109,6 +115,11 @@ public record ClusterManagerStatus(
         /** {@return whether a member with such a problem must not receive requests} */
         public boolean isDown() {
             return down;
+        }
+
+        /** {@return the name in JSON and in meter tags} */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 }

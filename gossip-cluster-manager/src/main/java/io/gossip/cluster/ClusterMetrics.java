@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster;
+
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.bus.ClusterManagerMeters;
+import io.gossip.transport.bus.ClusterManagerMonitor;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The Micrometer meters of the cluster manager: {@code gossip.manager.*}, {@code gossip.maps.*} and {@code gossip.map.*}.
+ * This class needs {@code io.micrometer:micrometer-core} on the class path.
+ *
+ * <pre>{@code
+ * ClusterMetrics.register(vertx, registry);
+ * }</pre>
+ *
+ * <p>The values are sampled once a second. A {@code GossipVerticle} that has the cluster manager's node and a registry
+ * registers the same meters by itself. Registering them more than once is harmless. A registry holds the meters of only one
+ * member of each cluster.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+public final class ClusterMetrics implements AutoCloseable {
+    private final GossipNode node;
+    private final ClusterManagerMeters meters;
+    private final ContextInternal context;
+    private volatile boolean closed;
+
+    private ClusterMetrics(Vertx vertx, GossipNode node, MeterRegistry registry) {
+        this.node = node;
+        meters = new ClusterManagerMeters(registry, node.clusterId());
+        // Not the caller's context: the meters must outlive the verticle that happened to register them.
+        context = ((VertxInternal) vertx).createEventLoopContext();
+    }
+
+    /**
+     * Registers the meters. They are removed when the member leaves the cluster, or by {@link #close}.
+     *
+     * @param vertx the clustered Vert.x instance
+     * @param registry where to register them
+     * @return a handle, which is needed only to remove the meters early
+     * @throws IllegalStateException if Vert.x is not clustered with a {@link GossipClusterManager}, or has left the cluster
+     */
+    public static ClusterMetrics register(Vertx vertx, MeterRegistry registry) {
+        GossipNode node = ManagerLookup.of(vertx, ClusterMetrics.class).node();
+        if (node == null) {
+            throw new IllegalStateException(ManagerLookup.NOT_JOINED);
+        }
+        ClusterMetrics metrics = new ClusterMetrics(vertx, node, registry);
+        node.termination().onComplete(ended -> metrics.close());
+        metrics.sample();
+        return metrics;
+    }
+
+    private void sample() {
+        if (!closed) {
+            context.timer(1, TimeUnit.SECONDS).onSuccess(elapsed -> sample());
+            node.extension(ClusterManagerMonitor.class).ifPresent(monitor -> meters.update(monitor.status()));
+        }
+    }
+
+    /** Removes the meters from the registry. Calling it again does nothing. */
+    @Override
+    public void close() {
+        closed = true;
+        meters.close();
+    }
+}

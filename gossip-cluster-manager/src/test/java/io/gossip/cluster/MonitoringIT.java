@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.bus.ClusterManagerMonitor;
+import io.gossip.transport.bus.ClusterManagerStatus;
+import io.gossip.transport.bus.ClusterManagerStatus.Kind;
+import io.gossip.transport.bus.ClusterManagerStatus.MapUsage;
+import io.gossip.transport.bus.ClusterManagerStatus.Problem;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.healthchecks.HealthChecks;
+import io.vertx.ext.healthchecks.Status;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.client.HttpResponse;
+import io.vertx.ext.web.client.WebClient;
+import io.vertx.ext.web.healthchecks.HealthCheckHandler;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The health check and the meters, used as an application uses them. */
+class MonitoringIT {
+    private static final long TIMEOUT_SECONDS = 60;
+
+    private final GossipClusterManager manager =
+            new GossipClusterManager(new GossipNodeOptions().setListenAddress("127.0.0.1:0"));
+    private final Vertx vertx =
+            await(Vertx.builder().withClusterManager(manager).buildClustered());
+    private final Vertx unclustered = Vertx.vertx();
+    private final WebClient client = WebClient.create(unclustered);
+    private final MeterRegistry registry = new SimpleMeterRegistry();
+
+    @AfterEach
+    void close() {
+        await(vertx.close());
+        await(unclustered.close());
+    }
+
+    @Test
+    void theReadinessRouteIsDownOnlyForProblemsThatAreDown() {
+        int port = serveReadiness(vertx);
+        for (Kind kind : Kind.values()) {
+            report(List.of(new Problem(kind, "why")), List.of());
+
+            HttpResponse<Buffer> response = probe(port);
+
+            assertThat(response.statusCode()).as(kind.name()).isEqualTo(kind.isDown() ? 503 : 200);
+            assertThat(data(response).getJsonArray("problems"))
+                    .isEqualTo(
+                            JsonArray.of(JsonObject.of("kind", kind.label(), "down", kind.isDown(), "message", "why")));
+        }
+    }
+
+    @Test
+    void omitsDetailsOnRequest() {
+        report(List.of(new Problem(Kind.MISSING_DATA, "why")), List.of());
+
+        Status status = run(ClusterHealthCheck.createProcedure(vertx, false));
+
+        assertThat(status.isOk()).isFalse();
+        assertThat(status.getData()).isEmpty();
+    }
+
+    @Test
+    void isDownAfterLeavingTheCluster() {
+        report(List.of(), List.of());
+        ClusterHealthCheck check = ClusterHealthCheck.createProcedure(vertx);
+        assertThat(run(check).isOk()).isTrue();
+
+        await(vertx.close());
+
+        assertThat(run(check).isOk()).isFalse();
+        assertThatIllegalStateException().isThrownBy(() -> ClusterMetrics.register(vertx, registry));
+    }
+
+    @Test
+    void namesTheCauseIfVertxIsNotClustered() {
+        HttpResponse<Buffer> response = probe(serveReadiness(unclustered));
+
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(data(response).getString("cause")).contains("GossipClusterManager");
+        assertThatIllegalStateException().isThrownBy(() -> ClusterMetrics.register(unclustered, registry));
+    }
+
+    @Test
+    void metersOutliveTheVerticleThatRegisteredThemAndEndWithTheMember() {
+        report(List.of(), List.of());
+        String verticle = await(
+                vertx.deployVerticle(context -> Future.succeededFuture(ClusterMetrics.register(vertx, registry))));
+        assertThat(registry.get("gossip.manager.up").gauge().value()).isEqualTo(1);
+        await(vertx.undeploy(verticle));
+
+        report(List.of(), List.of(new MapUsage("carts", 7, 2_000)));
+
+        await(() -> registry.find("gossip.map.entries").tag("map", "carts").gauges().stream()
+                .anyMatch(gauge -> gauge.value() == 7));
+        await(vertx.close());
+        await(() -> registry.getMeters().isEmpty());
+    }
+
+    /** Replaces the cluster manager's own status. */
+    private void report(List<Problem> problems, List<MapUsage> maps) {
+        ClusterManagerStatus status =
+                new ClusterManagerStatus(problems, maps, 0, 1 << 20, List.of(), List.of(), 0, Map.of());
+        Objects.requireNonNull(manager.node()).attach(ClusterManagerMonitor.class, () -> status);
+    }
+
+    private static int serveReadiness(Vertx vertx) {
+        Handler<Promise<Status>> procedure = ClusterHealthCheck.createProcedure(vertx);
+        HealthChecks checks = HealthChecks.create(vertx)
+                .register("cluster-health", TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS), procedure);
+        Router router = Router.router(vertx);
+        router.get("/readiness").handler(HealthCheckHandler.createWithHealthChecks(checks));
+        return await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
+                .actualPort();
+    }
+
+    private HttpResponse<Buffer> probe(int port) {
+        return await(client.get(port, "127.0.0.1", "/readiness").send());
+    }
+
+    private static JsonObject data(HttpResponse<Buffer> response) {
+        return response.bodyAsJsonObject()
+                .getJsonArray("checks")
+                .getJsonObject(0)
+                .getJsonObject("data");
+    }
+
+    private static Status run(ClusterHealthCheck check) {
+        return await(Future.future(check));
+    }
+
+    private static <T> T await(Future<T> future) {
+        try {
+            return future.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static void await(BooleanSupplier condition) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        while (!condition.getAsBoolean()) {
+            assertThat(deadline - System.nanoTime()).as("time left to wait").isPositive();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+    }
+}
