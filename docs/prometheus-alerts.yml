@@ -26,6 +26,18 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "locks, counters and consistent maps of {{ $labels.cluster }} have no leader, or two"
+      - alert: GossipClusterManagerProblem
+        expr: gossip_manager_problem == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the cluster manager of {{ $labels.instance }} reports {{ $labels.kind }}; its health check has the details"
+      - alert: GossipMapsAlmostFull
+        expr: gossip_maps_used_bytes > 0.8 * gossip_maps_limit_bytes
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the maps of {{ $labels.cluster }} use more than 80 % of max-map-bytes; at the limit, new sessions fail"
       - alert: GossipRoundsStopped
         expr: rate(gossip_rounds_total[5m]) == 0
         for: 1m

@@ -4,6 +4,7 @@ package io.gossip.eventbus;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.service.CallingService;
+import io.gossip.transport.bus.ClusterManagerStatus;
 import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -52,6 +53,16 @@ public interface GossipService {
     /** {@return who is on the clustered event bus and listens to what, if gossip is Vert.x's cluster manager; else nobody} */
     default Future<BusPicture> bus() {
         return Future.succeededFuture(new BusPicture(List.of(), new TreeMap<>()));
+    }
+
+    /**
+     * Returns the problems of this member's cluster manager and the size of its maps. This method is for the modules of
+     * gossip, and the type of its result is not API. Applications use {@code ClusterHealthCheck}, the meters or HTTP.
+     *
+     * @return the status, or empty if the node does not belong to a cluster manager
+     */
+    default Future<Optional<ClusterManagerStatus>> clusterManagerStatus() {
+        return Future.succeededFuture(Optional.empty());
     }
 
     /** {@return how the group that keeps consistent data looks to this member; empty if it takes no part} */

@@ -10,6 +10,7 @@ import io.gossip.web.api.ClusterRoutes;
 import io.gossip.web.api.GroupResources;
 import io.gossip.web.api.KeyResources;
 import io.gossip.web.api.LeaveResource;
+import io.gossip.web.api.MapsResource;
 import io.gossip.web.api.MemberRemoval;
 import io.gossip.web.api.MemberResources;
 import io.gossip.web.api.NodeResource;
@@ -125,6 +126,8 @@ final class WebApi implements ClusterFollower {
         new KeyResources(vertx, reads, writes).addTo(resources);
         new NodeResource(vertx, statuses, rules.maxDatagramBytes(), System::currentTimeMillis).addTo(resources);
         new BusResource(new RecentAnswer<>(service::bus, STATUS_KEPT, System::nanoTime)).addTo(resources);
+        new MapsResource(new RecentAnswer<>(service::clusterManagerStatus, STATUS_KEPT, System::nanoTime))
+                .addTo(resources);
         new LeaveResource(service, owner.afterLeave()).addTo(resources);
         new ReloadResource(owner.reloader()).addTo(resources);
         new EventResource(cluster, streams).addTo(resources);

@@ -163,7 +163,7 @@ public final class FakeNode {
                 yield Future.succeededFuture();
             }
             case "bus" -> later(() -> bus);
-            case "group" -> later(Optional::empty);
+            case "group", "clusterManagerStatus" -> later(Optional::empty);
             case "restartGroup" -> later(() -> false);
             case "awaitKnown" -> {
                 awaited.add(List.of(Objects.requireNonNull(arguments)));

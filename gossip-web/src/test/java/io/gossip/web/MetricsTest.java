@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
+import io.gossip.transport.bus.ClusterManagerMonitor;
+import io.gossip.transport.bus.ClusterManagerStatus;
 import io.gossip.web.operation.MetricsResource;
 import io.gossip.web.request.Resources;
 import io.micrometer.core.instrument.Gauge;
@@ -137,7 +139,12 @@ class MetricsTest {
 
     @Test
     void theDashboardAndTheAlertsAskForMetricsThatExist() throws IOException {
-        Set<String> scraped = namesIn(scrape(startCluster()));
+        GossipServer server = startCluster();
+        ClusterManagerStatus status =
+                new ClusterManagerStatus(List.of(), List.of(), 0, 1, List.of(), List.of(), 0, Map.of());
+        server.node().attach(ClusterManagerMonitor.class, () -> status);
+        WebFixture.await("the cluster manager's meters", () -> scrape(server).contains("gossip_maps_rejected_writes"));
+        Set<String> scraped = namesIn(scrape(server));
         JsonObject dashboard = new JsonObject(Files.readString(DOCS.resolve("grafana-dashboard.json")));
         Set<String> asked = expressions(dashboard)
                 .flatMap(expression -> names(expression))

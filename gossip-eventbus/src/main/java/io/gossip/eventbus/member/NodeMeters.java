@@ -11,6 +11,8 @@ import io.gossip.core.wire.DecodeError;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
+import io.gossip.transport.bus.ClusterManagerMeters;
+import io.gossip.transport.bus.ClusterManagerMonitor;
 import io.gossip.transport.bus.GroupKey;
 import io.gossip.transport.context.TimerHandle;
 import io.gossip.transport.context.VertxTimers;
@@ -52,6 +54,7 @@ public final class NodeMeters {
     private final Tags tags;
     private final List<Meter> meters = new ArrayList<>();
     private @Nullable Subscription roundDurations;
+    private final ClusterManagerMeters managerMeters;
     private volatile Sample sample;
     private volatile long refusedOperations;
     private volatile boolean groupWorks;
@@ -89,6 +92,7 @@ public final class NodeMeters {
         this.registry = registry;
         this.node = node;
         this.tags = Tags.of("cluster", node.clusterId());
+        this.managerMeters = new ClusterManagerMeters(registry, node.clusterId());
         this.sample = first;
     }
 
@@ -104,6 +108,7 @@ public final class NodeMeters {
             TimerHandle timer = VertxTimers.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
                 node.group().ifPresent(part -> part.status().onSuccess(meters::note));
+                meters.sampleClusterManager();
             });
             return () -> {
                 timer.cancel();
@@ -129,6 +134,7 @@ public final class NodeMeters {
         if (roundDurations != null) {
             roundDurations.cancel();
         }
+        managerMeters.close();
         meters.forEach(registry::remove);
         meters.clear();
     }
@@ -169,6 +175,11 @@ public final class NodeMeters {
             group();
         }
         gauge("gossip.ready", "1 if the node is ready, else 0", null, it -> it.sample.ready() ? 1 : 0);
+        sampleClusterManager();
+    }
+
+    private void sampleClusterManager() {
+        node.extension(ClusterManagerMonitor.class).ifPresent(monitor -> managerMeters.update(monitor.status()));
     }
 
     private void note(GroupStatus status) {

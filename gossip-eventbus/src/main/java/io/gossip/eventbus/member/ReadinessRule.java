@@ -7,9 +7,11 @@ import io.gossip.eventbus.Readiness;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.TransportHealth;
+import io.gossip.transport.bus.ClusterManagerStatus;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -66,6 +68,19 @@ public final class ReadinessRule {
             return yes("no peer has answered within " + timeoutMillis + " ms, which is as long as is to be waited");
         }
         return no("no peer has answered yet, seed nodes: " + String.join(", ", otherSeedNodes));
+    }
+
+    /** Adds the cluster manager's problems to the reason. The member is ready only if the cluster manager is up, too. */
+    static Readiness combine(Readiness ofNode, ClusterManagerStatus manager) {
+        StringJoiner reason = new StringJoiner("; ").add(ofNode.reason());
+        for (ClusterManagerStatus.Problem problem : manager.problems()) {
+            reason.add("cluster manager %s (%s): %s"
+                    .formatted(
+                            problem.kind().isDown() ? "down" : "degraded",
+                            problem.kind().label(),
+                            problem.message()));
+        }
+        return new Readiness(ofNode.ready() && manager.isUp(), reason.toString());
     }
 
     private static Readiness yes(String reason) {

@@ -13,6 +13,7 @@ import io.gossip.eventbus.local.Undo;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
+import io.gossip.transport.bus.ClusterManagerMonitor;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.store.NotStoredException;
 import io.vertx.core.Future;
@@ -73,8 +74,11 @@ public final class RunningOptions {
 
     /** Whether the node may be relied on now. */
     public Readiness readiness(EngineStats stats) {
-        return ReadinessRule.of(node, inForce.getReadyTimeoutMillis(), startNanos)
+        Readiness ofNode = ReadinessRule.of(node, inForce.getReadyTimeoutMillis(), startNanos)
                 .judge(stats, node.health(), System.nanoTime());
+        return node.extension(ClusterManagerMonitor.class)
+                .map(monitor -> ReadinessRule.combine(ofNode, monitor.status()))
+                .orElse(ofNode);
     }
 
     public GossipOptions inForce() {

@@ -31,6 +31,8 @@ import io.gossip.eventbus.member.RunningOptions;
 import io.gossip.eventbus.table.KeyTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
+import io.gossip.transport.bus.ClusterManagerMonitor;
+import io.gossip.transport.bus.ClusterManagerStatus;
 import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -111,6 +113,11 @@ public final class NodeService implements GossipService {
     public Future<BusPicture> bus() {
         return call(ClusterAccess::snapshot)
                 .compose(snapshot -> vertx.executeBlocking(() -> BusPicture.of(snapshot), false));
+    }
+
+    @Override
+    public Future<Optional<ClusterManagerStatus>> clusterManagerStatus() {
+        return call(access -> node.extension(ClusterManagerMonitor.class).map(ClusterManagerMonitor::status));
     }
 
     @Override

@@ -49,6 +49,7 @@ public final class DashboardPage {
             "key-list.js",
             "keys-panel.js",
             "main.js",
+            "maps-panel.js",
             "members-panel.js",
             "overview-panel.js",
             "services-panel.js",

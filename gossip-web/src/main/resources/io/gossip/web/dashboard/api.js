@@ -67,6 +67,8 @@ export const api = {
   vitals: () => json('vitals'),
   /** The group that keeps consistent data, as this member sees it. */
   group: () => json('group'),
+  /** The cluster manager's problems and its largest maps. */
+  maps: () => json('maps'),
   /** The clustered event bus, with the first thousand addresses that begin with a prefix. */
   bus: (prefix) => json(`bus?${new URLSearchParams({ prefix })}`),
   /** One page of a member's keys, those that begin with a prefix, in order, after another key. */

@@ -28,6 +28,13 @@ export function duration(millis) {
   return `${Math.round(seconds / 86400)} d`;
 }
 
+/** @param {number} bytes shown in the largest binary unit that fits */
+export function size(bytes) {
+  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
+  const power = units.findLastIndex((unit, i) => bytes >= 1024 ** i);
+  return power <= 0 ? `${bytes} B` : `${(bytes / 1024 ** power).toFixed(1)} ${units[power]}`;
+}
+
 /** @param {number|null|undefined} phi suspicion; null as long as too little was heard */
 export function phiText(phi) {
   if (phi === null || phi === undefined) return '–';

@@ -17,6 +17,7 @@ import { EventLog } from './event-log.js';
 import { followEvents } from './event-stream.js';
 import { parseJson } from './json.js';
 import { KeysPanel } from './keys-panel.js';
+import { MapsPanel } from './maps-panel.js';
 import { MembersPanel } from './members-panel.js';
 import { OverviewPanel } from './overview-panel.js';
 import { ServicesPanel } from './services-panel.js';
@@ -42,6 +43,7 @@ const members = new MembersPanel(model, (nodeId) => {
 const services = new ServicesPanel(model, (text) => members.filter(text));
 const log = new EventLog();
 new BusPanel();
+new MapsPanel();
 new ComparePanel();
 const connection = new Connection(() => {
   agreement.forget();
