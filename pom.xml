@@ -79,6 +79,8 @@
     <junit.version>6.1.3</junit.version>
     <kubernetes-model.version>8.0.0</kubernetes-model.version>
     <selenium.version>4.52.0</selenium.version>
+    <!-- For benchmarks/sessions only, which runs it on the Vert.x of the same version. 5.2.3 does not resolve. -->
+    <vertx-infinispan.version>5.0.7</vertx-infinispan.version>
 
     <!-- Checks -->
     <errorprone.version>2.42.0</errorprone.version> <!-- 2.43.0 and later need JDK 21 -->

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sessions;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The results as a Markdown table, with this version's ratio to the best peer of each row, and the project's goals. */
+final class Report {
+    private static final String MISSING = "–";
+    private static final int GOAL_RATE_RATIO = 4;
+    private static final int GOAL_HEAP_MIB = 160;
+
+    private final Settings settings;
+    private final List<Result> results;
+
+    Report(Settings settings, List<Result> results) {
+        this.settings = settings;
+        this.results = results;
+    }
+
+    String toMarkdown() {
+        List<String> header = new ArrayList<>();
+        header.add(String.format(Locale.ROOT, "%d members, %,d entries", settings.members(), settings.entries()));
+        results.forEach(result -> header.add(result.title() + (result.failures().isEmpty() ? "" : " (failed)")));
+        header.add("gossip / best peer");
+        if (hasGoals()) {
+            header.add("goal");
+        }
+        StringBuilder text = new StringBuilder(line(header)).append(line(Collections.nCopies(header.size(), "---")));
+        for (Figure figure : Figure.values()) {
+            if (results.stream().anyMatch(result -> result.get(figure).isPresent())) {
+                text.append(line(row(figure)));
+            }
+        }
+        for (Result result : results) {
+            result.failures().forEach(failure -> text.append("\n- " + result.title() + " failed: " + failure));
+        }
+        return text.toString();
+    }
+
+    private List<String> row(Figure figure) {
+        List<String> cells = new ArrayList<>(List.of(figure.label()));
+        results.forEach(
+                result -> cells.add(result.get(figure).map(figure::format).orElse(MISSING)));
+        cells.add(ratio(figure)
+                .map(ratio -> String.format(Locale.ROOT, "%.2f", ratio))
+                .orElse(""));
+        if (hasGoals()) {
+            cells.add(goal(figure));
+        }
+        return cells;
+    }
+
+    /** The goals are stated for the default size. */
+    private boolean hasGoals() {
+        return settings.members() == Settings.DEFAULT_MEMBERS && settings.entries() == Settings.DEFAULT_ENTRIES;
+    }
+
+    private String goal(Figure figure) {
+        if (figure == Figure.REQUEST_RATE) {
+            return "ratio of at least " + GOAL_RATE_RATIO
+                    + verdict(ratio(figure).map(r -> r >= GOAL_RATE_RATIO));
+        }
+        if (figure == Figure.JOIN_TIME) {
+            return "ratio of at most 1" + verdict(ratio(figure).map(ratio -> ratio <= 1));
+        }
+        if (figure == Figure.HEAP) {
+            return "at most " + GOAL_HEAP_MIB + " MiB" + verdict(ours(figure).map(heap -> heap <= GOAL_HEAP_MIB));
+        }
+        return "";
+    }
+
+    /** A good figure does not count if this version lost data or failed in another way. */
+    private String verdict(Optional<Boolean> met) {
+        boolean failed = gossip().anyMatch(result -> !result.failures().isEmpty());
+        return failed
+                ? ": run failed"
+                : met.map(yes -> yes ? ": met" : ": missed").orElse(": not measured");
+    }
+
+    private Optional<Double> ratio(Figure figure) {
+        return ours(figure)
+                .flatMap(ours -> bestPeer(figure).filter(best -> best > 0).map(best -> ours / best));
+    }
+
+    private Optional<Double> ours(Figure figure) {
+        return gossip().findFirst().flatMap(result -> result.get(figure));
+    }
+
+    private Stream<Result> gossip() {
+        return results.stream().filter(result -> result.side() == Side.GOSSIP);
+    }
+
+    /** The figures of a peer that failed count too, so that its failure cannot improve the ratio. */
+    private Optional<Double> bestPeer(Figure figure) {
+        Stream<Double> values = results.stream()
+                .filter(result -> result.side().isPeer())
+                .flatMap(result -> result.get(figure).stream());
+        return switch (figure.better()) {
+            case HIGHER -> values.max(Comparator.naturalOrder());
+            case LOWER -> values.min(Comparator.naturalOrder());
+            case UNRANKED -> Optional.empty();
+        };
+    }
+
+    private static String line(List<String> cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
+    }
+}

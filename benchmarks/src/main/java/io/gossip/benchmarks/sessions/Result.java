@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sessions;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The figures and failures of one side. It grows step by step, so a side that fails keeps the figures that it has. */
+final class Result {
+    private final Side side;
+    private final String title;
+    private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+    private final JsonObject details = new JsonObject();
+    private final Set<String> failures = new LinkedHashSet<>();
+
+    Result(Side side, String title) {
+        this.side = side;
+        this.title = title;
+    }
+
+    Side side() {
+        return side;
+    }
+
+    String title() {
+        return title;
+    }
+
+    void put(Figure figure, double value) {
+        figures.put(figure, value);
+    }
+
+    Optional<Double> get(Figure figure) {
+        return Optional.ofNullable(figures.get(figure));
+    }
+
+    /** Records a value that appears only in the JSON line. */
+    void putDetail(String name, Object value) {
+        details.put(name, value);
+    }
+
+    void addFailure(String failure) {
+        failures.add(failure);
+    }
+
+    List<String> failures() {
+        return List.copyOf(failures);
+    }
+
+    JsonObject toJson() {
+        JsonObject json = JsonObject.of("side", side.id(), "product", title, "failures", new JsonArray(failures()));
+        figures.forEach((figure, value) -> json.put(figure.field(), Math.rint(value * 1_000) / 1_000));
+        return json.put("details", details);
+    }
+}

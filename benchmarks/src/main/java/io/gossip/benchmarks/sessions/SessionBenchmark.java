@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sessions;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Measures each side in turn, appends a JSON line for each to the raw file, and prints the table. */
+public final class SessionBenchmark {
+    private static final int EXIT_SIDE_FAILED = 1;
+    private static final int EXIT_USAGE = 2;
+
+    private SessionBenchmark() {}
+
+    /**
+     * Runs the benchmark from the root of the source tree, in a network namespace that has only a loopback.
+     *
+     * @param args see {@code benchmarks/sessions/run --help}
+     * @throws IOException if the results cannot be written
+     */
+    public static void main(String[] args) throws IOException {
+        Settings settings;
+        try {
+            settings = Settings.parse(args);
+        } catch (IllegalArgumentException e) {
+            System.err.println("sessions: " + e.getMessage() + "; see --help");
+            System.exit(EXIT_USAGE);
+            return;
+        }
+        // The members use fixed ports, and Infinispan would look for other members on a real network.
+        if (!Machine.hasOnlyLoopback()) {
+            System.err.println("sessions: this is not an isolated network namespace; use benchmarks/sessions/run");
+            System.exit(EXIT_USAGE);
+        }
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
+
+        List<Result> results = measureAll(settings);
+        new PrintStream(System.out, true, StandardCharsets.UTF_8).println(new Report(settings, results).toMarkdown());
+        System.exit(results.stream().allMatch(result -> result.failures().isEmpty()) ? 0 : EXIT_SIDE_FAILED);
+    }
+
+    private static List<Result> measureAll(Settings settings) throws IOException {
+        Files.createDirectories(Layout.LOGS);
+        append(settings, ""); // An unwritable file must show before the first side has run.
+        JsonObject run = new JsonObject()
+                .put("runStarted", Instant.now().toString())
+                .put("settings", settings.toJson())
+                .put("machine", Machine.describe());
+        List<Result> results = new ArrayList<>();
+        for (Side side : settings.sides()) {
+            Result result = SideRun.measure(side, settings);
+            results.add(result);
+            append(settings, result.toJson().mergeIn(run).encode() + "\n");
+            result.failures().forEach(failure -> System.err.println(result.title() + " failed: " + failure));
+        }
+        return results;
+    }
+
+    private static void append(Settings settings, String text) throws IOException {
+        Files.writeString(settings.raw(), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+}

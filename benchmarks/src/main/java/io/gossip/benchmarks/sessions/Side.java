@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sessions;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A cluster manager under test, with its class path and the few settings that it needs to run on the loopback. */
+enum Side {
+    GOSSIP("gossip", "gossip-cluster-manager"),
+    RELEASE("release", "gossip-cluster-manager"),
+    INFINISPAN("Infinispan", "infinispan-core-jakarta"),
+    HAZELCAST("Hazelcast", "hazelcast");
+
+    private static final int FIRST_GOSSIP_PORT = 7_280;
+    private static final int FIRST_JGROUPS_PORT = 7_800;
+    /** An upper bound for what one entry counts against {@code max-map-bytes}. */
+    private static final long MAP_BYTES_PER_ENTRY = 1_500;
+
+    private final String product;
+    private final Pattern versionedJar;
+
+    Side(String product, String artifact) {
+        this.product = product;
+        this.versionedJar = Pattern.compile(artifact + "-(\\d.*)\\.jar");
+    }
+
+    static Side withId(String id) {
+        return Arrays.stream(values())
+                .filter(side -> side.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unknown side '" + id + "'"));
+    }
+
+    String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether this is another project's product. */
+    boolean isPeer() {
+        return this == INFINISPAN || this == HAZELCAST;
+    }
+
+    boolean isBuilt() {
+        return Files.exists(libraries().resolve("complete"));
+    }
+
+    /** Returns the product's name, and its version if it was built. */
+    String title() throws IOException {
+        if (!isBuilt()) {
+            return product;
+        }
+        try (Stream<Path> jars = Files.list(libraries())) {
+            return jars.map(jar -> versionedJar.matcher(jar.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(jar -> product + " " + jar.group(1))
+                    .findFirst()
+                    .orElse(product);
+        }
+    }
+
+    String classPath() {
+        return Layout.CLASSES + File.pathSeparator + libraries().resolve("*");
+    }
+
+    /** Returns the system properties of the member with this index, as arguments of the JVM. */
+    List<String> properties(int index, Settings settings) {
+        return switch (this) {
+            case GOSSIP, RELEASE -> gossipProperties(index, settings);
+            // JGroups tries only a few ports after its first one.
+            case INFINISPAN ->
+                List.of(
+                        "-Djgroups.bind.address=" + SessionServer.HOST,
+                        "-Djgroups.bind.port=" + (FIRST_JGROUPS_PORT + index));
+            case HAZELCAST -> List.of("-Dvertx.hazelcast.config=" + Layout.HAZELCAST_CONFIG);
+        };
+    }
+
+    private List<String> gossipProperties(int index, Settings settings) {
+        List<String> properties = new ArrayList<>();
+        properties.add("-Dgossip.gossip-addr=" + SessionServer.HOST + ":" + (FIRST_GOSSIP_PORT + index));
+        if (index > 0) {
+            properties.add("-Dgossip.seed=" + SessionServer.HOST + ":" + FIRST_GOSSIP_PORT);
+        }
+        // The default limit, a quarter of the heap, stays wherever the entries fit into it.
+        long mapBytes = settings.entries() * MAP_BYTES_PER_ENTRY;
+        if (this == GOSSIP && mapBytes > settings.heapBytes() / 4) {
+            properties.add("-Dgossip.max-map-bytes=" + mapBytes);
+        }
+        return properties;
+    }
+
+    private Path libraries() {
+        return Layout.WORK.resolve(id());
+    }
+}

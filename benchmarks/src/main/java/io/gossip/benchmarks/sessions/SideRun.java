@@ -1,0 +1,251 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sessions;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The measurement of one side: start a cluster, load it with requests, fill it, measure its heap, and let new members join. */
+final class SideRun {
+    private static final int WARM_UP_PERIODS = 4;
+    private static final int SESSIONS_CREATED_AT_ONCE = 10;
+    /** No further member joins once the joins have taken this long, which bounds the run time of a slow side. */
+    private static final double JOIN_BUDGET_SECONDS = 30;
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final double BYTES_PER_MIB = 1 << 20;
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private final Settings settings;
+    private final Deadline deadline;
+    private final Cluster cluster;
+    private final Result result;
+    private final long startNanos = System.nanoTime();
+    /** The sessions that the load uses, per member. */
+    private final List<List<String>> sessionIds = new ArrayList<>();
+
+    private String currentStep = "build";
+
+    private SideRun(Side side, Settings settings) throws IOException {
+        this.settings = settings;
+        this.deadline = new Deadline(settings.timeLimitSeconds());
+        this.cluster = new Cluster(side, settings, deadline);
+        this.result = new Result(side, side.title());
+    }
+
+    /** Measures a side. A failure ends its measurement and is recorded in the result. */
+    static Result measure(Side side, Settings settings) throws IOException {
+        return new SideRun(side, settings).run();
+    }
+
+    private Result run() {
+        result.putDetail("loadAverageBefore", Machine.load());
+        try (cluster) {
+            if (!result.side().isBuilt()) {
+                throw new IllegalStateException("its jars could not be built or downloaded");
+            }
+            step("start", cluster::start);
+            step("sessions", this::createSessions);
+            if (settings.measuredSeconds() > 0) {
+                step("load", this::measureLoad);
+                step("check", this::checkSessions);
+            }
+            step("fill", this::fill);
+            step("memory", this::measureMemory);
+            step("joins", this::measureJoins);
+        } catch (IOException | RuntimeException e) {
+            result.addFailure("step \"" + currentStep + "\": " + e.getMessage());
+        }
+        result.putDetail("loadAverageAfter", Machine.load());
+        result.putDetail("totalSeconds", secondsSince(startNanos));
+        return result;
+    }
+
+    private void step(String name, Step step) throws IOException {
+        currentStep = name;
+        System.err.printf("%s, %.0f s: %s%n", result.title(), secondsSince(startNanos), name);
+        step.run();
+    }
+
+    private void createSessions() {
+        for (MemberProcess member : cluster.members()) {
+            List<String> ids = new ArrayList<>();
+            while (ids.size() < settings.sessionsPerMember()) {
+                List<CompletableFuture<String>> batch = new ArrayList<>();
+                while (batch.size() < Math.min(SESSIONS_CREATED_AT_ONCE, settings.sessionsPerMember() - ids.size())) {
+                    batch.add(member.createSession());
+                }
+                batch.forEach(id -> ids.add(deadline.await(id)));
+            }
+            sessionIds.add(ids);
+        }
+    }
+
+    private void measureLoad() throws IOException {
+        Wrk wrk = new Wrk(settings, deadline, sessionIds);
+        long warmUpErrors = warmUp(wrk);
+        long jitBefore = counter("jitMillis");
+        long threadsBefore = counter("threadsStarted");
+        long updatedBefore = counter("updated");
+        long cpuBefore = cluster.sum(MemberProcess::cpuNanos);
+        Wrk.Load load = wrk.run(settings.measuredSeconds());
+        long cpuNanos = cluster.sum(MemberProcess::cpuNanos) - cpuBefore;
+        awaitNoPendingVisits();
+
+        result.put(Figure.ERRORS, (double) (warmUpErrors + load.errors()));
+        if (load.successes() == 0) {
+            throw new IllegalStateException("no request succeeded");
+        }
+        result.put(Figure.REQUEST_RATE, load.perSecond());
+        result.put(Figure.CPU_PER_REQUEST, cpuNanos / 1e3 / load.successes());
+        result.put(Figure.MEDIAN_LATENCY, load.p50Micros() / 1e3);
+        result.put(Figure.P99_LATENCY, load.p99Micros() / 1e3);
+        result.putDetail("maxLatencyMillis", load.maxMicros() / 1e3);
+        result.putDetail("measuredRequests", load.successes());
+        result.putDetail("measuredUpdates", counter("updated") - updatedBefore);
+        result.putDetail("threadsStartedWhileMeasured", counter("threadsStarted") - threadsBefore);
+        // These two show whether the warm-up was long enough, and whether other work took CPU time away.
+        result.putDetail("jitMillisWhileMeasured", counter("jitMillis") - jitBefore);
+        result.putDetail("coresUsedByMembers", cpuNanos / 1e9 / load.seconds());
+        if (warmUpErrors + load.errors() > 0) {
+            result.addFailure((warmUpErrors + load.errors()) + " requests failed");
+        }
+    }
+
+    /** Warms up in several periods, whose rates show whether the side was still speeding up. Returns the number of errors. */
+    private long warmUp(Wrk wrk) throws IOException {
+        List<Long> rates = new ArrayList<>();
+        long errors = 0;
+        int remainingSeconds = settings.warmUpSeconds();
+        for (int periods = Math.min(WARM_UP_PERIODS, remainingSeconds); periods > 0; periods--) {
+            int seconds = remainingSeconds / periods;
+            remainingSeconds -= seconds;
+            Wrk.Load load = wrk.run(seconds);
+            awaitNoPendingVisits();
+            errors += load.errors();
+            rates.add(Math.round(load.perSecond()));
+            result.put(Figure.WARM_UP_RATE, load.perSecond());
+        }
+        result.putDetail("warmUpRates", rates);
+        return errors;
+    }
+
+    /** The members go on with the requests that wrk abandons at its end, and the next period must not race with them. */
+    private void awaitNoPendingVisits() {
+        deadline.pollUntil(POLL_INTERVAL, () -> counter("pending") == 0);
+    }
+
+    /** Compares the visits that each member has confirmed with those that the next member reads from the store. */
+    private void checkSessions() {
+        List<MemberProcess> members = cluster.members();
+        long lost = 0;
+        for (int i = 0; i < members.size(); i++) {
+            long confirmed = settings.sessionsPerMember() + members.get(i).counter("updated");
+            long stored = members.get((i + 1) % members.size()).storedVisits(sessionIds.get(i));
+            // The store may have more: an update that failed can still have been applied.
+            lost += Math.max(0, confirmed - stored);
+        }
+        // A request that does not find its session creates a new one.
+        long notFound = counter("created") - (long) settings.sessionsPerMember() * members.size();
+        result.put(Figure.SESSIONS_NOT_FOUND, (double) notFound);
+        result.put(Figure.UPDATES_LOST, (double) lost);
+        if (notFound > 0 || lost > 0) {
+            result.addFailure(notFound + " requests did not find their session, and " + lost + " updates were lost");
+        }
+    }
+
+    /** All members write at once, each an equal share of the entries that are missing. */
+    private void fill() {
+        List<MemberProcess> members = cluster.members();
+        int missing = Math.max(0, settings.entries() - members.get(0).entries());
+        long fillStart = System.nanoTime();
+        List<CompletableFuture<String>> shares = new ArrayList<>();
+        for (int i = 0; i < members.size(); i++) {
+            shares.add(members.get(i).fill((missing + i) / members.size()));
+        }
+        shares.forEach(deadline::await);
+        result.put(Figure.FILL_TIME, secondsSince(fillStart));
+        cluster.awaitStable();
+        putEntries(
+                Figure.ENTRIES,
+                "a member",
+                members.stream().map(MemberProcess::entries).toList());
+    }
+
+    private void measureMemory() throws IOException {
+        List<Double> heaps = new ArrayList<>();
+        List<Double> residents = new ArrayList<>();
+        for (MemberProcess member : cluster.members()) {
+            heaps.add(member.heapBytesAfterGc() / BYTES_PER_MIB);
+            residents.add(member.residentBytes() / BYTES_PER_MIB);
+        }
+        result.put(Figure.HEAP, mean(heaps));
+        result.put(Figure.RESIDENT, mean(residents));
+        result.putDetail("heapMibPerMember", heaps);
+    }
+
+    /** The first read is timed too, because a side may be ready early and fetch or locate the map only when it is first used. */
+    private void measureJoins() throws IOException {
+        List<Double> ready = new ArrayList<>();
+        List<Double> firstRead = new ArrayList<>();
+        List<Integer> entries = new ArrayList<>();
+        result.putDetail("joinSeconds", ready);
+        result.putDetail("firstReadSeconds", firstRead);
+        result.putDetail("joinEntries", entries);
+        boolean another = settings.joins() > 0;
+        while (another) {
+            cluster.awaitStable();
+            long joinStart = System.nanoTime();
+            MemberProcess member = cluster.startMember();
+            member.awaitReady();
+            ready.add(secondsSince(joinStart));
+            result.put(Figure.JOIN_TIME, median(ready));
+            result.put(Figure.JOINS, ready.size());
+
+            if (member.storedVisits(sessionIds.get(0).subList(0, 1)) == 0) {
+                result.addFailure("a new member did not find an existing session");
+            }
+            firstRead.add(secondsSince(joinStart));
+            result.put(Figure.FIRST_READ_TIME, median(firstRead));
+            entries.add(member.entries());
+            putEntries(Figure.JOIN_ENTRIES, "a new member", entries);
+
+            another = ready.size() < settings.joins() && mean(ready) * ready.size() < JOIN_BUDGET_SECONDS;
+            if (another) {
+                member.leave();
+            }
+        }
+    }
+
+    private void putEntries(Figure figure, String subject, List<Integer> counts) {
+        int fewest = Collections.min(counts);
+        result.put(figure, fewest);
+        if (fewest < settings.entries()) {
+            result.addFailure(subject + " saw " + fewest + " of " + settings.entries() + " entries");
+        }
+    }
+
+    private long counter(String name) {
+        return cluster.sum(member -> member.counter(name));
+    }
+
+    private static double secondsSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos) / 1e3;
+    }
+
+    private static double mean(List<Double> values) {
+        return values.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
+    }
+
+    private static double median(List<Double> values) {
+        List<Double> sorted = values.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    }
+}

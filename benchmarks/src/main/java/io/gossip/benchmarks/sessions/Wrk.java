@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sessions;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The load generator: one process of wrk, with a thread per member, so that its latency percentiles cover all members. */
+final class Wrk {
+    /**
+     * The outcome of one period of load.
+     *
+     * @param successes responses with status 200
+     * @param errors other responses, socket errors, and responses that took more than ten seconds
+     */
+    record Load(long successes, long errors, double seconds, long p50Micros, long p99Micros, long maxMicros) {
+        double perSecond() {
+            return successes / seconds;
+        }
+    }
+
+    private final Settings settings;
+    private final Deadline deadline;
+
+    /** Prepares the load on these sessions, which are listed per member. */
+    Wrk(Settings settings, Deadline deadline, List<List<String>> sessionIds) throws IOException {
+        this.settings = settings;
+        this.deadline = deadline;
+        for (int member = 0; member < sessionIds.size(); member++) {
+            Files.write(Layout.WORK.resolve("sessions-" + member + ".txt"), sessionIds.get(member));
+        }
+    }
+
+    Load run(int seconds) throws IOException {
+        Path log = Layout.LOGS.resolve("wrk.log");
+        Process wrk = new ProcessBuilder(
+                        "wrk",
+                        "--threads=" + settings.members(),
+                        "--connections=" + settings.connections(),
+                        "--duration=" + seconds + "s",
+                        "--timeout=10s",
+                        "--script=" + Layout.WRK_SCRIPT,
+                        "http://" + SessionServer.HOST + ":" + MemberProcess.FIRST_HTTP_PORT,
+                        Layout.WORK.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            deadline.await(wrk.onExit());
+        } finally {
+            wrk.destroyForcibly();
+        }
+        List<String> output = Files.readAllLines(log);
+        if (wrk.exitValue() != 0
+                || output.isEmpty()
+                || !output.get(output.size() - 1).startsWith("{")) {
+            throw new IllegalStateException("wrk failed: " + String.join(" ", output));
+        }
+        JsonObject result = new JsonObject(output.get(output.size() - 1));
+        return new Load(
+                result.getLong("responses") - result.getLong("badStatus"),
+                result.getLong("badStatus") + result.getLong("socketErrors") + result.getLong("timeouts"),
+                result.getLong("micros") / 1e6,
+                result.getLong("p50"),
+                result.getLong("p99"),
+                result.getLong("max"));
+    }
+}
