@@ -20,6 +20,7 @@ import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
 import io.gossip.transport.lifeline.LifePort;
 import io.gossip.transport.lifeline.Mail;
+import io.gossip.transport.lifeline.PeerStreams;
 import io.gossip.transport.memory.NodeMemory;
 import io.gossip.transport.store.MemberStore;
 import io.gossip.transport.store.StoreHealth;
@@ -411,6 +412,12 @@ public final class GossipNode {
         return calls.whileRunning(() -> port == null
                 ? Future.failedFuture(new IllegalStateException("the node has no TCP port"))
                 : Future.succeededFuture(port.openMail(reader)));
+    }
+
+    /** For the modules of gossip: message streams over TCP, used on the node's context. Empty for a node without a TCP port. */
+    public Future<Optional<PeerStreams>> openStreams(PeerStreams.Acceptor acceptor) {
+        return calls.whileRunning(
+                () -> Future.succeededFuture(Optional.ofNullable(port).map(open -> open.openStreams(acceptor))));
     }
 
     /** For the modules of gossip: the node takes part in consistent data, and hands that over before it says goodbye. */

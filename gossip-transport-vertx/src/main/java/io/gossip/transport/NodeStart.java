@@ -206,7 +206,8 @@ final class NodeStart {
 
     /** Null for a node that needs none. It does without if it cannot have any port, but not if it cannot have a certain one. */
     private Future<@Nullable LifePort> lifePort(NodeIdentity self, GossipAddress bound) {
-        boolean isNeeded = options.isLifeLine() || options.getExpectedMembers() != null;
+        boolean isNeeded =
+                options.isLifeLine() || options.getExpectedMembers() != null || options.getMaxMapBytes() != null;
         if (!isNeeded || !transport.hasTcp()) {
             return Future.succeededFuture(null);
         }

@@ -34,6 +34,8 @@ public record Frame(int word, NodeIdentity speaker) {
         QUESTION("who?"),
         /** Letters follow, see {@link Mail}. */
         MAIL("mail"),
+        /** Messages follow in both directions, see {@link PeerStream}. */
+        STREAM("data"),
         /** Said last, by who closes a line and lives, or has said goodbye. */
         RELEASE("free");
 

@@ -51,6 +51,7 @@ public final class LifePort implements Connection.Network {
     private @Nullable Channel listener;
     private @Nullable Function<Connection, Connection.Owner> acceptor;
     private @Nullable Mail mail;
+    private PeerStreams.@Nullable Acceptor streams;
     /** The oldest first. */
     private final Set<Channel> guests = new LinkedHashSet<>();
 
@@ -110,12 +111,37 @@ public final class LifePort implements Connection.Network {
         return opened;
     }
 
-    private void receive(Channel channel, NodeIdentity sender) {
-        if (mail == null) {
-            channel.close();
-        } else {
+    /** Accepts streams from now on. Their acceptor closes them before the node stops. */
+    public PeerStreams openStreams(PeerStreams.Acceptor streamAcceptor) {
+        if (acceptor == null) {
+            acceptor = line -> NOBODY;
+        }
+        streams = streamAcceptor;
+        return new PeerStreams() {
+            @Override
+            public int port() {
+                return number();
+            }
+
+            @Override
+            public void connect(NodeIdentity peer, int port) {
+                StreamAttempt attempt = new StreamAttempt(context, peer, streamAcceptor);
+                GossipAddress target = GossipAddress.of(peer.gossipAddress().ip(), port);
+                attempt.begin(open(Wire.outgoing(context, self, attempt, attempt), target, Frame.Purpose.STREAM));
+            }
+        };
+    }
+
+    private void receive(Frame.Purpose purpose, Channel channel, NodeIdentity sender) {
+        PeerStreams.Acceptor streamAcceptor = streams;
+        if (purpose == Frame.Purpose.MAIL && mail != null) {
             guests.remove(channel);
             mail.receive(channel, sender);
+        } else if (purpose == Frame.Purpose.STREAM && streamAcceptor != null) {
+            guests.remove(channel);
+            context.dispatch(new PeerStream(channel, context), stream -> streamAcceptor.opened(sender, stream, false));
+        } else {
+            channel.close();
         }
     }
 
@@ -161,7 +187,10 @@ public final class LifePort implements Connection.Network {
 
     @Override
     public Connection connect(GossipAddress target, Frame.Purpose purpose, Connection.Owner owner) {
-        Wire wire = Wire.outgoing(context, self, owner);
+        return open(Wire.outgoing(context, self, owner, (other, channel, peer) -> channel.close()), target, purpose);
+    }
+
+    private Connection open(Wire wire, GossipAddress target, Frame.Purpose purpose) {
         new Bootstrap()
                 .group(context.nettyEventLoop())
                 .channelFactory(context.owner().transport().channelFactory(false))
@@ -177,6 +206,7 @@ public final class LifePort implements Connection.Network {
     @Override
     public void close() {
         acceptor = null;
+        streams = null;
         if (mail != null) {
             mail.close();
         }

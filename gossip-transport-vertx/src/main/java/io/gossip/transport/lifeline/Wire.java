@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
 /** One channel of Netty as a connection of the life line; its owner is told on the context. Confined to the event loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that cannot be closed or written to is closed already
 final class Wire extends SimpleChannelInboundHandler<ByteBuf> implements Connection {
-    /** Where letters go. */
-    interface Mailbox {
-        void open(Channel channel, NodeIdentity sender);
+    /** Takes over a channel on which another protocol follows the greeting. */
+    interface Upgrade {
+        void take(Frame.Purpose purpose, Channel channel, NodeIdentity peer);
     }
 
     private final ContextInternal context;
     private final NodeIdentity self;
     private final @Nullable Function<Connection, Owner> acceptor;
-    private final Mailbox mailbox;
+    private final Upgrade upgrade;
     private @Nullable Owner owner;
     private @Nullable Channel channel;
     private boolean isReleased;
@@ -38,25 +38,25 @@ final class Wire extends SimpleChannelInboundHandler<ByteBuf> implements Connect
             ContextInternal context,
             NodeIdentity self,
             @Nullable Function<Connection, Owner> acceptor,
-            Mailbox mailbox,
+            Upgrade upgrade,
             @Nullable Owner owner) {
         this.context = context;
         this.self = self;
         this.acceptor = acceptor;
-        this.mailbox = mailbox;
+        this.upgrade = upgrade;
         this.owner = owner;
     }
 
     /** One that we open. */
-    static Wire outgoing(ContextInternal context, NodeIdentity self, Owner owner) {
-        return new Wire(context, self, null, (channel, sender) -> {}, owner);
+    static Wire outgoing(ContextInternal context, NodeIdentity self, Owner owner, Upgrade upgrade) {
+        return new Wire(context, self, null, upgrade, owner);
     }
 
-    /** One that comes in: nobody owns it until it says that it is a line. {@code mailbox} takes it over if letters follow. */
+    /** One that comes in: nobody owns it until it says that it is a line. {@code upgrade} takes it over if messages follow. */
     static Wire incoming(
-            ContextInternal context, NodeIdentity self, Function<Connection, Owner> acceptor, Mailbox mailbox) {
+            ContextInternal context, NodeIdentity self, Function<Connection, Owner> acceptor, Upgrade upgrade) {
 
-        return new Wire(context, self, acceptor, mailbox, null);
+        return new Wire(context, self, acceptor, upgrade, null);
     }
 
     ChannelInitializer<Channel> initializer(ConnectionSecurity security) {
@@ -113,6 +113,8 @@ final class Wire extends SimpleChannelInboundHandler<ByteBuf> implements Connect
             handler.close();
         } else if (frame.isFor(Frame.Purpose.RELEASE)) {
             isReleased = true;
+        } else if (acceptor == null && frame.isFor(Frame.Purpose.STREAM)) {
+            handOver(handler, Frame.Purpose.STREAM, frame.speaker());
         } else if (acceptor == null) {
             greeted(frame.speaker());
         } else if (frame.isFor(Frame.Purpose.QUESTION)) {
@@ -123,10 +125,21 @@ final class Wire extends SimpleChannelInboundHandler<ByteBuf> implements Connect
             greeted(frame.speaker());
         } else if (frame.isFor(Frame.Purpose.MAIL) && owner == null) {
             handler.writeAndFlush(words(Frame.Purpose.MAIL));
-            handler.pipeline().remove(this).remove(LengthFieldBasedFrameDecoder.class);
-            mailbox.open(handler.channel(), frame.speaker());
+            handOver(handler, Frame.Purpose.MAIL, frame.speaker());
+        } else if (frame.isFor(Frame.Purpose.STREAM) && owner == null) {
+            handler.writeAndFlush(words(Frame.Purpose.STREAM));
+            handOver(handler, Frame.Purpose.STREAM, frame.speaker());
         } else {
             handler.close();
+        }
+    }
+
+    // The decoder goes last, because it passes the bytes that followed the greeting to whatever comes after it.
+    private void handOver(ChannelHandlerContext handler, Frame.Purpose purpose, NodeIdentity peer) {
+        LengthFieldBasedFrameDecoder decoder = handler.pipeline().get(LengthFieldBasedFrameDecoder.class);
+        upgrade.take(purpose, handler.channel(), peer);
+        if (handler.channel().isActive()) {
+            handler.pipeline().remove(this).remove(decoder);
         }
     }
 

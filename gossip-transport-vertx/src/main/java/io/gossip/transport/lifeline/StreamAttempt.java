@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.lifeline;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.context.VertxTimers;
+import io.netty.channel.Channel;
+import io.vertx.core.internal.ContextInternal;
+
+/** One attempt to open a {@link PeerStream}, which reports its result exactly once. Confined to the context of the node. */
+@SuppressWarnings("FutureReturnValueIgnored") // a channel that cannot be closed is closed already
+final class StreamAttempt implements Connection.Owner, Wire.Upgrade {
+    /** A proxy may accept the connection and then forward nothing. */
+    private static final long GREETING_TIMEOUT_MILLIS = 10_000;
+
+    private final ContextInternal context;
+    private final NodeIdentity target;
+    private final PeerStreams.Acceptor acceptor;
+    private TimerHandle timeout = TimerHandle.NONE;
+    private boolean isOver;
+
+    StreamAttempt(ContextInternal context, NodeIdentity target, PeerStreams.Acceptor acceptor) {
+        this.context = context;
+        this.target = target;
+        this.acceptor = acceptor;
+    }
+
+    void begin(Connection connection) {
+        timeout = VertxTimers.setTimer(context, GREETING_TIMEOUT_MILLIS, () -> {
+            connection.close();
+            ended(Connection.End.FAILED);
+        });
+    }
+
+    @Override
+    public void take(Frame.Purpose purpose, Channel channel, NodeIdentity peer) {
+        if (isOver || !peer.equals(target)) {
+            channel.close(); // a later process has the address; closing ends the attempt
+            return;
+        }
+        isOver = true;
+        timeout.cancel();
+        context.dispatch(new PeerStream(channel, context), stream -> acceptor.opened(peer, stream, true));
+    }
+
+    @Override
+    public void greeted(NodeIdentity other) {
+        // The response has another purpose than the request, so the attempt runs into its timeout.
+    }
+
+    @Override
+    public void ended(Connection.End how) {
+        if (!isOver) {
+            isOver = true;
+            timeout.cancel();
+            acceptor.connectFailed(target);
+        }
+    }
+}
