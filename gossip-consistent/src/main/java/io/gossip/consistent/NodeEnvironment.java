@@ -108,8 +108,15 @@ final class NodeEnvironment implements Environment {
     /** Afterwards nobody counts on this member as a voter, though its node may go on. */
     CompletableFuture<Void> leave() {
         isLeaving = true;
-        return member.leave()
-                .thenRun(() -> node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.empty())));
+        return member.leave().thenRun(() -> {
+            if (member.hasLeaveTimedOut()) {
+                LOG.log(
+                        Level.WARNING,
+                        "The Raft group did not confirm in time that this member left. Its locks stay held until their"
+                                + " leases end, and it may still count as a voter. Check 'gossip group status'");
+            }
+            node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.empty()));
+        });
     }
 
     private void watch() {

@@ -53,6 +53,7 @@ public final class GroupMember {
     private TimerHandle timer = TimerHandle.NONE;
     private @Nullable Departure departure;
     private boolean isStopped;
+    private boolean hasLeaveTimedOut;
     private long refused;
 
     /** {@code self} is a name that no member had before it, not even an earlier run of the same program. */
@@ -278,8 +279,14 @@ public final class GroupMember {
     private void stopWhenOut() {
         boolean isOut = (voter == null || others.live().isEmpty()) && calls.session() == 0;
         if (departure != null && (isOut || departure.isOverdue(environment.nanoTime(), calls))) {
+            hasLeaveTimedOut = !isOut;
             stop();
         }
+    }
+
+    /** {@return whether this member stopped before the group had confirmed that it left} */
+    public boolean hasLeaveTimedOut() {
+        return hasLeaveTimedOut;
     }
 
     private void sayPresent() {

@@ -393,6 +393,18 @@ class GroupTest {
     }
 
     @Test
+    void reportsWhetherTheGroupConfirmedALeave() {
+        List<Machine> machines = start(3);
+        count(machines.get(0));
+        get(machines.get(0).member.leave());
+        assertThat(machines.get(0).member.hasLeaveTimedOut()).isFalse();
+
+        world.kill(machines.get(2));
+        get(machines.get(1).member.leave());
+        assertThat(machines.get(1).member.hasLeaveTimedOut()).isTrue();
+    }
+
+    @Test
     void keepsAVoterThatLeavesUntilASlowSuccessorHasLearned() {
         world = world(1, 2);
         List<Machine> machines = start(2);
