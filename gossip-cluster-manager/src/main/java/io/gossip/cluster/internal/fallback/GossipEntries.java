@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.fallback;
+
+import io.gossip.cluster.internal.fallback.GossipCopies.Copy;
+import io.gossip.cluster.internal.replication.Environment;
+import io.gossip.cluster.internal.replication.MapMember;
+import io.gossip.cluster.internal.replication.Replica;
+import io.gossip.cluster.internal.store.Entry;
+import io.gossip.cluster.internal.store.EntryStore;
+import io.gossip.cluster.internal.store.MapKey;
+import io.gossip.core.engine.RefusedWriteException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves single entries between the store and the gossip state, in both directions.
+ *
+ * <p>The keys of a dead member stay in the gossip state for hours, long after the store has dropped the tombstones that
+ * supersede them. So they are imported only from members that were seen live, and a stale value is hidden behind a
+ * published removal, because release 0.2 would bring it back.
+ */
+final class GossipEntries {
+    /** The time that the successor of a member has to take over its entries. */
+    private static final long TAKEOVER_MILLIS = 10_000;
+
+    /** After this time, anti-entropy has delivered every entry of a dead member that still exists. */
+    private static final long SETTLED_MILLIS = 60_000;
+
+    /** The result of {@link #reconcile}. */
+    enum Result {
+        UNCHANGED,
+        WRITTEN,
+        /** This member should publish the entry, but gossip cannot carry it. */
+        OMITTED
+    }
+
+    private final MapMember self;
+    private final EntryStore store;
+    private final Replica replica;
+    private final Environment clock;
+    private final LongSupplier budgetBytes;
+    private final GossipCopies copies = new GossipCopies();
+    /** Own copies that another member's copy has made redundant; a subset of the own keys. */
+    private final Set<MapKey> redundant = new HashSet<>();
+
+    private boolean hasRejectedImport;
+
+    GossipEntries(MapMember self, EntryStore store, Replica replica, Environment clock, LongSupplier budgetBytes) {
+        this.self = self;
+        this.store = store;
+        this.replica = replica;
+        this.clock = clock;
+        this.budgetBytes = budgetBytes;
+    }
+
+    void changed(MapMember publisher, MapKey key, @Nullable String text) {
+        GossipEntry entry = text == null ? null : GossipEntry.parse(text);
+        copies.set(key, publisher, entry);
+        if (entry != null && publisher.wasLive()) {
+            importEntry(key, entry);
+        }
+        if (isRedundant(key)) {
+            redundant.add(key);
+        }
+    }
+
+    void importAll(MapMember publisher) {
+        copies.forEach(publisher, this::importEntry);
+    }
+
+    void forget(MapMember publisher) {
+        copies.forEach(publisher, (key, entry) -> copies.set(key, publisher, null));
+    }
+
+    private void importEntry(MapKey key, GossipEntry entry) {
+        Entry current = store.get(key);
+        if (current != null && current.timestamp() > entry.timestamp()) {
+            return;
+        }
+        byte[] value;
+        try {
+            value = entry.value();
+        } catch (IllegalArgumentException malformed) {
+            return; // no release writes it, and no release could read it
+        }
+        long ttlMillis = Math.max(0, entry.expiresAtWallMillis()) - clock.wallMillis();
+        hasRejectedImport |= replica.importWrite(key, value, entry.timestamp(), ttlMillis) == EntryStore.Merge.REJECTED;
+    }
+
+    boolean hasRejectedImport() {
+        return hasRejectedImport;
+    }
+
+    boolean isPublishing() {
+        return copies.isPublisher(self);
+    }
+
+    boolean hasRedundantCopies() {
+        return !redundant.isEmpty();
+    }
+
+    void dropRedundantCopies(GossipState gossip) {
+        for (MapKey key : redundant) {
+            if (isRedundant(key)) {
+                withdraw(key, gossip);
+            }
+        }
+        redundant.clear();
+    }
+
+    /** Of two members that publish the same write, one of release 0.2 keeps it, or else the smaller identity. */
+    private boolean isRedundant(MapKey key) {
+        GossipEntry own = copies.of(key, self);
+        if (own == null) {
+            return false;
+        }
+        for (Copy copy : copies.of(key)) {
+            MapMember other = copy.publisher();
+            boolean hasPriority = !other.replicates() || other.identity().compareTo(self.identity()) < 0;
+            if (!other.equals(self)
+                    && other.isLive()
+                    && (copy.entry().supersedes(own)
+                            || (hasPriority && copy.entry().isSameWrite(own)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Publishes a write, and returns the version of the gossip state that has it. */
+    long publish(Entry entry, GossipState gossip) {
+        byte[] value = entry.value();
+        if (value != null && copies.of(entry.key()).isEmpty()) {
+            checkBudget(value.length); // before the value is encoded in vain
+        }
+        return publish(entry.key(), GossipEntry.of(entry, clock.nowMillis(), clock.wallMillis()), gossip);
+    }
+
+    private long publish(MapKey key, GossipEntry entry, GossipState gossip) {
+        if (!entry.isRemoval()) {
+            long growth = GossipCopies.bytesOf(key, entry);
+            for (Copy replaced : copies.of(key)) {
+                growth -= replaced.publisher().isLive() ? GossipCopies.bytesOf(key, replaced.entry()) : 0;
+            }
+            checkBudget(growth);
+        }
+        long version = gossip.set(GossipEntry.gossipKey(key), Optional.of(entry.text()));
+        copies.set(key, self, entry);
+        return version;
+    }
+
+    private void checkBudget(long growth) {
+        if (growth > 0 && copies.liveBytes() + growth > budgetBytes.getAsLong()) {
+            throw new BudgetExceededException();
+        }
+    }
+
+    /** Deletes this member's copy, if it has one. */
+    Result withdraw(MapKey key, GossipState gossip) {
+        if (copies.of(key, self) == null) {
+            return Result.UNCHANGED;
+        }
+        gossip.set(GossipEntry.gossipKey(key), Optional.empty());
+        copies.set(key, self, null);
+        return Result.WRITTEN;
+    }
+
+    /** {@return the keys of a bucket that are in the gossip state} */
+    Set<MapKey> publishedKeys(int bucket) {
+        return copies.keys(bucket);
+    }
+
+    /**
+     * Does this member's part in making the gossip state agree with the store about one key.
+     *
+     * @param isComplete whether the store has every entry, so that a missing key has been removed
+     */
+    Result reconcile(MapKey key, PublisherChoice choice, boolean isComplete, GossipState gossip) {
+        Entry entry = store.get(key);
+        try {
+            if (isRedundant(key)) {
+                return withdraw(key, gossip);
+            }
+            return entry != null && entry.valueAt(clock.nowMillis()) != null
+                    ? reconcileValue(entry, choice, gossip)
+                    : reconcileAbsence(key, entry, choice, isComplete, gossip);
+        } catch (BudgetExceededException | RefusedWriteException cannotCarry) {
+            withdraw(key, gossip);
+            return Result.OMITTED;
+        }
+    }
+
+    private Result reconcileValue(Entry entry, PublisherChoice choice, GossipState gossip) {
+        List<Copy> current = copies.of(entry.key()).stream()
+                .filter(copy -> copy.entry().timestamp() >= entry.timestamp())
+                .toList();
+        if (!mustPublish(entry.key(), current, choice)) {
+            return Result.UNCHANGED;
+        }
+        publish(entry, gossip);
+        return Result.WRITTEN;
+    }
+
+    private Result reconcileAbsence(
+            MapKey key, @Nullable Entry tombstone, PublisherChoice choice, boolean isComplete, GossipState gossip) {
+        GossipEntry stale = latestStaleValue(key, tombstone, isComplete);
+        if (stale == null) {
+            GossipEntry own = copies.of(key, self);
+            boolean isRecentRemoval = own != null && own.isRemoval() && tombstone != null;
+            return isRecentRemoval ? Result.UNCHANGED : withdraw(key, gossip);
+        }
+        List<Copy> hiding = copies.of(key).stream()
+                .filter(copy -> copy.entry().supersedes(stale))
+                .toList();
+        if (!mustPublish(key, hiding, choice)) {
+            return Result.UNCHANGED;
+        }
+        // A removal wins a tie. With the stale timestamp, it cannot delete a value that has only expired here.
+        publish(key, GossipEntry.removal(stale.timestamp()), gossip);
+        replica.importWrite(key, null, stale.timestamp(), 0);
+        return Result.WRITTEN;
+    }
+
+    /** {@return the latest value that other members would show although it has been removed or replaced} */
+    private @Nullable GossipEntry latestStaleValue(MapKey key, @Nullable Entry tombstone, boolean isComplete) {
+        GossipEntry latest = null;
+        for (Copy copy : copies.of(key)) {
+            MapMember publisher = copy.publisher();
+            GossipEntry value = copy.entry();
+            boolean isStale = tombstone != null
+                    ? value.timestamp() < tombstone.timestamp()
+                            || (value.timestamp() == tombstone.timestamp() && tombstone.isRemoval())
+                    : isComplete && (publisher.wasLive() || sinceChange(publisher) > SETTLED_MILLIS);
+            if (isStale
+                    && !publisher.equals(self)
+                    && value.isVisible(clock.wallMillis())
+                    && (latest == null || value.supersedes(latest))) {
+                latest = value;
+            }
+        }
+        return latest;
+    }
+
+    private boolean mustPublish(MapKey key, List<Copy> current, PublisherChoice choice) {
+        if (current.stream().anyMatch(copy -> copy.publisher().isLive())) {
+            return false;
+        }
+        List<MapMember> justGone = current.stream()
+                .map(Copy::publisher)
+                .filter(publisher -> publisher.wasLive() && sinceChange(publisher) < TAKEOVER_MILLIS)
+                .toList();
+        return justGone.isEmpty() ? choice.isOwner(key) : justGone.stream().anyMatch(choice::isSuccessorOf);
+    }
+
+    private long sinceChange(MapMember member) {
+        return clock.nowMillis() - member.changedAtMillis();
+    }
+}

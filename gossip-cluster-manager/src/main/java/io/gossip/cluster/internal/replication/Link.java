@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.replication;
+
+import io.gossip.cluster.internal.store.Entry;
+import io.gossip.cluster.internal.store.EntryStore;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The protocol state of one connection to a peer.
+ *
+ * <p>Each end forwards its writes from the moment the connection opens, and pulls everything older with a {@link Sync}.
+ * It then sends {@link Message.Synced}, after which the other end's writes wait for it. {@link Message.InSync} confirms
+ * that, and follows the last write that did not wait.
+ */
+final class Link {
+    private static final long NOT_DUE = -1;
+
+    private final EntryStore store;
+    private final Connection connection;
+    private final SendQueue queue;
+    private final boolean isOutgoing;
+    private final long openedAtMillis;
+    private final long firstSequence;
+
+    private Message.@Nullable Hello hello;
+    private boolean isPeerReady;
+    private long peerAheadMillis;
+    private long peerBehindMillis;
+
+    private @Nullable Sync sync;
+    private boolean isSyncRequested = true;
+    private boolean isRequestedSyncRunning;
+    private boolean wasPeerReadyAtSync;
+    private boolean hasSyncedWithReadyPeer;
+    private long syncProgressMillis;
+    private long transferMillis;
+
+    /** Whether this member has every write of the peer up to the last one that was forwarded. */
+    private boolean isContiguous;
+
+    private boolean isOverCapacity;
+    private @Nullable Entry lastWrite;
+    private int unacknowledgedBatches;
+    private boolean hasRejectedWrite;
+
+    private boolean hasSentSynced;
+    private boolean isInSync;
+    private boolean isPeerSynced;
+    private long inSyncDueAfterSequence = NOT_DUE;
+
+    Link(EntryStore store, Connection connection, boolean isOutgoing, long lastSequence, long nowMillis) {
+        this.store = store;
+        this.connection = connection;
+        this.queue = new SendQueue(connection, lastSequence);
+        this.isOutgoing = isOutgoing;
+        this.openedAtMillis = nowMillis;
+        this.firstSequence = lastSequence + 1;
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    SendQueue queue() {
+        return queue;
+    }
+
+    boolean isOutgoing() {
+        return isOutgoing;
+    }
+
+    long openedAtMillis() {
+        return openedAtMillis;
+    }
+
+    /** Handles any message; {@code lastSequence} is that of this member's latest write. */
+    void received(Message message, long lastSequence, long nowMillis, long wallMillis) {
+        ProtocolViolation.unless((hello == null) == (message instanceof Message.Hello), "it must say hello once");
+        if (message instanceof Message.Writes writes) {
+            mergeWrites(writes.entries());
+        } else if (message instanceof Message.Ack ack) {
+            transferMillis = queue.pendingResponses() > 0 ? nowMillis : transferMillis;
+            queue.acknowledge(ack.batches());
+        } else if (message instanceof Message.Heartbeat heartbeat) {
+            isPeerReady = heartbeat.isReady();
+            // Delay makes a clock look late but never early, so each end measures only how far the other is ahead.
+            peerAheadMillis = Math.max(0, heartbeat.wallMillis() - wallMillis);
+            peerBehindMillis = heartbeat.receiverAheadMillis();
+        } else if (message instanceof Message.Hello first) {
+            greeted(first);
+        } else if (message instanceof Message.SyncRequest request) {
+            connection.send(Sync.plan(store, request));
+        } else if (message instanceof Message.Fetch fetch) {
+            transferMillis = nowMillis;
+            Sync.respond(store, fetch, queue);
+        } else if (message instanceof Message.Synced) {
+            isPeerSynced = true;
+            inSyncDueAfterSequence = lastSequence;
+        } else if (message instanceof Message.InSync) {
+            isInSync = true;
+        } else {
+            advanceSync(message, nowMillis);
+        }
+    }
+
+    private void greeted(Message.Hello first) {
+        hello = first;
+        isPeerReady = first.isReady();
+        if (!first.hasHistory()) {
+            isSyncRequested = false;
+            wasPeerReadyAtSync = isPeerReady;
+            synced();
+        }
+    }
+
+    private void mergeWrites(List<Entry> entries) {
+        for (Entry entry : entries) {
+            if (store.merge(entry) == EntryStore.Merge.REJECTED) {
+                hasRejectedWrite = true;
+                isOverCapacity = true;
+                isContiguous = false;
+            }
+            lastWrite = entry;
+        }
+        unacknowledgedBatches++;
+        recordSeenWrites();
+    }
+
+    private void recordSeenWrites() {
+        if (isContiguous && lastWrite != null) {
+            store.seen().advance(lastWrite.origin(), lastWrite.sequence());
+        }
+    }
+
+    void startSync(int firstBucket, long nowMillis) {
+        isRequestedSyncRunning = isSyncRequested;
+        isSyncRequested = false;
+        wasPeerReadyAtSync = isPeerReady;
+        isOverCapacity = false;
+        syncProgressMillis = nowMillis;
+        sync = new Sync(store, connection, firstBucket);
+    }
+
+    private void advanceSync(Message message, long nowMillis) {
+        Sync running = sync;
+        if (running == null) {
+            throw new ProtocolViolation("it answered a request that was not made");
+        }
+        syncProgressMillis = nowMillis;
+        transferMillis = nowMillis;
+        if (message instanceof Message.Repairs repairs) {
+            running.received(repairs.entries());
+            unacknowledgedBatches++;
+        } else if (message instanceof Message.SyncPlan plan) {
+            running.received(plan);
+        } else {
+            running.received((Message.FetchDone) message);
+        }
+        isOverCapacity |= running.hasRejected();
+        if (running.isFinished()) {
+            sync = null;
+            isRequestedSyncRunning = false;
+            if (!isOverCapacity) {
+                synced();
+            }
+        }
+    }
+
+    private void synced() {
+        isContiguous = true;
+        hasSyncedWithReadyPeer |= wasPeerReadyAtSync;
+        recordSeenWrites();
+        if (!hasSentSynced) {
+            hasSentSynced = true;
+            connection.send(new Message.Synced());
+        }
+    }
+
+    void flush() {
+        if (unacknowledgedBatches > 0) {
+            connection.send(new Message.Ack(unacknowledgedBatches, hasRejectedWrite));
+            unacknowledgedBatches = 0;
+            hasRejectedWrite = false;
+        }
+        queue.flush();
+        if (inSyncDueAfterSequence != NOT_DUE && queue.sentSequence() >= inSyncDueAfterSequence) {
+            inSyncDueAfterSequence = NOT_DUE;
+            connection.send(new Message.InSync());
+        }
+    }
+
+    void sendHeartbeat(boolean isReady, long wallMillis) {
+        connection.send(new Message.Heartbeat(isReady, wallMillis, peerAheadMillis));
+    }
+
+    /** Requires another synchronization before this member counts as complete. */
+    void requestSync() {
+        isSyncRequested = true;
+    }
+
+    boolean isGreeted() {
+        return hello != null;
+    }
+
+    boolean canStartSync() {
+        return hello != null && sync == null;
+    }
+
+    boolean isSyncRequested() {
+        return isSyncRequested;
+    }
+
+    /** {@return whether a synchronization is running and has received something since the given time} */
+    boolean isSyncingSince(long millis) {
+        return sync != null && syncProgressMillis >= millis;
+    }
+
+    /** {@return when a synchronization in either direction last made progress} */
+    long transferMillis() {
+        return transferMillis;
+    }
+
+    /** {@return whether each end has the other's data, and waits for the other in its writes} */
+    boolean isInSync() {
+        return isInSync && isPeerSynced;
+    }
+
+    /** {@return whether the ends are in sync and no further synchronization is required} */
+    boolean isComplete() {
+        return isInSync() && isContiguous && !isSyncRequested && !isRequestedSyncRunning;
+    }
+
+    /** {@return whether the peer reported writes that this member has not caught up with} */
+    boolean lacksPeerWrites() {
+        return hello != null && hello.isReady() && hello.missedWrites() && !isInSync && !isOverCapacity;
+    }
+
+    boolean hasSyncedWithReadyPeer() {
+        return hasSyncedWithReadyPeer;
+    }
+
+    boolean isOverCapacity() {
+        return isOverCapacity;
+    }
+
+    boolean isPeerReady() {
+        return isPeerReady;
+    }
+
+    /** {@return whether the peer has everything that this member had when the connection opened} */
+    boolean isPeerSynced() {
+        return isPeerSynced;
+    }
+
+    /** {@return whether the peer acknowledged a write on this connection} */
+    boolean hasDelivered(long sequence) {
+        return sequence >= firstSequence && sequence <= queue.ackedSequence();
+    }
+
+    /** {@return the peer's limit; none while it joins, so that a member which is too small fails alone} */
+    long peerLimitBytes() {
+        return hello != null && isPeerReady ? hello.limitBytes() : Long.MAX_VALUE;
+    }
+
+    /** {@return how far the peer's wall clock is ahead of this member's; negative if it is behind} */
+    long clockSkewMillis() {
+        return peerAheadMillis > 0 ? peerAheadMillis : -peerBehindMillis;
+    }
+}

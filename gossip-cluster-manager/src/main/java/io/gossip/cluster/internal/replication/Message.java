@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.replication;
+
+import io.gossip.cluster.internal.store.Entry;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+
+/** A message on the connection between two replicas. Both ends send every kind. */
+public sealed interface Message {
+    /**
+     * The first message. From here on, the sender forwards each of its writes.
+     *
+     * @param isReady whether the sender has completed its join
+     * @param hasHistory whether the sender has anything to synchronize from
+     * @param missedWrites whether the sender may have completed writes without the receiver
+     * @param limitBytes the sender's limit
+     */
+    record Hello(boolean isReady, boolean hasHistory, boolean missedWrites, long limitBytes) implements Message {}
+
+    /**
+     * Keeps an idle connection open.
+     *
+     * @param isReady whether the sender has completed its join
+     * @param wallMillis the sender's wall clock
+     * @param receiverAheadMillis how far the receiver's wall clock was ahead in its last heartbeat
+     */
+    record Heartbeat(boolean isReady, long wallMillis, long receiverAheadMillis) implements Message {}
+
+    /** A batch of the sender's own writes, in order and without gaps. */
+    record Writes(List<Entry> entries) implements Message {}
+
+    /** A batch of entries in response to a {@link Fetch}. */
+    record Repairs(List<Entry> entries) implements Message {}
+
+    /**
+     * Acknowledges batches of writes and repairs.
+     *
+     * @param batches how many were merged since the last acknowledgement
+     * @param rejected whether a write among them was dropped for lack of capacity
+     */
+    record Ack(int batches, boolean rejected) implements Message {}
+
+    /** Starts a synchronization, with the hashes of the sender's buckets. */
+    record SyncRequest(long[] hashes) implements Message {}
+
+    /** The response to a {@link SyncRequest}: the buckets that differ, and the sender's version vector. */
+    record SyncPlan(BitSet buckets, Map<Long, Long> seen) implements Message {}
+
+    /** Requests the entries of some buckets, except those with the given fingerprints, which are sorted. */
+    record Fetch(BitSet buckets, long[] fingerprints) implements Message {}
+
+    /** Ends the response to a {@link Fetch}, with those of its fingerprints that the sender does not have, sorted. */
+    record FetchDone(long[] unknown) implements Message {}
+
+    /** Reports that the sender has everything that the receiver had when the connection opened. */
+    record Synced() implements Message {}
+
+    /** The response to {@link Synced}: the sender's writes now wait for the receiver, and all earlier ones were sent. */
+    record InSync() implements Message {}
+}

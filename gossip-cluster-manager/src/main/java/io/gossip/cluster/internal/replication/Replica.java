@@ -1,0 +1,422 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.replication;
+
+import io.gossip.cluster.internal.store.Entry;
+import io.gossip.cluster.internal.store.EntryStore;
+import io.gossip.cluster.internal.store.MapKey;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member's part in replicating the maps: it forwards its writes to every peer, and repairs the rest by anti-entropy.
+ *
+ * <p>Each pair of members shares one connection, which either of them may open. A working connection outranks the
+ * failure detector: a peer that gossip declares dead keeps receiving writes until its connection ends as well. The
+ * design follows Pekko's Distributed Data; {@code docs/replicated-maps.md} describes the protocol.
+ *
+ * <p>Deadlines count only time in which this member was running, so its own pause is not blamed on its peers.
+ *
+ * <p><b>Threads:</b> confined to one thread.
+ */
+public final class Replica {
+    /** The interval at which the owner calls {@link #tick}. */
+    public static final long TICK_MILLIS = 100;
+
+    /** The time without a connection after which a live peer counts as unreachable. */
+    public static final long UNREACHABLE_MILLIS = 5_000;
+
+    private static final long HEARTBEAT_MILLIS = 1_000;
+    private static final long MAX_TICK_GAP_MILLIS = 250;
+
+    /** Two connections that open within this time were opened by both ends at once. */
+    private static final long SIMULTANEOUS_MILLIS = 2_000;
+
+    /** Beyond this backlog, a lagging peer is disconnected and catches up by anti-entropy. */
+    private static final long MAX_BACKLOG_BYTES = 16 << 20;
+
+    private static final int SWEPT_ENTRIES_PER_TICK = 50_000;
+
+    private final NodeIdentity self;
+    private final EntryStore store;
+    private final Environment environment;
+    private final Map<NodeIdentity, Peer> peers = new LinkedHashMap<>();
+    private final PendingWrites pending = new PendingWrites(peers.values());
+    private final SyncScheduler scheduler;
+    private final long writeOrigin;
+    /** Imports are not forwarded, so they need an origin of their own to keep the forwarded writes free of gaps. */
+    private final long importOrigin;
+
+    private long lastWriteSequence;
+    private long lastImportSequence;
+    private boolean isReady;
+    private boolean hasHeardOfEntries;
+    private boolean hasSyncedWithReadyPeer;
+    private boolean isFlushScheduled;
+    private long lastTickMillis;
+    private long runningAtTickMillis;
+    private long nextHeartbeatMillis;
+
+    public Replica(NodeIdentity self, EntryStore store, Environment environment, RandomGenerator random) {
+        this.self = self;
+        this.store = store;
+        this.environment = environment;
+        this.scheduler = new SyncScheduler(random, 0);
+        this.writeOrigin = random.nextLong();
+        this.importOrigin = random.nextLong();
+        this.lastTickMillis = environment.nowMillis();
+    }
+
+    /** {@return the time for which this member has been running, without its pauses} */
+    public long runningMillis() {
+        return runningAtTickMillis + Math.min(environment.nowMillis() - lastTickMillis, MAX_TICK_GAP_MILLIS);
+    }
+
+    /**
+     * Creates the entry for a write, without storing it.
+     *
+     * @param value null to remove the key
+     * @param ttlMillis the time to live, or {@link Entry#NEVER}
+     */
+    public Entry prepare(MapKey key, byte @Nullable [] value, long ttlMillis) {
+        Entry current = store.get(key);
+        long wallMillis = environment.wallMillis();
+        return new Entry(
+                key,
+                value,
+                Entry.nextTimestamp(current == null ? 0 : current.timestamp(), wallMillis),
+                Entry.checksumOf(value),
+                Entry.expiry(environment.nowMillis(), value == null ? 0 : ttlMillis),
+                writeOrigin,
+                Entry.nextTimestamp(lastWriteSequence, wallMillis));
+    }
+
+    /** {@return whether an entry is within the limit; one that does not grow the store always is} */
+    public boolean fits(Entry entry) {
+        long growth = store.growth(entry);
+        return growth <= 0 || store.bytes() + growth <= limitBytes();
+    }
+
+    /** {@return whether the writes that wait for acknowledgements take so much memory that no more may start} */
+    public boolean isOverloaded() {
+        return pending.bytes() > Math.max(store.limitBytes(), MAX_BACKLOG_BYTES);
+    }
+
+    /** Stores and forwards the entry that was just prepared and {@linkplain #fits fits}. The callback runs later. */
+    public void write(Entry entry, Consumer<WriteOutcome> callback) {
+        if (store.merge(entry) != EntryStore.Merge.APPLIED) {
+            throw new IllegalStateException("the store did not accept " + entry.key());
+        }
+        lastWriteSequence = entry.sequence();
+        store.seen().advance(writeOrigin, lastWriteSequence);
+        for (Peer peer : peers.values()) {
+            Link link = peer.link();
+            if (link != null) {
+                link.queue().addWrite(entry);
+            }
+        }
+        pending.add(entry, runningMillis(), callback);
+        scheduleFlush();
+    }
+
+    /** Merges a write that arrived by other means, with its original timestamp. Only anti-entropy passes it on. */
+    public EntryStore.Merge importWrite(MapKey key, byte @Nullable [] value, long timestamp, long ttlMillis) {
+        long sequence = Entry.nextTimestamp(lastImportSequence, environment.wallMillis());
+        long expiry = Entry.expiry(environment.nowMillis(), value == null ? 0 : ttlMillis);
+        EntryStore.Merge merge =
+                store.merge(new Entry(key, value, timestamp, Entry.checksumOf(value), expiry, importOrigin, sequence));
+        if (merge == EntryStore.Merge.APPLIED) {
+            lastImportSequence = sequence;
+            store.seen().advance(importOrigin, sequence);
+        }
+        return merge;
+    }
+
+    /** Sets the other members that are live and speak this protocol. */
+    public void setLivePeers(Set<NodeIdentity> live) {
+        long now = runningMillis();
+        live.forEach(identity -> peers.computeIfAbsent(identity, absent -> new Peer(identity, now)));
+        for (Peer peer : List.copyOf(peers.values())) {
+            peer.setLive(live.contains(peer.identity()));
+            maintainConnection(peer, now);
+        }
+        scheduleFlush();
+    }
+
+    /** Ends the connection to a member that is no longer trusted or has left. */
+    public void disconnect(NodeIdentity identity) {
+        Peer peer = peers.get(identity);
+        if (peer != null) {
+            dropLink(peer);
+        }
+    }
+
+    private void maintainConnection(Peer peer, long now) {
+        if (peer.isLive()) {
+            if (peer.beginConnect(now)) {
+                environment.connect(peer.identity());
+            }
+        } else if (peer.link() == null) {
+            peers.remove(peer.identity());
+            // Its last writes may have reached only some of the others.
+            links().forEach(Link::requestSync);
+        }
+    }
+
+    /** Takes a connection that this member or the peer opened. It is closed if it is not needed. */
+    public void connected(NodeIdentity identity, Connection connection, boolean isOutgoing) {
+        long now = runningMillis();
+        Peer peer = peers.get(identity);
+        if (peer != null && isOutgoing) {
+            peer.endConnect(now);
+        }
+        if (peer == null || !replaces(peer, isOutgoing, now)) {
+            connection.close();
+            return;
+        }
+        closeLink(peer);
+        Link link = new Link(store, connection, isOutgoing, lastWriteSequence, now);
+        peer.attach(link);
+        boolean hasHistory = !store.seen().isEmpty();
+        boolean missedWrites = peer.wasAwaited() ? peer.confirmedSequence() < pending.completedSequence() : hasHistory;
+        connection.send(new Message.Hello(isReady, hasHistory, missedWrites, store.limitBytes()));
+        link.sendHeartbeat(isReady, environment.wallMillis());
+    }
+
+    /** When both ends connect at once, both keep the connection that the smaller identity opened. */
+    private boolean replaces(Peer peer, boolean isOutgoing, long now) {
+        Link current = peer.link();
+        return current == null
+                || current.isOutgoing() == isOutgoing
+                || now - current.openedAtMillis() > SIMULTANEOUS_MILLIS
+                || isOutgoing == (self.compareTo(peer.identity()) < 0);
+    }
+
+    public void connectFailed(NodeIdentity identity) {
+        Peer peer = peers.get(identity);
+        if (peer != null) {
+            peer.endConnect(runningMillis());
+        }
+    }
+
+    public void closed(NodeIdentity identity, Connection connection) {
+        Peer peer = peers.get(identity);
+        Link link = peer == null ? null : peer.link();
+        if (peer != null && link != null && link.connection().equals(connection)) {
+            dropLink(peer);
+        }
+    }
+
+    private void dropLink(Peer peer) {
+        closeLink(peer);
+        maintainConnection(peer, runningMillis());
+        scheduleFlush();
+    }
+
+    private void closeLink(Peer peer) {
+        Link link = peer.link();
+        if (link != null) {
+            peer.detach(runningMillis());
+            link.connection().close();
+        }
+    }
+
+    /**
+     * Handles a message.
+     *
+     * @throws IllegalArgumentException if it violates the protocol; the caller must then close the connection
+     */
+    public void received(NodeIdentity identity, Connection connection, Message message) {
+        Peer peer = peers.get(identity);
+        Link link = peer == null ? null : peer.link();
+        if (peer == null || link == null || !link.connection().equals(connection)) {
+            return;
+        }
+        long now = runningMillis();
+        link.received(message, lastWriteSequence, now, environment.wallMillis());
+        if (message instanceof Message.Ack ack) {
+            peer.madeProgress(link, false, now);
+            if (ack.rejected()) {
+                pending.rejectUpTo(link.queue().ackedSequence());
+            }
+        } else if (message instanceof Message.Synced) {
+            peer.madeProgress(link, true, now);
+        } else if (message instanceof Message.Hello
+                || message instanceof Message.SyncPlan
+                || message instanceof Message.FetchDone) {
+            hasHeardOfEntries |= message instanceof Message.Hello hello && hello.isReady() && hello.hasHistory();
+            hasSyncedWithReadyPeer |= link.hasSyncedWithReadyPeer();
+            scheduler.startDue(links(), now);
+        }
+        scheduleFlush();
+    }
+
+    private void scheduleFlush() {
+        if (!isFlushScheduled) {
+            isFlushScheduled = true;
+            environment.scheduleFlush();
+        }
+    }
+
+    /** Sends what has accumulated, and completes the writes that are acknowledged. */
+    public void flush() {
+        isFlushScheduled = false;
+        for (Peer peer : peers.values()) {
+            Link link = peer.link();
+            if (link != null) {
+                link.flush();
+            }
+        }
+        pending.complete(runningMillis());
+    }
+
+    /** Advances everything that depends on time. */
+    public void tick() {
+        long now = runningMillis();
+        runningAtTickMillis = now;
+        lastTickMillis = environment.nowMillis();
+        store.sweep(lastTickMillis, SWEPT_ENTRIES_PER_TICK);
+        pending.enforceDeadlines(now, peer -> environment.peerTimedOut(peer.identity()));
+        for (Peer peer : List.copyOf(peers.values())) {
+            Link link = peer.link();
+            if (link != null && !peer.isAwaited() && link.queue().backlogBytes() > maxBacklogBytes(link)) {
+                closeLink(peer);
+            }
+            maintainConnection(peer, now);
+        }
+        if (now >= nextHeartbeatMillis) {
+            sendHeartbeats();
+        }
+        scheduler.startDue(links(), now);
+        flush();
+    }
+
+    /** Disconnecting a peer that is still synchronizing would only make it start again. */
+    private long maxBacklogBytes(Link link) {
+        return link.isPeerSynced() ? MAX_BACKLOG_BYTES : Math.max(MAX_BACKLOG_BYTES, store.limitBytes() / 4);
+    }
+
+    private void sendHeartbeats() {
+        nextHeartbeatMillis = runningMillis() + HEARTBEAT_MILLIS;
+        links().forEach(link -> link.sendHeartbeat(isReady, environment.wallMillis()));
+    }
+
+    /** Announces that this member has completed its join. */
+    public void markReady() {
+        isReady = true;
+        sendHeartbeats();
+    }
+
+    /** Closes all connections and fails the pending writes. */
+    public void close() {
+        peers.values().forEach(this::closeLink);
+        peers.clear();
+        pending.timeOutAll();
+    }
+
+    private List<Link> links() {
+        List<Link> links = new ArrayList<>(peers.size());
+        for (Peer peer : peers.values()) {
+            Link link = peer.link();
+            if (link != null) {
+                links.add(link);
+            }
+        }
+        return links;
+    }
+
+    private List<NodeIdentity> select(Predicate<Peer> condition) {
+        return peers.values().stream().filter(condition).map(Peer::identity).toList();
+    }
+
+    private static boolean linkIs(Peer peer, Predicate<Link> condition) {
+        Link link = peer.link();
+        return link != null && condition.test(link);
+    }
+
+    /** {@return the smallest limit of this member and its ready peers} */
+    public long limitBytes() {
+        long limit = store.limitBytes();
+        for (Peer peer : peers.values()) {
+            Link link = peer.link();
+            limit = link == null ? limit : Math.min(limit, link.peerLimitBytes());
+        }
+        return limit;
+    }
+
+    /** {@return the live peers that a joining member still has to synchronize with} */
+    public List<NodeIdentity> unsynchronizedPeers() {
+        return select(peer -> peer.isLive() && !linkIs(peer, Link::isComplete));
+    }
+
+    /** {@return the peers that have this member's data and whose data this member has} */
+    public List<NodeIdentity> synchronizedPeers() {
+        return select(peer -> peer.isLive() && linkIs(peer, Link::isInSync));
+    }
+
+    /** {@return the live peers without a connection for {@link #UNREACHABLE_MILLIS}} */
+    public List<NodeIdentity> unreachablePeers() {
+        long now = runningMillis();
+        return select(peer -> peer.isLive() && peer.disconnectedForMillis(now) >= UNREACHABLE_MILLIS);
+    }
+
+    /** {@return the peers that may lack completed writes of this member, except those that are known to be joining} */
+    public List<NodeIdentity> laggingPeers() {
+        long now = runningMillis();
+        return select(peer -> peer.wasAwaited()
+                ? !peer.isAwaited() || peer.confirmedSequence() < pending.completedSequence()
+                : linkIs(peer, Link::isPeerReady) || peer.disconnectedForMillis(now) >= PendingWrites.STALL_MILLIS);
+    }
+
+    /** {@return the peers that have completed writes which this member is still catching up with} */
+    public List<NodeIdentity> peersAhead() {
+        return select(peer -> linkIs(peer, Link::lacksPeerWrites));
+    }
+
+    /** {@return how far each connected peer's wall clock is ahead of this member's; negative if it is behind} */
+    public Map<NodeIdentity, Long> clockSkewMillis() {
+        Map<NodeIdentity, Long> skews = new LinkedHashMap<>();
+        for (Peer peer : peers.values()) {
+            Link link = peer.link();
+            if (link != null) {
+                skews.put(peer.identity(), link.clockSkewMillis());
+            }
+        }
+        return skews;
+    }
+
+    /** {@return whether a ready member has ever offered entries to this one} */
+    public boolean hasHeardOfEntries() {
+        return hasHeardOfEntries;
+    }
+
+    /** {@return whether this member has received all entries of a member that was ready} */
+    public boolean hasSyncedWithReadyPeer() {
+        return hasSyncedWithReadyPeer;
+    }
+
+    /** {@return whether this member has dropped entries of its peers for lack of capacity} */
+    public boolean isOverCapacity() {
+        return links().stream().anyMatch(Link::isOverCapacity);
+    }
+
+    /** {@return the {@linkplain #runningMillis running time} at which a synchronization last made progress} */
+    public long lastTransferMillis() {
+        return links().stream().mapToLong(Link::transferMillis).max().orElse(0);
+    }
+
+    /** {@return whether no write is pending and some peer has everything that this member has} */
+    public boolean isHandedOver() {
+        return pending.isEmpty()
+                && peers.values().stream()
+                        .anyMatch(peer ->
+                                linkIs(peer, Link::isPeerSynced) && peer.confirmedSequence() == lastWriteSequence);
+    }
+}

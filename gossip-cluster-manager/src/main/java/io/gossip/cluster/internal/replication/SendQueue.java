@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.replication;
+
+import io.gossip.cluster.internal.store.Entry;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+
+/**
+ * The entries that wait to be sent on one connection, with flow control.
+ *
+ * <p>Only a window of unacknowledged bytes is in flight, so a slow receiver costs references to entries rather than
+ * buffers. Repairs may fill only half of the window, which leaves the other half to writes during a bulk transfer.
+ */
+final class SendQueue {
+    private static final long WINDOW_BYTES = 2 << 20;
+    private static final long BATCH_BYTES = 128 << 10;
+
+    private record Batch(long bytes, long lastSequence) {}
+
+    private record Response(Queue<Entry> entries, Message.FetchDone end) {}
+
+    private final Connection connection;
+    private final Queue<Entry> writes = new ArrayDeque<>();
+    private final Queue<Response> responses = new ArrayDeque<>();
+    private final Queue<Batch> inFlight = new ArrayDeque<>();
+    private long backlogBytes;
+    private long inFlightBytes;
+    private long sentSequence;
+    private long ackedSequence;
+
+    /** Creates a queue for the writes after {@code lastSequence}. */
+    SendQueue(Connection connection, long lastSequence) {
+        this.connection = connection;
+        this.sentSequence = lastSequence;
+        this.ackedSequence = lastSequence;
+    }
+
+    void addWrite(Entry entry) {
+        writes.add(entry);
+        backlogBytes += bytesOf(entry);
+    }
+
+    void addResponse(Queue<Entry> entries, Message.FetchDone end) {
+        responses.add(new Response(entries, end));
+    }
+
+    /** {@return the size of the writes that have not been sent} */
+    long backlogBytes() {
+        return backlogBytes;
+    }
+
+    int pendingResponses() {
+        return responses.size();
+    }
+
+    long sentSequence() {
+        return sentSequence;
+    }
+
+    long ackedSequence() {
+        return ackedSequence;
+    }
+
+    /** Sends as much as the window allows. */
+    void flush() {
+        while (!writes.isEmpty() && inFlightBytes < WINDOW_BYTES) {
+            List<Entry> batch = new ArrayList<>();
+            long bytes = fill(batch, writes);
+            backlogBytes -= bytes;
+            sentSequence = batch.get(batch.size() - 1).sequence();
+            send(new Message.Writes(batch), bytes);
+        }
+        while (!responses.isEmpty() && inFlightBytes < WINDOW_BYTES / 2) {
+            Queue<Entry> entries = responses.element().entries();
+            if (entries.isEmpty()) {
+                connection.send(responses.remove().end());
+            } else {
+                List<Entry> batch = new ArrayList<>();
+                long bytes = fill(batch, entries);
+                send(new Message.Repairs(batch), bytes);
+            }
+        }
+    }
+
+    private static long fill(List<Entry> batch, Queue<Entry> source) {
+        long bytes = 0;
+        while (!source.isEmpty() && bytes < BATCH_BYTES) {
+            Entry entry = source.remove();
+            batch.add(entry);
+            bytes += bytesOf(entry);
+        }
+        return bytes;
+    }
+
+    private static long bytesOf(Entry entry) {
+        return entry.bytes() + entry.key().map().length();
+    }
+
+    private void send(Message batch, long bytes) {
+        inFlight.add(new Batch(bytes, sentSequence));
+        inFlightBytes += bytes;
+        connection.send(batch);
+    }
+
+    /** Frees the window of acknowledged batches. */
+    void acknowledge(int batches) {
+        ProtocolViolation.unless(batches > 0 && batches <= inFlight.size(), "it acknowledged what was not sent");
+        for (int i = 0; i < batches; i++) {
+            Batch batch = inFlight.remove();
+            inFlightBytes -= batch.bytes();
+            ackedSequence = batch.lastSequence();
+        }
+    }
+}

@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.internal.replication.SimulatedCluster.Member;
+import io.gossip.cluster.internal.store.Entry;
+import io.gossip.cluster.internal.store.EntryStore;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Single situations in virtual time. */
+class ReplicaTest {
+    private static final String KILOBYTE = "x".repeat(1_000);
+
+    private final SimulatedCluster cluster = new SimulatedCluster(1);
+    private final Member a = cluster.join();
+    private final Member b = cluster.join();
+
+    private void fill(Member writer, String prefix, int entries) {
+        List<CompletableFuture<WriteOutcome>> outcomes = IntStream.range(0, entries)
+                .mapToObj(i -> writer.put(prefix + i, KILOBYTE, Entry.NEVER))
+                .toList();
+        cluster.runUntil(outcomes.get(entries - 1)::isDone);
+        assertThat(outcomes).allMatch(outcome -> outcome.join() == WriteOutcome.REPLICATED);
+    }
+
+    @Test
+    void aJoiningMemberReceivesEachEntryOnce() {
+        fill(a, "", 20_000);
+
+        Member c = cluster.join();
+
+        assertThat(c.size()).isEqualTo(20_000);
+        assertThat(c.receivedBytes).isLessThan(a.store.bytes());
+    }
+
+    @Test
+    void aJoiningMemberTurnsToAnotherPeerWhenTheTransferStalls() {
+        fill(a, "", 20_000);
+        Member c = cluster.start();
+        cluster.runUntil(() -> c.size() > 0);
+        assertThat(c.size()).isLessThan(20_000);
+        cluster.partition(c, a.replica.lastTransferMillis() > 0 ? a : b);
+
+        cluster.run(3_000);
+
+        assertThat(c.size()).isEqualTo(20_000);
+        assertThat(c.isReady()).isFalse();
+    }
+
+    @Test
+    void aFrozenMemberDelaysWritesOnceAndCountsAgainWhenItHasCaughtUp() {
+        Member c = cluster.join();
+        c.freeze(4_000);
+
+        assertThat(a.write("first", "1")).isEqualTo(WriteOutcome.REPLICATED);
+        long before = cluster.now();
+        assertThat(a.write("second", "2")).isEqualTo(WriteOutcome.REPLICATED);
+
+        assertThat(cluster.now() - before).isLessThan(Replica.TICK_MILLIS);
+        assertThat(a.timedOutPeers).containsExactly(c.identity);
+        assertThat(a.replica.laggingPeers()).containsExactly(c.identity);
+        cluster.runUntil(() -> a.replica.laggingPeers().isEmpty());
+        assertThat(c.get("second")).isEqualTo("2");
+    }
+
+    @Test
+    void aWriteThatNoPeerAcknowledgesFails() {
+        cluster.isolate(a);
+
+        assertThat(a.write("key", "value")).isEqualTo(WriteOutcome.TIMED_OUT);
+        assertThat(a.replica.isHandedOver()).isFalse();
+    }
+
+    @Test
+    void aPauseOfTheWriterIsNotBlamedOnItsPeers() {
+        CompletableFuture<WriteOutcome> outcome = a.put("key", "value", Entry.NEVER);
+        a.freeze(7_000);
+
+        cluster.runUntil(outcome::isDone);
+
+        assertThat(outcome).isCompletedWithValue(WriteOutcome.REPLICATED);
+        assertThat(a.timedOutPeers).isEmpty();
+    }
+
+    @Test
+    void aMemberKnowsThatItLacksDataUntilItHasCaughtUp() {
+        cluster.join();
+        cluster.isolate(b);
+        cluster.run(20_000);
+        fill(a, "", 5_000);
+        cluster.heal();
+
+        cluster.runUntil(() -> b.replica.peersAhead().contains(a.identity));
+        cluster.runUntil(() -> b.replica.peersAhead().isEmpty());
+
+        assertThat(b.size()).isEqualTo(5_000);
+    }
+
+    @Test
+    void aJoiningMemberDoesNotMakeTheOthersLackData() {
+        fill(a, "", 5_000);
+        Member c = cluster.start();
+
+        cluster.runUntil(() -> {
+            assertThat(a.replica.peersAhead()).isEmpty();
+            assertThat(a.replica.laggingPeers()).isEmpty();
+            return c.isReady();
+        });
+    }
+
+    @Test
+    void aMemberThatWasAwayLongerThanTombstonesLastBringsNothingBack() {
+        a.write("removed", "old");
+        b.write("removed, written by b", "old");
+        a.write("kept", "old");
+        cluster.isolate(b);
+        a.write("removed", null);
+        a.write("removed, written by b", null);
+        b.write("written while away", "new");
+        cluster.run(2 * EntryStore.TOMBSTONE_MILLIS);
+        assertThat(a.store.get(SimulatedCluster.key("removed"))).isNull();
+        // Not even the member that removed them is left.
+        Member c = cluster.start();
+        cluster.partition(c, b);
+        cluster.run(15_000);
+        a.kill();
+
+        cluster.heal();
+        cluster.run(15_000);
+
+        for (Member member : List.of(b, c)) {
+            assertThat(member.get("kept")).isEqualTo("old");
+            assertThat(member.get("written while away")).isEqualTo("new");
+            assertThat(member.size()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aMemberWhoseClockIsAheadLosesNothingAndIsReported() {
+        b.clockErrorMillis = 3_600_000;
+        a.put("session", "value", 1_800_000);
+        cluster.run(1_700_000);
+
+        assertThat(b.get("session")).isEqualTo("value");
+        assertThat(a.replica.clockSkewMillis().get(b.identity)).isBetween(3_599_000L, 3_600_000L);
+        assertThat(b.replica.clockSkewMillis().get(a.identity)).isBetween(-3_600_000L, -3_599_000L);
+
+        b.write("key", "from the future");
+        a.write("key", "later");
+        cluster.run(101_000);
+        assertThat(b.get("key")).isEqualTo("later");
+        assertThat(b.get("session")).isNull();
+        assertThat(a.store.bytes()).isEqualTo(a.prepare("key", "later", 1).bytes());
+    }
+
+    @Test
+    void theSmallestLimitAppliesAndRemovalsFreeIt() {
+        Member small = cluster.start(1 << 20);
+        cluster.runUntil(small::isReady);
+        cluster.run(100);
+        int written = 0;
+        while (a.replica.fits(a.prepare("key " + written, KILOBYTE, Entry.NEVER))) {
+            a.write("key " + written++, KILOBYTE);
+        }
+
+        assertThat(small.size()).isEqualTo(written);
+        assertThat(small.store.bytes()).isBetween((1L << 20) - 1_300, 1L << 20);
+        assertThat(a.replica.fits(a.prepare("key 0", KILOBYTE, Entry.NEVER))).isTrue();
+        a.write("key 0", null);
+        assertThat(a.replica.fits(a.prepare("other", KILOBYTE, Entry.NEVER))).isTrue();
+    }
+
+    @Test
+    void aMemberThatIsTooSmallNeverBecomesReadyAndCostsNoEntries() {
+        fill(a, "", 3_000);
+
+        Member small = cluster.start(1 << 20);
+        cluster.run(100_000);
+
+        assertThat(small.isReady()).isFalse();
+        assertThat(small.replica.isOverCapacity()).isTrue();
+        assertThat(small.store.bytes()).isLessThanOrEqualTo(3 << 19);
+        assertThat(a.size()).isEqualTo(3_000);
+        assertThat(a.replica.limitBytes()).isEqualTo(a.store.limitBytes());
+    }
+
+    @Test
+    void tombstonesAreBoundedWithoutBringingEntriesBack() {
+        SimulatedCluster tight = new SimulatedCluster(2);
+        Member writer = tight.start(1 << 20);
+        Member away = tight.start(1 << 20);
+        tight.run(1_000);
+        writer.write("session", "value");
+        tight.isolate(away);
+        tight.run(20_000);
+        writer.write("session", null);
+        IntStream.range(0, 20_000).forEach(i -> writer.put("absent " + i, null, 0));
+
+        assertThat(IntStream.range(0, EntryStore.BUCKETS)
+                        .map(bucket -> writer.store.bucket(bucket).size())
+                        .sum())
+                .isLessThan((1 << 20) / 4 / Entry.OVERHEAD_BYTES);
+        assertThat(writer.store.get(SimulatedCluster.key("session"))).isNull();
+        tight.heal();
+        tight.run(5_000);
+        assertThat(away.size()).isZero();
+        assertThat(writer.size()).isZero();
+    }
+
+    @Test
+    void theLastWriteOfAKilledMemberReachesThePeerThatMissedIt() {
+        Member c = cluster.join();
+        cluster.partition(a, c);
+        a.write("key", "value");
+        a.kill();
+
+        cluster.run(12_000);
+
+        assertThat(c.get("key")).isEqualTo("value");
+    }
+
+    @Test
+    void backgroundAntiEntropyBridgesABrokenLink() {
+        Member c = cluster.join();
+        cluster.partition(a, c);
+        cluster.run(20_000);
+
+        a.write("key", "value");
+
+        assertThat(c.get("key")).isNull();
+        cluster.runUntil(() -> "value".equals(c.get("key")));
+    }
+}
