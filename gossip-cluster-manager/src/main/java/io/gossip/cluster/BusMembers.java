@@ -121,9 +121,23 @@ final class BusMembers {
         return members.values().stream().filter(one -> one.isPresent() && !one.identity.equals(self));
     }
 
-    /** {@return whether all others have welcomed this member, and none of them sees more members} */
-    boolean isWelcomed() {
-        return others().allMatch(one -> one.welcome.names(ownNodeId) && one.welcome.members() <= present.size());
+    /** {@return the members whose welcome for this member has not arrived} */
+    List<NodeIdentity> notWelcoming() {
+        return others().filter(one -> !one.welcome.names(ownNodeId))
+                .map(one -> one.identity)
+                .toList();
+    }
+
+    /** {@return the largest number of members that another member saw when it wrote its welcome} */
+    int largestWelcome() {
+        return others().mapToInt(one -> one.welcome.members()).max().orElse(0);
+    }
+
+    /** {@return those of the given members that are live and on the bus} */
+    Set<NodeIdentity> onBus(Set<NodeIdentity> candidates) {
+        return candidates.isEmpty()
+                ? candidates
+                : others().map(one -> one.identity).filter(candidates::contains).collect(Collectors.toSet());
     }
 
     /** {@return whether keys have come, since the last call, of a member whose welcome is not here yet} */

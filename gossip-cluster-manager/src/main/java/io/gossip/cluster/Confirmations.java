@@ -1,32 +1,55 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.LongFunction;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * Waits until the others know what was written. The engine looks at each open wait in each step, so there are few: who knows a version
- * knows all before it, and what is written meanwhile shares the next wait.
+ * Waits until other members confirm a version of this member's gossip state, and tracks those that did not in time.
+ *
+ * <p>The engine examines every open wait in each step, so there are few. A member that knows a version knows all earlier
+ * ones, so the writes that are made meanwhile share the next wait.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class Confirmations {
-    /** More than one, so that a write seldom has to sit out the wait of another. */
-    private static final int MOST_OPEN = 8;
+    /** More than one, so that a write seldom has to wait for the end of another one's wait. */
+    private static final int MAX_OPEN = 8;
 
-    private final LongFunction<Future<?>> awaitKnown;
+    private final BiFunction<Long, Set<NodeIdentity>, Future<Set<NodeIdentity>>> awaitKnown;
+    private final Supplier<Set<NodeIdentity>> readers;
+    private final Consumer<Set<NodeIdentity>> onTimeout;
     private final List<Promise<Void>> waiting = new ArrayList<>();
+    private final Set<NodeIdentity> unconfirmed = new HashSet<>();
     private long greatestVersion;
     private int open;
+    private boolean isFollowingUp;
 
-    Confirmations(LongFunction<Future<?>> awaitKnown) {
+    /**
+     * Creates an instance.
+     *
+     * @param awaitKnown waits for a version and a non-empty set of members; returns those that did not confirm in time
+     * @param readers the members to wait for
+     * @param onTimeout receives the members that missed a deadline, before the writes complete
+     */
+    Confirmations(
+            BiFunction<Long, Set<NodeIdentity>, Future<Set<NodeIdentity>>> awaitKnown,
+            Supplier<Set<NodeIdentity>> readers,
+            Consumer<Set<NodeIdentity>> onTimeout) {
         this.awaitKnown = awaitKnown;
+        this.readers = readers;
+        this.onTimeout = onTimeout;
     }
 
-    /** {@return completes when a wait for this version, or a later one, is over} */
+    /** {@return completes when the readers have confirmed this version or were reported to the timeout handler} */
     Future<Void> of(long version) {
         Promise<Void> known = Promise.promise();
         waiting.add(known);
@@ -35,17 +58,47 @@ final class Confirmations {
         return known.future();
     }
 
+    /** {@return the live members that missed a deadline and have not confirmed since; not to be modified} */
+    Set<NodeIdentity> unconfirmed() {
+        return unconfirmed;
+    }
+
     private void beginWait() {
-        if (waiting.isEmpty() || open == MOST_OPEN) {
+        if (waiting.isEmpty() || open == MAX_OPEN) {
             return;
         }
         List<Promise<Void>> sharing = List.copyOf(waiting);
         waiting.clear();
         open++;
-        awaitKnown.apply(greatestVersion).<Void>mapEmpty().onComplete(outcome -> {
+        await(readers.get()).onSuccess(this::timedOut).<Void>mapEmpty().onComplete(outcome -> {
             open--;
             beginWait();
             sharing.forEach(known -> known.handle(outcome));
+        });
+    }
+
+    private Future<Set<NodeIdentity>> await(Set<NodeIdentity> members) {
+        return members.isEmpty() ? Future.succeededFuture(Set.of()) : awaitKnown.apply(greatestVersion, members);
+    }
+
+    private void timedOut(Set<NodeIdentity> late) {
+        if (!late.isEmpty()) {
+            unconfirmed.addAll(late);
+            onTimeout.accept(late);
+            followUp();
+        }
+    }
+
+    private void followUp() {
+        if (isFollowingUp || unconfirmed.isEmpty()) {
+            return;
+        }
+        isFollowingUp = true;
+        Set<NodeIdentity> asked = Set.copyOf(unconfirmed);
+        await(asked).onSuccess(late -> {
+            isFollowingUp = false;
+            unconfirmed.removeIf(member -> asked.contains(member) && !late.contains(member));
+            followUp();
         });
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.bus.BusKeys;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Clusters Vert.x by gossip: who is on the event bus, who listens to which address, and shared maps. There is no server to
- * run and no data grid to load; one UDP port beside the TCP port of the bus is all.
+ * run and no data grid to load. Besides the TCP port of the bus, it uses one UDP port for gossip and one TCP peer port.
  *
  * <pre>{@code
  * GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions()
@@ -36,7 +37,11 @@ import org.jspecify.annotations.Nullable;
  * Vertx.builder().withClusterManager(manager).buildClustered().onSuccess(vertx -> …);
  * }</pre>
  *
- * <p>Of maps the last write holds, and entries outlive the member that wrote them. What needs members that agree with one another
+ * <p>Maps are eventually consistent: every member has a copy of every entry, and the last write wins. A write that exceeds {@link
+ * GossipNodeOptions#setMaxMapBytes} fails with {@link MapFullException}. The join fails rather than leave the member with only some of
+ * the entries, and {@link ClusterHealthCheck} reports degraded states.
+ *
+ * <p>What needs members that agree with one another
  * is there with the module {@code gossip-consistent} and {@link GossipNodeOptions#setExpectedMembers}: locks, counters, and maps that
  * compare before they set. Else it fails with a sentence that says so. High availability ({@code setHAEnabled}) is not offered.
  *
@@ -132,7 +137,7 @@ public class GossipClusterManager implements ClusterManager {
                 .compose(joined -> {
                     bus = joined;
                     security = BusSecurity.of(owner, joined.node());
-                    return joined.announce().compose(said -> joined.meet()).compose(met -> agree(joined.node()));
+                    return joined.join().compose(ready -> agree(joined.node()));
                 })
                 .recover(failure -> Future.<Void>future(this::leave).transform(left -> Future.failedFuture(failure)))
                 .onComplete(promise);
@@ -163,7 +168,8 @@ public class GossipClusterManager implements ClusterManager {
         bus = null;
         agreed = null;
         (data == null ? Future.<Void>succeededFuture() : data.leave())
-                .eventually(() -> left == null ? Future.succeededFuture() : left.leave())
+                .transform(handedOver -> (left == null ? Future.<Void>succeededFuture() : left.leave())
+                        .compose(stopped -> Future.<Void>future(result -> result.handle(handedOver))))
                 .andThen(done -> listeners.release())
                 .onComplete(promise);
     }
@@ -198,7 +204,7 @@ public class GossipClusterManager implements ClusterManager {
     public void setNodeInfo(NodeInfo own, Completable<Void> promise) {
         Objects.requireNonNull(security, "join first").verify();
         info = own;
-        whileJoined(running -> running.say(BusKeys.NODE, BusKeys.write(own)), promise);
+        whileJoined(running -> running.announce(BusKeys.NODE, BusKeys.write(own)), promise);
     }
 
     @Override
@@ -240,10 +246,16 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public <K, V> void getAsyncMap(String name, Completable<AsyncMap<K, V>> promise) {
+        if (!Utf8.isWellFormed(name)) {
+            promise.fail(new IllegalArgumentException("The name of a map must not contain an unpaired surrogate"));
+            return;
+        }
         AgreedData data = agreed;
         whileJoined(
                 running -> Future.<AsyncMap<K, V>>succeededFuture(
-                        data == null || eventualMaps.contains(name) ? new SharedMap<>(name, running) : data.map(name)),
+                        data == null || eventualMaps.contains(name)
+                                ? new SharedMap<>(name, running.mapOperations())
+                                : data.map(name)),
                 promise);
     }
 

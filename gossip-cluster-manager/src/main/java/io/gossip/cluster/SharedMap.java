@@ -1,73 +1,68 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.cluster.internal.store.Entry;
+import io.gossip.cluster.internal.store.MapKey;
 import io.gossip.transport.bus.EncodedMap;
 import io.gossip.transport.bus.ValueFormat;
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One shared map: the last writer wins. What would have to compare before it sets is refused. */
-final class SharedMap<K, V> extends EncodedMap<K, V, String> {
+/** An eventually consistent map, in which the last write wins. It rejects the conditional operations. */
+final class SharedMap<K, V> extends EncodedMap<K, V, byte[]> {
+    private static final int REMOVALS_PER_BATCH = 1_000;
+
     private final String name;
-    private final BusNode node;
+    private final MapOperations operations;
 
-    SharedMap(String name, BusNode node) {
-        super(ValueFormat.TEXT);
+    SharedMap(String name, MapOperations operations) {
+        super(ValueFormat.BINARY);
         this.name = name;
-        this.node = node;
+        this.operations = operations;
     }
 
     @Override
-    protected Future<@Nullable String> getEncoded(String key) {
-        String full = fullKey(key);
-        return node.read(maps -> maps.latest(full)).map(this::value);
+    protected Future<byte @Nullable []> getEncoded(String key) {
+        return operations.get(new MapKey(name, key));
     }
 
     @Override
-    protected Future<Void> putEncoded(String key, String value, long ttlMillis) {
-        long nowMillis = System.currentTimeMillis();
-        long expiresAtMillis =
-                ttlMillis == NO_EXPIRY ? Long.MAX_VALUE : nowMillis + Math.min(ttlMillis, Long.MAX_VALUE - nowMillis);
-        return write(key, value, expiresAtMillis).mapEmpty();
-    }
-
-    @Override
-    protected Future<@Nullable String> removeEncoded(String key) {
-        return write(key, null, Long.MAX_VALUE).map(this::value);
-    }
-
-    // What held before is not read here: a value of a class that is gone must not fail the write that replaces it.
-    private Future<@Nullable SharedEntry> write(String key, @Nullable String value, long expiresAtMillis) {
-        String full = fullKey(key);
-        return node.write(
-                full,
-                former ->
-                        new SharedEntry(SharedEntry.after(former, System.currentTimeMillis()), expiresAtMillis, value));
-    }
-
-    @Override
-    public Future<Void> clear() {
-        return node.read(maps -> List.copyOf(
-                        maps.visible(name, System.currentTimeMillis()).keySet()))
-                .compose(keys -> Future.all(keys.stream()
-                        .map(key -> node.write(
-                                SharedMaps.key(name, key),
-                                former -> new SharedEntry(
-                                        SharedEntry.after(former, System.currentTimeMillis()), Long.MAX_VALUE, null)))
-                        .toList()))
+    protected Future<Void> putEncoded(String key, byte[] value, long ttlMillis) {
+        return operations
+                .write(new MapKey(name, key), value, ttlMillis == NO_EXPIRY ? Entry.NEVER : ttlMillis)
                 .mapEmpty();
     }
 
     @Override
-    public Future<Integer> size() {
-        return encodedEntries().map(Map::size);
+    protected Future<byte @Nullable []> removeEncoded(String key) {
+        return operations.write(new MapKey(name, key), null, 0);
     }
 
     @Override
-    protected Future<Map<String, String>> encodedEntries() {
-        return node.read(maps -> maps.visible(name, System.currentTimeMillis()));
+    public Future<Void> clear() {
+        return encodedKeys().compose(keys -> removeAll(keys.iterator()));
+    }
+
+    private Future<Void> removeAll(Iterator<String> keys) {
+        List<Future<?>> batch = new ArrayList<>();
+        while (keys.hasNext() && batch.size() < REMOVALS_PER_BATCH) {
+            batch.add(removeEncoded(keys.next()));
+        }
+        return batch.isEmpty() ? Future.succeededFuture() : Future.all(batch).compose(removed -> removeAll(keys));
+    }
+
+    @Override
+    public Future<Integer> size() {
+        return operations.size(name);
+    }
+
+    @Override
+    protected Future<Map<String, byte[]>> encodedEntries() {
+        return operations.entries(name);
     }
 
     @Override
@@ -103,13 +98,5 @@ final class SharedMap<K, V> extends EncodedMap<K, V, String> {
     @Override
     public Future<Boolean> replaceIfPresent(K key, V former, V value, long ttlMillis) {
         return Refusals.comparing("replaceIfPresent");
-    }
-
-    private @Nullable String value(@Nullable SharedEntry entry) {
-        return entry == null || !entry.isVisible(System.currentTimeMillis()) ? null : entry.value();
-    }
-
-    private String fullKey(String key) {
-        return SharedMaps.key(name, key);
     }
 }

@@ -82,8 +82,12 @@ class GossipClusterManagerIT {
     private static final class Unreadable implements Serializable {
         private static final long serialVersionUID = 1;
 
+        private static volatile boolean isGone;
+
         private void readObject(ObjectInputStream stream) throws ClassNotFoundException {
-            throw new ClassNotFoundException();
+            if (isGone) {
+                throw new ClassNotFoundException();
+            }
         }
     }
 
@@ -91,7 +95,9 @@ class GossipClusterManagerIT {
     void replacesAValueThatCannotBeRead() {
         int port = Managers.freePort();
         AsyncMap<String, Object> map = await(start("n", port, port).sharedData().getAsyncMap("m"));
+        Unreadable.isGone = false;
         await(map.put("a", new Unreadable()));
+        Unreadable.isGone = true;
 
         await(map.put("a", "new"));
 

@@ -3,12 +3,15 @@ package io.gossip.cluster;
 
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.bus.ClusterManagerMonitor;
+import io.gossip.transport.bus.ClusterManagerStatus;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Cluster managers of one test: each has those made before it as seed nodes. <b>Threads:</b> thread-safe. */
 final class Managers {
@@ -33,6 +36,13 @@ final class Managers {
                 .setInitialIntervalMillis(1_000);
         addresses.add(address);
         return options;
+    }
+
+    static ClusterManagerStatus status(GossipClusterManager manager) {
+        return Objects.requireNonNull(manager.node())
+                .extension(ClusterManagerMonitor.class)
+                .orElseThrow()
+                .status();
     }
 
     static int freePort() {

@@ -58,7 +58,9 @@ final class SignedBusIT {
                 new GossipClusterManager(new GossipNodeOptions(signing).setListenAddress(seedNode));
         Vertx reader = start(manager);
         Vertx signed = start(new GossipClusterManager(signing.addSeedNode(seedNode)));
-        Vertx unsigned = start(new GossipClusterManager(options().addSeedNode(seedNode)));
+        GossipClusterManager ignored = new GossipClusterManager(options().addSeedNode(seedNode));
+        Vertx unsigned = start(ignored);
+        assertThat(Managers.status(ignored).isUp()).isFalse();
 
         Map.of("signed", signed, "unsigned", unsigned).forEach((name, vertx) -> {
             vertx.eventBus()
