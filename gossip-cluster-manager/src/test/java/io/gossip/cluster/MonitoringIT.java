@@ -19,6 +19,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertx.ext.healthchecks.Status;
 import io.vertx.ext.web.Router;
@@ -38,9 +39,10 @@ import org.junit.jupiter.api.Test;
 /** The health check and the meters, used as an application uses them. */
 class MonitoringIT {
     private static final long TIMEOUT_SECONDS = 60;
+    private static final long LIMIT_BYTES = 1 << 20;
 
-    private final GossipClusterManager manager =
-            new GossipClusterManager(new GossipNodeOptions().setListenAddress("127.0.0.1:0"));
+    private final GossipClusterManager manager = new GossipClusterManager(
+            new GossipNodeOptions().setListenAddress("127.0.0.1:0").setMaxMapBytes(LIMIT_BYTES));
     private final Vertx vertx =
             await(Vertx.builder().withClusterManager(manager).buildClustered());
     private final Vertx unclustered = Vertx.vertx();
@@ -66,6 +68,34 @@ class MonitoringIT {
                     .isEqualTo(
                             JsonArray.of(JsonObject.of("kind", kind.label(), "down", kind.isDown(), "message", "why")));
         }
+    }
+
+    @Test
+    void aFullMapIsReportedWithoutKeysOrValuesAndTheMemberStaysReady() {
+        int port = serveReadiness(vertx);
+        assertThat(probe(port).statusCode()).isEqualTo(200);
+        ClusterMetrics.register(vertx, registry);
+        AsyncMap<String, String> carts = await(vertx.sharedData().getAsyncMap("carts"));
+        String value = "secret".repeat(100_000);
+
+        await(carts.put("secret-1", value));
+        assertThat(await(carts.put("secret-2", value).map(true).otherwise(false)))
+                .isFalse();
+
+        await(() -> probe(port).bodyAsString().contains("map_full"));
+        HttpResponse<Buffer> response = probe(port);
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.bodyAsString()).doesNotContain("secret");
+        await(() ->
+                registry.get("gossip.maps.rejected.writes").functionCounter().count() == 1);
+        await(() -> registry.find("gossip.map.entries").tag("map", "carts").gauges().stream()
+                .anyMatch(gauge -> gauge.value() == 1));
+        assertThat(registry.get("gossip.manager.degraded").gauge().value()).isEqualTo(1);
+        assertThat(registry.get("gossip.maps.limit.bytes").gauge().value()).isEqualTo(LIMIT_BYTES);
+        assertThat(registry.get("gossip.maps.used.bytes").gauge().value()).isBetween(600_000.0, 601_000.0);
+
+        await(carts.remove("secret-1"));
+        await(() -> !probe(port).bodyAsString().contains("map_full"));
     }
 
     @Test

@@ -157,6 +157,23 @@ class ClusterManagerIT {
     }
 
     @Test
+    void showsTheSizeOfAMapThatAnotherMemberWrote() {
+        startMember("writer");
+        GossipServer reader = startMember("reader");
+        AsyncMap<String, String> sessions =
+                WebFixture.await(clustered.get(0).sharedData().getAsyncMap("sessions"));
+
+        WebFixture.await(sessions.put(KEY, "user-4711"));
+
+        WebFixture.await(
+                "the entry is counted", () -> get(reader, "/api/v1/maps").getLong("entries") == 1);
+        HttpResponse<Buffer> response = new ApiContract(get(reader, "/openapi.json"))
+                .check(HttpMethod.GET, "/api/v1/maps", send(HttpMethod.GET, reader, "/api/v1/maps"));
+        assertThat(response.bodyAsString()).contains("\"name\":\"sessions\"").doesNotContain(SECRETS);
+        assertThat(send(HttpMethod.GET, reader, "/health/ready").statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void nobodySeesTheEntriesOfMapsOrTheKeysOfTheBus() {
         Queue<String> told = new ConcurrentLinkedQueue<>();
         Logger logger = Logger.getLogger("io.gossip");
