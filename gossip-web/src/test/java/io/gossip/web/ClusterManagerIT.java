@@ -4,6 +4,7 @@ package io.gossip.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipOptions;
@@ -12,12 +13,14 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
+import io.gossip.transport.bus.BusKeys;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import java.net.URLEncoder;
@@ -26,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Handler;
@@ -200,6 +204,13 @@ class ClusterManagerIT {
             GossipServer observer =
                     WebFixture.await(GossipServer.start(outside, options(node("observer")), new UdpTransport()));
 
+            // Entries travel in gossip keys only while some member needs the fallback, so the observer poses as one of
+            // 0.2.
+            WebFixture.await(observer.node()
+                    .withState(access -> access.setReserved(
+                            BusKeys.NODE, Optional.of(BusKeys.write(new NodeInfo("127.0.0.1", 1, null))))));
+            WebFixture.await("the entry is in a gossip key", () -> hasMapKey(observer.node()));
+
             listen(vertx, member, sessions, told);
             listen(outside, observer, sessions, told);
         } finally {
@@ -210,6 +221,13 @@ class ClusterManagerIT {
         assertThat(told)
                 .hasSizeGreaterThan(40)
                 .allSatisfy(text -> assertThat(text).doesNotContain(SECRETS));
+    }
+
+    private static boolean hasMapKey(GossipNode node) {
+        return WebFixture.await(node.snapshot()).members().stream()
+                .flatMap(member -> member.node().entries().stream())
+                .anyMatch(entry ->
+                        entry.key().startsWith(ReservedKeys.MAPS) && entry.key().contains(KEY));
     }
 
     /** Collects all that a member tells while a session is written. */
