@@ -233,7 +233,11 @@ final class Link {
 
     /** {@return whether the peer reported writes that this member has not caught up with} */
     boolean lacksPeerWrites() {
-        return hello != null && hello.isReady() && hello.missedWrites() && !isInSync && !isOverCapacity;
+        return hello != null
+                && hello.isReady()
+                && !isInSync
+                && !isOverCapacity
+                && !store.seen().includes(hello.seen());
     }
 
     boolean hasSyncedWithReadyPeer() {

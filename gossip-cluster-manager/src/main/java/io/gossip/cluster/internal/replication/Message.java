@@ -12,11 +12,15 @@ public sealed interface Message {
      * The first message. From here on, the sender forwards each of its writes.
      *
      * @param isReady whether the sender has completed its join
-     * @param hasHistory whether the sender has anything to synchronize from
-     * @param missedWrites whether the sender may have completed writes without the receiver
      * @param limitBytes the sender's limit
+     * @param seen the sender's version vector, which shows the receiver whether it has missed writes
      */
-    record Hello(boolean isReady, boolean hasHistory, boolean missedWrites, long limitBytes) implements Message {}
+    record Hello(boolean isReady, long limitBytes, Map<Long, Long> seen) implements Message {
+        /** {@return whether the sender has anything to synchronize from} */
+        boolean hasHistory() {
+            return !seen.isEmpty();
+        }
+    }
 
     /**
      * Keeps an idle connection open.

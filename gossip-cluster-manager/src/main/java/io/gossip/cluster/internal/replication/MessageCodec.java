@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 
 /**
  * The binary form of a {@link Message}: a type byte, then the fields in big-endian order, each array after its length.
@@ -57,21 +58,13 @@ public final class MessageCodec {
                     .putLong(heartbeat.wallMillis())
                     .putLong(heartbeat.receiverAheadMillis());
         } else if (message instanceof Message.Hello hello) {
-            return start(HELLO, 11)
-                    .put(flag(hello.isReady()))
-                    .put(flag(hello.hasHistory()))
-                    .put(flag(hello.missedWrites()))
-                    .putLong(hello.limitBytes());
+            long[] seen = pairs(hello.seen());
+            ByteBuffer out = start(HELLO, 9 + sizeOf(seen));
+            return putLongs(out.put(flag(hello.isReady())).putLong(hello.limitBytes()), seen);
         } else if (message instanceof Message.SyncRequest request) {
             return syncRequest(request.hashes());
         } else if (message instanceof Message.SyncPlan plan) {
-            long[] pairs = new long[2 * plan.seen().size()];
-            int next = 0;
-            for (Map.Entry<Long, Long> seen : plan.seen().entrySet()) {
-                pairs[next++] = seen.getKey();
-                pairs[next++] = seen.getValue();
-            }
-            return arrays(SYNC_PLAN, plan.buckets().toLongArray(), pairs);
+            return arrays(SYNC_PLAN, plan.buckets().toLongArray(), pairs(plan.seen()));
         } else if (message instanceof Message.Fetch fetch) {
             return arrays(FETCH, fetch.buckets().toLongArray(), fetch.fingerprints());
         } else if (message instanceof Message.FetchDone done) {
@@ -100,17 +93,29 @@ public final class MessageCodec {
         return (byte) (value ? 1 : 0);
     }
 
+    private static long[] pairs(Map<Long, Long> versionVector) {
+        return versionVector.entrySet().stream()
+                .flatMapToLong(seen -> LongStream.of(seen.getKey(), seen.getValue()))
+                .toArray();
+    }
+
     private static ByteBuffer arrays(byte type, long[]... arrays) {
-        int bytes = 0;
+        ByteBuffer out =
+                start(type, Arrays.stream(arrays).mapToInt(MessageCodec::sizeOf).sum());
         for (long[] array : arrays) {
-            bytes += Integer.BYTES + Long.BYTES * array.length;
+            putLongs(out, array);
         }
-        ByteBuffer out = start(type, bytes);
-        for (long[] array : arrays) {
-            out.putInt(array.length);
-            for (long value : array) {
-                out.putLong(value);
-            }
+        return out;
+    }
+
+    private static int sizeOf(long[] array) {
+        return Integer.BYTES + Long.BYTES * array.length;
+    }
+
+    private static ByteBuffer putLongs(ByteBuffer out, long[] array) {
+        out.putInt(array.length);
+        for (long value : array) {
+            out.putLong(value);
         }
         return out;
     }
@@ -164,7 +169,7 @@ public final class MessageCodec {
     private static Message read(ByteBuffer in, long nowMillis) {
         byte type = in.get();
         return switch (type) {
-            case HELLO -> new Message.Hello(in.get() != 0, in.get() != 0, in.get() != 0, in.getLong());
+            case HELLO -> new Message.Hello(in.get() != 0, in.getLong(), readVersionVector(in));
             case HEARTBEAT -> new Message.Heartbeat(in.get() != 0, in.getLong(), in.getLong());
             case WRITES -> new Message.Writes(readEntries(in, nowMillis));
             case REPAIRS -> new Message.Repairs(readEntries(in, nowMillis));

@@ -184,9 +184,8 @@ public final class Replica {
         closeLink(peer);
         Link link = new Link(store, connection, isOutgoing, lastWriteSequence, now);
         peer.attach(link);
-        boolean hasHistory = !store.seen().isEmpty();
-        boolean missedWrites = peer.wasAwaited() ? peer.confirmedSequence() < pending.completedSequence() : hasHistory;
-        connection.send(new Message.Hello(isReady, hasHistory, missedWrites, store.limitBytes()));
+        connection.send(
+                new Message.Hello(isReady, store.limitBytes(), store.seen().toMap()));
         link.sendHeartbeat(isReady, environment.wallMillis());
     }
 

@@ -25,6 +25,12 @@ public final class VersionVector {
         return seen != null && entry.sequence() <= seen;
     }
 
+    /** {@return whether everything that another vector has seen has been seen} */
+    public boolean includes(Map<Long, Long> other) {
+        return other.entrySet().stream()
+                .allMatch(seen -> seen.getValue() <= sequences.getOrDefault(seen.getKey(), Long.MIN_VALUE));
+    }
+
     /** Records that all writes of an origin up to a sequence have been seen. */
     public void advance(long origin, long sequence) {
         sequences.merge(origin, sequence, Math::max);

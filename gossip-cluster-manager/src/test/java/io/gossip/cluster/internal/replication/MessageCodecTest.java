@@ -27,7 +27,7 @@ class MessageCodecTest {
         hashes[EntryStore.BUCKETS - 1] = -9;
         BitSet buckets = BitSet.valueOf(new long[] {5, 1});
         return Stream.of(
-                new Message.Hello(true, false, true, 1 << 20),
+                new Message.Hello(true, 1 << 20, Map.of(1L, 2L)),
                 new Message.Heartbeat(true, 17, 3),
                 new Message.Writes(List.of(VALUE, new Entry(new MapKey("", ""), null, 1, -1, 0, 2, 3))),
                 new Message.Repairs(List.of(new Entry(new MapKey("m", "😀"), new byte[0], 1, 0, Entry.NEVER, 2, 3))),

@@ -101,6 +101,20 @@ class ReplicaTest {
     }
 
     @Test
+    void aMemberThatReturnsWithoutNewWritesDoesNotMakeTheOthersLackData() {
+        b.write("key", "value");
+        cluster.isolate(b);
+        cluster.run(20_000);
+        fill(a, "", 5_000);
+        cluster.heal();
+
+        cluster.runUntil(() -> {
+            assertThat(a.replica.peersAhead()).isEmpty();
+            return a.replica.synchronizedPeers().contains(b.identity);
+        });
+    }
+
+    @Test
     void aJoiningMemberDoesNotMakeTheOthersLackData() {
         fill(a, "", 5_000);
         Member c = cluster.start();
