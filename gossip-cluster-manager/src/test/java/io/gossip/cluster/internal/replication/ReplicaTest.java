@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Single situations in virtual time. */
+@SuppressWarnings("FutureReturnValueIgnored") // these writes are checked by what the members hold
 class ReplicaTest {
     private static final String KILOBYTE = "x".repeat(1_000);
 
