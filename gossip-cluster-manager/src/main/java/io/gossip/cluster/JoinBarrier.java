@@ -149,11 +149,7 @@ final class JoinBarrier {
         if (now - lastAloneMillis <= BUS_TIMEOUT_MILLIS && now - lastProgressMillis <= DISCOVERY_TIMEOUT_MILLIS) {
             return false;
         }
-        if (maps.replica().hasHeardOfEntries() && !maps.replica().hasSyncedWithReadyPeer()) {
-            // They may only be cut off. If they are gone for good, the next start finds nobody and succeeds.
-            throw failure("the other members went away before this member had received all map entries."
-                    + " Stop a member only after its replacement is ready");
-        }
+        requireOfferedEntries();
         isAlone = true;
         monitor.timedOut(Operation.JOIN, () -> "Found no other cluster manager in time, so this member starts alone");
         return true;
@@ -186,18 +182,18 @@ final class JoinBarrier {
     }
 
     private boolean hasEntries(long stalledMillis) {
-        if (maps.isOverCapacity()) {
+        if (maps.isOverCapacity() || maps.replica().isTooSmall()) {
             throw failure("the map entries of the cluster do not fit into "
                     + maps.store().limitBytes() + " bytes. Raise max-map-bytes, or the heap, of this member");
         }
-        boolean hasFullCopy = maps.replica().hasSyncedWithReadyPeer();
+        boolean hasFullCopy = maps.replica().hasFullCopy();
         List<MapMember> peers = maps.replica().unsynchronizedPeers().stream()
                 .map(maps::member)
                 .filter(Objects::nonNull)
                 .toList();
         for (MapMember peer : peers) {
             String name = "member " + peer.identity().nodeId();
-            if (peer.hasPublishedFor(node.self()) && maps.fallback().readers().contains(peer.identity())) {
+            if (maps.fallback().isServedBy(peer)) {
                 if (peer.hasOmittedEntries() && !hasFullCopy) {
                     throw failure(
                             name + " is unreachable at " + MapProblems.peerPort(peer) + ", and the gossip fallback"
@@ -215,7 +211,18 @@ final class JoinBarrier {
                         + STALL_TIMEOUT_MILLIS / 1_000 + " s. Check the connection to " + MapProblems.peerPort(peer));
             }
         }
+        if (peers.isEmpty()) {
+            requireOfferedEntries();
+        }
         return true;
+    }
+
+    /** The members may only be cut off. If they are gone for good, the next start is offered nothing and succeeds. */
+    private void requireOfferedEntries() {
+        if (maps.replica().lacksOfferedEntries()) {
+            throw failure("the members that have the map entries went away before this member had received them all."
+                    + " Stop a member only after its replacement is ready");
+        }
     }
 
     private boolean knowsAllMembers(long stalledMillis) {

@@ -133,7 +133,7 @@ final class ReplicatedMaps implements Environment {
     }
 
     private void step() {
-        boolean isComplete = isReady && replica.peersAhead().isEmpty() && !isOverCapacity();
+        boolean isComplete = isReady && replica.peersAhead().isEmpty() && !replica.isOverCapacity();
         node.withState(access -> {
                     fallback.step(
                             (key, value) ->
@@ -162,7 +162,7 @@ final class ReplicatedMaps implements Environment {
 
     /** Ends the join. */
     void markReady() {
-        if (!replica.hasSyncedWithReadyPeer() && others.values().stream().anyMatch(ReplicatedMaps::isOldRelease)) {
+        if (!replica.hasFullCopy() && others.values().stream().anyMatch(ReplicatedMaps::isOldRelease)) {
             // The members of release 0.2 may count on this one to take over from members that it never saw live.
             others.values().stream().filter(member -> !member.wasLive()).forEach(fallback::importAll);
         }

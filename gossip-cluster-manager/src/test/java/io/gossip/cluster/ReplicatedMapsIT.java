@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The eventually consistent maps of cluster managers in one process, and the status that they report. */
 @Timeout(120)
@@ -177,13 +179,14 @@ class ReplicatedMapsIT {
         first.until(() -> first.problems().isEmpty());
     }
 
-    @Test
-    void aMemberThatCannotHoldTheEntriesFailsToJoin() {
-        fill(start(options()).map(), 3_000);
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 3_000})
+    void aMemberThatCannotHoldTheEntriesFailsToJoin(int entries) {
+        fill(start(options()).map(), entries);
 
         assertThatThrownBy(() -> start(options().setMaxMapBytes(1L << 20))).hasMessageContaining("max-map-bytes");
 
-        assertThat(start(options()).map().size().await()).isEqualTo(3_000);
+        assertThat(start(options()).map().size().await()).isEqualTo(entries);
     }
 
     @Test

@@ -30,6 +30,9 @@ final class GossipEntries {
     /** After this time, anti-entropy has delivered every entry of a dead member that still exists. */
     private static final long SETTLED_MILLIS = 60_000;
 
+    /** No datagram is larger, so a larger value need not be encoded to find that out. */
+    private static final int MAX_VALUE_BYTES = 65_507;
+
     /** The result of {@link #reconcile}. */
     enum Result {
         UNCHANGED,
@@ -93,6 +96,13 @@ final class GossipEntries {
 
     boolean hasRejectedImport() {
         return hasRejectedImport;
+    }
+
+    /** {@return whether imports were dropped and the store has capacity again; the caller then imports them again} */
+    boolean retryRejectedImports() {
+        boolean isDue = hasRejectedImport && store.bytes() < store.limitBytes();
+        hasRejectedImport &= !isDue;
+        return isDue;
     }
 
     boolean isPublishing() {
@@ -187,7 +197,7 @@ final class GossipEntries {
             }
             return entry != null && entry.valueAt(clock.nowMillis()) != null
                     ? reconcileValue(entry, choice, gossip)
-                    : reconcileAbsence(key, entry, choice, isComplete, gossip);
+                    : reconcileAbsence(key, entry, choice, isComplete && !hasRejectedImport, gossip);
         } catch (BudgetExceededException | RefusedWriteException cannotCarry) {
             withdraw(key, gossip);
             return Result.OMITTED;
@@ -200,6 +210,10 @@ final class GossipEntries {
                 .toList();
         if (!mustPublish(entry.key(), current, choice)) {
             return Result.UNCHANGED;
+        }
+        if (entry.bytes() - Entry.OVERHEAD_BYTES > MAX_VALUE_BYTES) {
+            withdraw(entry.key(), gossip);
+            return Result.OMITTED;
         }
         publish(entry, gossip);
         return Result.WRITTEN;
@@ -216,7 +230,8 @@ final class GossipEntries {
         List<Copy> hiding = copies.of(key).stream()
                 .filter(copy -> copy.entry().supersedes(stale))
                 .toList();
-        if (!mustPublish(key, hiding, choice)) {
+        // Without a tombstone, the key's owner may have joined too recently to know that the value is stale.
+        if (tombstone == null ? isPublished(hiding) : !mustPublish(key, hiding, choice)) {
             return Result.UNCHANGED;
         }
         // A removal wins a tie. With the stale timestamp, it cannot delete a value that has only expired here.
@@ -227,6 +242,7 @@ final class GossipEntries {
 
     /** {@return the latest value that other members would show although it has been removed or replaced} */
     private @Nullable GossipEntry latestStaleValue(MapKey key, @Nullable Entry tombstone, boolean isComplete) {
+        long settledMillis = replica.hasFullCopy() ? TAKEOVER_MILLIS : SETTLED_MILLIS;
         GossipEntry latest = null;
         for (Copy copy : copies.of(key)) {
             MapMember publisher = copy.publisher();
@@ -234,7 +250,7 @@ final class GossipEntries {
             boolean isStale = tombstone != null
                     ? value.timestamp() < tombstone.timestamp()
                             || (value.timestamp() == tombstone.timestamp() && tombstone.isRemoval())
-                    : isComplete && (publisher.wasLive() || sinceChange(publisher) > SETTLED_MILLIS);
+                    : isComplete && (publisher.wasLive() || sinceChange(publisher) > settledMillis);
             if (isStale
                     && !publisher.equals(self)
                     && value.isVisible(clock.wallMillis())
@@ -245,8 +261,12 @@ final class GossipEntries {
         return latest;
     }
 
+    private static boolean isPublished(List<Copy> current) {
+        return current.stream().anyMatch(copy -> copy.publisher().isLive());
+    }
+
     private boolean mustPublish(MapKey key, List<Copy> current, PublisherChoice choice) {
-        if (current.stream().anyMatch(copy -> copy.publisher().isLive())) {
+        if (isPublished(current)) {
             return false;
         }
         List<MapMember> justGone = current.stream()

@@ -46,6 +46,7 @@ public final class GossipFallback {
     private Set<NodeIdentity> readers = Set.of();
     private Set<NodeIdentity> present = Set.of();
     private Set<NodeIdentity> servedReaders = Set.of();
+    private Set<NodeIdentity> servedView = Set.of();
     private long omitted;
     private long nextScanMillis;
     private int bucketsLeft;
@@ -106,7 +107,7 @@ public final class GossipFallback {
     /** Determines which members need the fallback, and starts a scan if the members have changed. */
     public void review() {
         List<NodeIdentity> unreachable = replica.unreachablePeers();
-        Set<NodeIdentity> nowPresent = new HashSet<>();
+        Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
         Set<NodeIdentity> nowReaders = new HashSet<>();
         for (MapMember member : others) {
             if (member.isPresent()) {
@@ -130,6 +131,9 @@ public final class GossipFallback {
         }
         readers = nowReaders;
         present = nowPresent;
+        if (entries.retryRejectedImports()) {
+            others.stream().filter(MapMember::isPresent).forEach(entries::importAll);
+        }
     }
 
     private void startScan() {
@@ -144,6 +148,11 @@ public final class GossipFallback {
     /** {@return the members that need the fallback; not to be modified} */
     public Set<NodeIdentity> readers() {
         return readers;
+    }
+
+    /** {@return whether this member has the share of the entries that an unreachable member could publish} */
+    public boolean isServedBy(MapMember member) {
+        return readers.contains(member.identity()) && member.hasPublishedFor(self.identity(), present);
     }
 
     /** {@return whether some reader still waits for this member's share of the entries} */
@@ -165,7 +174,7 @@ public final class GossipFallback {
     public Optional<String> publishedValue() {
         return servedReaders.isEmpty()
                 ? Optional.empty()
-                : Optional.of(MapMember.publishedValue(omitted, servedReaders));
+                : Optional.of(MapMember.publishedValue(omitted, servedView, servedReaders));
     }
 
     /**
@@ -210,6 +219,7 @@ public final class GossipFallback {
         }
         if (bucketsLeft == 0) {
             servedReaders = readers;
+            servedView = present;
             omitted = omittedInScan;
             nextScanMillis = clock.nowMillis() + SCAN_INTERVAL_MILLIS;
         }

@@ -32,7 +32,7 @@ final class Link {
     private boolean isSyncRequested = true;
     private boolean isRequestedSyncRunning;
     private boolean wasPeerReadyAtSync;
-    private boolean hasSyncedWithReadyPeer;
+    private boolean hasFullCopy;
     private long syncProgressMillis;
     private long transferMillis;
 
@@ -48,6 +48,11 @@ final class Link {
     private boolean isInSync;
     private boolean isPeerSynced;
     private long inSyncDueAfterSequence = NOT_DUE;
+
+    private boolean isPeerLeaving;
+    private boolean wasPeerLeavingAtSync;
+    private boolean hasRequestedHandover;
+    private boolean isHandedOver;
 
     Link(EntryStore store, Connection connection, boolean isOutgoing, long lastSequence, long nowMillis) {
         this.store = store;
@@ -99,6 +104,11 @@ final class Link {
             inSyncDueAfterSequence = lastSequence;
         } else if (message instanceof Message.InSync) {
             isInSync = true;
+        } else if (message instanceof Message.Handover) {
+            isPeerLeaving = true;
+            requestSync();
+        } else if (message instanceof Message.HandedOver) {
+            isHandedOver = hasRequestedHandover;
         } else {
             advanceSync(message, nowMillis);
         }
@@ -109,7 +119,6 @@ final class Link {
         isPeerReady = first.isReady();
         if (!first.hasHistory()) {
             isSyncRequested = false;
-            wasPeerReadyAtSync = isPeerReady;
             synced();
         }
     }
@@ -137,6 +146,7 @@ final class Link {
         isRequestedSyncRunning = isSyncRequested;
         isSyncRequested = false;
         wasPeerReadyAtSync = isPeerReady;
+        wasPeerLeavingAtSync = isPeerLeaving;
         isOverCapacity = false;
         syncProgressMillis = nowMillis;
         sync = new Sync(store, connection, firstBucket);
@@ -162,14 +172,17 @@ final class Link {
             sync = null;
             isRequestedSyncRunning = false;
             if (!isOverCapacity) {
+                hasFullCopy |= wasPeerReadyAtSync && running.hadHistory();
                 synced();
+                if (wasPeerLeavingAtSync) {
+                    connection.send(new Message.HandedOver());
+                }
             }
         }
     }
 
     private void synced() {
         isContiguous = true;
-        hasSyncedWithReadyPeer |= wasPeerReadyAtSync;
         recordSeenWrites();
         if (!hasSentSynced) {
             hasSentSynced = true;
@@ -240,8 +253,21 @@ final class Link {
                 && !store.seen().includes(hello.seen());
     }
 
-    boolean hasSyncedWithReadyPeer() {
-        return hasSyncedWithReadyPeer;
+    /** {@return whether this member has received the entries of the peer, which was ready and had some} */
+    boolean hasFullCopy() {
+        return hasFullCopy;
+    }
+
+    /** Asks the peer to confirm that it has everything that this member has now. Idempotent. */
+    void requestHandover() {
+        if (!hasRequestedHandover) {
+            hasRequestedHandover = true;
+            connection.send(new Message.Handover());
+        }
+    }
+
+    boolean isHandedOver() {
+        return isHandedOver;
     }
 
     boolean isOverCapacity() {

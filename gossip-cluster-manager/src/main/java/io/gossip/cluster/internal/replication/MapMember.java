@@ -20,7 +20,10 @@ public final class MapMember {
     /** The members that the writer cannot reach over TCP. */
     public static final String UNREACHABLE_KEY = BusKeys.NODE + "-unreachable";
 
-    /** The number of entries that did not fit into gossip, then the members for which the writer published its share. */
+    /**
+     * The number of entries that did not fit into gossip, a hash of the members that the writer saw when it determined
+     * its share of the entries, and the members for which it published that share.
+     */
     public static final String PUBLISHED_KEY = BusKeys.NODE + "-published";
 
     private static final String PROTOCOL_VERSION = "1";
@@ -56,8 +59,12 @@ public final class MapMember {
         return members.stream().map(MapMember::hash).sorted().collect(Collectors.joining(" "));
     }
 
-    public static String publishedValue(long omitted, Collection<NodeIdentity> members) {
-        return omitted + " " + unreachableValue(members);
+    public static String publishedValue(long omitted, Collection<NodeIdentity> view, Collection<NodeIdentity> readers) {
+        return omitted + " " + viewHash(view) + " " + unreachableValue(readers);
+    }
+
+    private static String viewHash(Collection<NodeIdentity> view) {
+        return Long.toHexString(Hashing.add(0, unreachableValue(view)));
     }
 
     /** Hashes keep the lists short in a large cluster. */
@@ -147,8 +154,9 @@ public final class MapMember {
         return unreachable.contains(hash(other));
     }
 
-    public boolean hasPublishedFor(NodeIdentity other) {
-        return publishedFor.contains(hash(other));
+    /** {@return whether the member has published its share for a reader; shares add up only if the views are equal} */
+    public boolean hasPublishedFor(NodeIdentity reader, Collection<NodeIdentity> view) {
+        return publishedFor.contains(hash(reader)) && publishedFor.contains(viewHash(view));
     }
 
     public boolean hasOmittedEntries() {

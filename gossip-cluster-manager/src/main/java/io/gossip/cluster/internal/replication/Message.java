@@ -62,4 +62,10 @@ public sealed interface Message {
 
     /** The response to {@link Synced}: the sender's writes now wait for the receiver, and all earlier ones were sent. */
     record InSync() implements Message {}
+
+    /** Asks the receiver to synchronize once more, because the sender is about to leave. */
+    record Handover() implements Message {}
+
+    /** The response to {@link Handover}: the sender has everything that the receiver had when it asked. */
+    record HandedOver() implements Message {}
 }

@@ -32,6 +32,8 @@ public final class MessageCodec {
     private static final byte FETCH_DONE = 9;
     private static final byte SYNCED = 10;
     private static final byte IN_SYNC = 11;
+    private static final byte HANDOVER = 12;
+    private static final byte HANDED_OVER = 13;
 
     /** Three lengths, a checksum and four 64-bit numbers. */
     private static final int ENTRY_HEADER_BYTES = 4 * Integer.BYTES + 4 * Long.BYTES;
@@ -69,8 +71,12 @@ public final class MessageCodec {
             return arrays(FETCH, fetch.buckets().toLongArray(), fetch.fingerprints());
         } else if (message instanceof Message.FetchDone done) {
             return arrays(FETCH_DONE, done.unknown());
+        } else if (message instanceof Message.Synced) {
+            return start(SYNCED, 0);
+        } else if (message instanceof Message.InSync) {
+            return start(IN_SYNC, 0);
         }
-        return start(message instanceof Message.Synced ? SYNCED : IN_SYNC, 0);
+        return start(message instanceof Message.Handover ? HANDOVER : HANDED_OVER, 0);
     }
 
     /** Omits the hashes of empty buckets, so that a small store costs little. */
@@ -180,6 +186,8 @@ public final class MessageCodec {
             case FETCH_DONE -> new Message.FetchDone(readLongs(in));
             case SYNCED -> new Message.Synced();
             case IN_SYNC -> new Message.InSync();
+            case HANDOVER -> new Message.Handover();
+            case HANDED_OVER -> new Message.HandedOver();
             default -> throw new IllegalArgumentException("unknown replication message type " + type);
         };
     }

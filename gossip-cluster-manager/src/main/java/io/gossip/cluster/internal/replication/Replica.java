@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each pair of members shares one connection, which either of them may open. A working connection outranks the
  * failure detector: a peer that gossip declares dead keeps receiving writes until its connection ends as well. The
- * design follows Pekko's Distributed Data; {@code docs/replicated-maps.md} describes the protocol.
+ * design follows Pekko's Distributed Data; {@code docs/protocol.md} describes the protocol.
  *
  * <p>Deadlines count only time in which this member was running, so its own pause is not blamed on its peers.
  *
@@ -58,7 +58,7 @@ public final class Replica {
     private long lastImportSequence;
     private boolean isReady;
     private boolean hasHeardOfEntries;
-    private boolean hasSyncedWithReadyPeer;
+    private boolean hasFullCopy;
     private boolean isFlushScheduled;
     private long lastTickMillis;
     private long runningAtTickMillis;
@@ -248,10 +248,11 @@ public final class Replica {
         } else if (message instanceof Message.Synced) {
             peer.madeProgress(link, true, now);
         } else if (message instanceof Message.Hello
+                || message instanceof Message.Handover
                 || message instanceof Message.SyncPlan
                 || message instanceof Message.FetchDone) {
             hasHeardOfEntries |= message instanceof Message.Hello hello && hello.isReady() && hello.hasHistory();
-            hasSyncedWithReadyPeer |= link.hasSyncedWithReadyPeer();
+            hasFullCopy |= link.hasFullCopy();
             scheduler.startDue(links(), now);
         }
         scheduleFlush();
@@ -342,7 +343,16 @@ public final class Replica {
 
     /** {@return the smallest limit of this member and its ready peers} */
     public long limitBytes() {
-        long limit = store.limitBytes();
+        return Math.min(store.limitBytes(), peerLimitBytes());
+    }
+
+    /** {@return whether this member's limit would stop the writes of a cluster that is within its own} */
+    public boolean isTooSmall() {
+        return store.bytes() > store.limitBytes() && store.limitBytes() < peerLimitBytes();
+    }
+
+    private long peerLimitBytes() {
+        long limit = Long.MAX_VALUE;
         for (Peer peer : peers.values()) {
             Link link = peer.link();
             limit = link == null ? limit : Math.min(limit, link.peerLimitBytes());
@@ -391,14 +401,14 @@ public final class Replica {
         return skews;
     }
 
-    /** {@return whether a ready member has ever offered entries to this one} */
-    public boolean hasHeardOfEntries() {
-        return hasHeardOfEntries;
+    /** {@return whether a ready member has offered entries, and no such member has delivered all of them} */
+    public boolean lacksOfferedEntries() {
+        return hasHeardOfEntries && !hasFullCopy;
     }
 
-    /** {@return whether this member has received all entries of a member that was ready} */
-    public boolean hasSyncedWithReadyPeer() {
-        return hasSyncedWithReadyPeer;
+    /** {@return whether this member has received all entries of a member that was ready and had some} */
+    public boolean hasFullCopy() {
+        return hasFullCopy;
     }
 
     /** {@return whether this member has dropped entries of its peers for lack of capacity} */
@@ -411,11 +421,17 @@ public final class Replica {
         return links().stream().mapToLong(Link::transferMillis).max().orElse(0);
     }
 
-    /** {@return whether no write is pending and some peer has everything that this member has} */
-    public boolean isHandedOver() {
-        return pending.isEmpty()
-                && peers.values().stream()
-                        .anyMatch(peer ->
-                                linkIs(peer, Link::isPeerSynced) && peer.confirmedSequence() == lastWriteSequence);
+    /**
+     * Advances the handover of a member that leaves and starts no more writes. Call it repeatedly.
+     *
+     * @return whether no write is pending and some peer has everything that this member has
+     */
+    public boolean handOver() {
+        if (!pending.isEmpty()) {
+            return false;
+        }
+        List<Link> links = links();
+        links.forEach(Link::requestHandover);
+        return links.stream().anyMatch(Link::isHandedOver);
     }
 }

@@ -152,6 +152,11 @@ final class Sync {
         return hasPlan && fetches.isEmpty();
     }
 
+    /** {@return whether the peer had seen any write} */
+    boolean hadHistory() {
+        return !peerSeen.isEmpty();
+    }
+
     /** {@return whether an entry was dropped for lack of capacity} */
     boolean hasRejected() {
         return hasRejected;

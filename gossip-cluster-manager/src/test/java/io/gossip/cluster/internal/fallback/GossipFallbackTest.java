@@ -36,7 +36,7 @@ class GossipFallbackTest implements Environment, GossipState {
 
     private final Map<String, String> published = new HashMap<>();
     private final List<MapMember> others = new ArrayList<>();
-    private final EntryStore store = new EntryStore(64 << 20);
+    private final EntryStore store = new EntryStore(1 << 20);
     private long now;
     private final Replica replica = new Replica(SELF, store, this, new SplittableRandom(1));
     private final GossipFallback fallback = new GossipFallback(SELF, others, store, replica, this, () -> 100_000);
@@ -158,7 +158,16 @@ class GossipFallbackTest implements Environment, GossipState {
         run(100);
 
         assertThat(published).containsOnlyKeys(GOSSIP_KEY);
-        assertThat(fallback.publishedValue()).contains(MapMember.publishedValue(0, List.of(a.identity())));
+        List<NodeIdentity> view = List.of(SELF, a.identity());
+        assertThat(fallback.publishedValue()).contains(MapMember.publishedValue(0, view, List.of(a.identity())));
+
+        List<NodeIdentity> withDeadMember = List.of(SELF, a.identity(), identity("dead", 1, 1));
+        a.keyChanged(MapMember.PUBLISHED_KEY, MapMember.publishedValue(0, withDeadMember, List.of(SELF)));
+        assertThat(fallback.isServedBy(a))
+                .as("it left a share to a member that is gone")
+                .isFalse();
+        a.keyChanged(MapMember.PUBLISHED_KEY, MapMember.publishedValue(0, view, List.of(SELF)));
+        assertThat(fallback.isServedBy(a)).isTrue();
     }
 
     @Test
@@ -245,6 +254,19 @@ class GossipFallbackTest implements Environment, GossipState {
 
         assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, "1  -"));
         assertThat(value()).isNull();
+    }
+
+    @Test
+    void importsARejectedEntryWhenThereIsCapacityAgain() {
+        MapKey large = new MapKey("m", "slarge");
+        replica.importWrite(large, new byte[(3 << 19) - 300], 1, 1_000);
+        fallback.keyChanged(old("a"), GOSSIP_KEY, "1  =svalue");
+        assertThat(fallback.hasRejectedImport()).isTrue();
+
+        run(2_000);
+
+        assertThat(fallback.hasRejectedImport()).isFalse();
+        assertThat(value()).isEqualTo("value");
     }
 
     @Test

@@ -37,7 +37,9 @@ class MessageCodecTest {
                 new Message.Fetch(buckets, new long[] {-4, 8}),
                 new Message.FetchDone(new long[] {8}),
                 new Message.Synced(),
-                new Message.InSync());
+                new Message.InSync(),
+                new Message.Handover(),
+                new Message.HandedOver());
     }
 
     private static byte[] bytes(Message message) {

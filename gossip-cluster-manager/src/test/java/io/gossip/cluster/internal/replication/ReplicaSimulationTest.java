@@ -149,7 +149,6 @@ class ReplicaSimulationTest {
             assertThat(member.isReady()).isTrue();
             assertThat(member.replica.laggingPeers()).isEmpty();
             assertThat(member.replica.peersAhead()).isEmpty();
-            assertThat(member.replica.isHandedOver()).isTrue();
         }
     }
 

@@ -73,7 +73,32 @@ class ReplicaTest {
         cluster.isolate(a);
 
         assertThat(a.write("key", "value")).isEqualTo(WriteOutcome.TIMED_OUT);
-        assertThat(a.replica.isHandedOver()).isFalse();
+        assertThat(a.replica.handOver()).isFalse();
+    }
+
+    @Test
+    void membersThatJoinTogetherKnowThatTheirSourceWentAway() {
+        fill(a, "", 20_000);
+        b.kill();
+        cluster.run(10_000);
+        Member c = cluster.start();
+        Member d = cluster.start();
+        cluster.runUntil(() -> c.size() > 0 && d.size() > 0);
+
+        a.kill();
+        cluster.runUntil(() -> c.replica.unsynchronizedPeers().isEmpty());
+
+        assertThat(c.size()).isLessThan(20_000);
+        assertThat(c.replica.lacksOfferedEntries()).isTrue();
+    }
+
+    @Test
+    void theHandoverIncludesEntriesThatWereNeverForwarded() {
+        a.replica.importWrite(SimulatedCluster.key("imported"), new byte[] {'x'}, 1, Entry.NEVER);
+
+        cluster.runUntil(a.replica::handOver);
+
+        assertThat(b.get("imported")).isEqualTo("x");
     }
 
     @Test
