@@ -104,6 +104,8 @@
           <excludes>
             <exclude>**/*$*</exclude>
             <exclude>${gossip.leftOut}</exclude>
+            <!-- These need root or the jars of 0.2.0, so `.ci/sessions` runs them. -->
+            <exclude>LossyNetworkIT, FallbackIT</exclude>
           </excludes>
           <systemPropertyVariables>
             <gossip.killRounds>${gossip.killRounds}</gossip.killRounds>

@@ -4,7 +4,7 @@ package io.gossip.cluster;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.ext.web.it.sstore.ClusteredSessionHandlerTest;
 
-/** The suite of vertx-web for clustered sessions. It needs the ports 8080 to 8083, so only {@code -Pkills} runs it. */
+/** The suite of vertx-web for clustered sessions. It needs the ports 8080 to 8083, so {@code .ci/sessions} runs it in a network namespace. */
 public class GossipSessionHandlerIT extends ClusteredSessionHandlerTest {
     private final Managers managers = new Managers();
 

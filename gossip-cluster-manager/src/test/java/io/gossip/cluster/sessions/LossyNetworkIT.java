@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.sessions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.sessions.Member.PutResult;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** A member joins and sessions are written in a network that drops packets. It needs root, so {@code .ci/sessions} runs it. */
+class LossyNetworkIT {
+    private static final int WRITES = Scale.of("writes", 30, 300);
+
+    /** More than one packet, and more than one gossip datagram. */
+    private static final int LARGE_BYTES = 70_000;
+
+    @AutoClose
+    private final NetworkNamespace network = NetworkNamespace.create();
+
+    private final Sessions sessions = new Sessions();
+
+    @Test
+    void worksWhenTwoPercentOfPacketsAreLost() {
+        run("loss-2", Scale.of("count", 10_000, 10_000), () -> network.losePackets(2));
+    }
+
+    @Test
+    void worksWhenTenPercentOfPacketsAreLost() {
+        run("loss-10", Scale.of("count", 2_000, 10_000), () -> network.losePackets(10));
+    }
+
+    @Test
+    void worksWhenIpFragmentsAreDropped() {
+        run("no-fragments", Scale.of("count", 10_000, 10_000), () -> {
+            network.dropFragments();
+            network.sendFragmentedDatagram(); // Shows that the rule works, even if the members need no fragments.
+        });
+    }
+
+    private void run(String name, int count, Runnable fault) {
+        try (Cluster cluster = new Cluster(name, network, 256)) {
+            cluster.start(2, Release.CURRENT);
+            sessions.store(cluster.members(), Sessions.range(0, count));
+            sessions.awaitAllAt(cluster.members());
+            fault.run();
+
+            assertNewMemberHasAllSessions(cluster, count);
+            assertAcknowledgedWritesAreReadEverywhere(cluster);
+            assertConsumersAreReachedAfterLargeSessions(cluster, count);
+            sessions.awaitAllAt(cluster.members());
+
+            cluster.report(network.droppedPackets() + " packets were dropped");
+            assertThat(network.droppedPackets()).as("dropped packets").isPositive();
+            assertThat(network.oversizedPackets())
+                    .as("packets larger than the MTU")
+                    .isZero();
+        }
+    }
+
+    private void assertNewMemberHasAllSessions(Cluster cluster, int count) {
+        Member added = cluster.start(Release.CURRENT);
+        cluster.report("ready with " + added.sessionsWhenReady() + " of " + count + " sessions after "
+                + added.timeToReady().toMillis() + " ms");
+        assertThat(added.sessionsWhenReady())
+                .as("sessions at %s when it was ready", added)
+                .isEqualTo(count);
+        sessions.assertAcknowledgedWritesAt(added, Sessions.range(0, count));
+        cluster.assertAllReachEachOther();
+    }
+
+    private void assertAcknowledgedWritesAreReadEverywhere(Cluster cluster) {
+        List<Member> members = cluster.members();
+        int acknowledged = 0;
+        for (int session = 0; session < WRITES; session++) {
+            Member writer = members.get(session % members.size());
+            PutResult result = sessions.putOne(writer, session, Sessions.BYTES);
+            if (result.succeeded() && result.acknowledged()) {
+                acknowledged++;
+                for (Member reader : members) {
+                    sessions.assertAcknowledgedWritesAt(reader, List.of(session));
+                }
+            } else {
+                // Writes do not wait for a lagging member, so without this wait one timeout could cover all remaining
+                // writes.
+                Await.until(() -> assertThat(writer.laggingMembers())
+                        .as("lagging members at %s", writer)
+                        .isZero());
+            }
+        }
+        cluster.report(acknowledged + " of " + WRITES + " writes were acknowledged by all members and read everywhere");
+        assertThat(acknowledged).as("writes that all members acknowledged").isGreaterThan(WRITES / 2);
+    }
+
+    private void assertConsumersAreReachedAfterLargeSessions(Cluster cluster, int firstSession) {
+        Member writer = cluster.oldest();
+        int session = firstSession;
+        for (int bytes : List.of(2_000, LARGE_BYTES)) {
+            int large = session++;
+            // A write may fail with a timeout while TCP retransmits.
+            Await.until(() ->
+                    assertThat(sessions.putOne(writer, large, bytes).failures()).containsExactly(""));
+            String address = "after-" + bytes + "-bytes";
+            writer.consume(address);
+            cluster.assertAllReach(address);
+        }
+    }
+}

@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.sessions;
+
+import io.gossip.cluster.GossipClusterManager;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * The application in a member's process. It executes one JSON command per line of its standard input, and responds on its standard
+ * output. It leaves gracefully on SIGTERM, and halts when the test's process ends.
+ *
+ * <p>It also runs with the jars of 0.2.0, so newer API is confined to {@link AcknowledgementProbe}.
+ */
+public final class SessionProcess {
+    /** The id of the response that reports readiness. */
+    static final int READY = 0;
+
+    private static final String MAP = "vertx-web.sessions";
+    private static final long TTL_MILLIS = Duration.ofHours(2).toMillis();
+    private static final DeliveryOptions DELIVERY = new DeliveryOptions().setSendTimeout(120_000);
+
+    private final Vertx vertx;
+    private final GossipNode node;
+    private final AsyncMap<String, Buffer> sessions;
+    private final SessionValues values;
+    private final boolean monitored;
+
+    private SessionProcess(Vertx vertx, GossipNode node, AsyncMap<String, Buffer> sessions, JsonObject settings) {
+        this.vertx = vertx;
+        this.node = node;
+        this.sessions = sessions;
+        values = new SessionValues(settings.getLong("randomSeed"));
+        monitored = settings.getBoolean("monitored");
+    }
+
+    /**
+     * Runs a member.
+     *
+     * @param args the settings, as one JSON object
+     * @throws IOException if the standard input cannot be read
+     */
+    public static void main(String[] args) throws IOException {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            failure.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        });
+        JsonObject settings = new JsonObject(args[0]);
+        GossipClusterManager manager = new GossipClusterManager(options(settings));
+        Vertx vertx =
+                Vertx.builder().withClusterManager(manager).buildClustered().await();
+        AsyncMap<String, Buffer> sessions =
+                vertx.sharedData().<String, Buffer>getClusterWideMap(MAP).await();
+        int sessionsWhenReady = sessions.size().await();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+
+        GossipNode node = Objects.requireNonNull(manager.node());
+        SessionProcess process = new SessionProcess(vertx, node, sessions, settings);
+        process.consume(settings.getString("name")).await();
+        respond(
+                READY,
+                "result",
+                new JsonObject()
+                        .put("address", node.self().gossipAddress().toString())
+                        .put("sessions", sessionsWhenReady)
+                        .put("version", GossipClusterManager.class.getPackage().getImplementationVersion()));
+        process.serve(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+        Runtime.getRuntime().halt(1);
+    }
+
+    private static GossipNodeOptions options(JsonObject settings) {
+        GossipNodeOptions options = new GossipNodeOptions()
+                .setClusterId(settings.getString("cluster"))
+                .setNodeId(settings.getString("name"))
+                .setListenAddress(settings.getString("address"))
+                .setLifeLinePort(settings.getInteger("peerPort"));
+        settings.getJsonArray("seeds").forEach(seed -> options.addSeedNode(seed.toString()));
+        return options;
+    }
+
+    private void serve(BufferedReader commands) throws IOException {
+        Context context = vertx.getOrCreateContext();
+        for (String line = commands.readLine(); line != null; line = commands.readLine()) {
+            JsonObject command = new JsonObject(line);
+            int id = command.getInteger("id");
+            context.runOnContext(now -> attempt(() -> execute(command))
+                    .onSuccess(result -> respond(id, "result", result))
+                    .onFailure(failure -> respond(id, "failure", failure.toString())));
+        }
+    }
+
+    private static void respond(int id, String field, Object value) {
+        System.out.println(JsonObject.of("id", id, field, value).encode());
+    }
+
+    private Future<JsonObject> execute(JsonObject command) {
+        JsonArray numbers = command.getJsonArray("sessions", new JsonArray());
+        return switch (command.getString("command")) {
+            case "put" -> put(numbers, command.getJsonArray("versions"), command.getInteger("bytes"));
+            case "get" -> each(numbers, i -> get(numbers.getInteger(i)));
+            case "remove" ->
+                each(
+                        numbers,
+                        i -> sessions.remove(values.key(numbers.getInteger(i))).map(true));
+            case "clear" -> sessions.clear().map(new JsonObject());
+            case "size" -> sessions.size().map(size -> JsonObject.of("size", size));
+            case "consume" -> consume(command.getString("address")).map(new JsonObject());
+            case "request" ->
+                vertx.eventBus()
+                        .<JsonObject>request(command.getString("address"), "", DELIVERY)
+                        .map(Message::body);
+            case "lagging" ->
+                Future.succeededFuture(JsonObject.of("members", new AcknowledgementProbe(node).laggingMembers()));
+            case "heap" -> vertx.executeBlocking(() -> JsonObject.of("bytes", heapAfterGc()));
+            default -> throw new IllegalArgumentException("Unknown command: " + command);
+        };
+    }
+
+    /** Reports each write as an empty string or as its failure, and whether all members acknowledged all writes. */
+    private Future<JsonObject> put(JsonArray numbers, JsonArray versions, int bytes) {
+        Supplier<Future<JsonObject>> writes = () -> each(numbers, i -> {
+            int session = numbers.getInteger(i);
+            return attempt(() -> sessions.put(
+                            values.key(session), values.value(session, versions.getInteger(i), bytes), TTL_MILLIS))
+                    .map("")
+                    .otherwise(Throwable::toString);
+        });
+        if (!monitored) {
+            return writes.get().map(result -> result.put("acknowledged", false));
+        }
+        AcknowledgementProbe probe = new AcknowledgementProbe(node);
+        return writes.get().map(result -> result.put("acknowledged", probe.allAcknowledged()));
+    }
+
+    private Future<Integer> get(int session) {
+        return sessions.get(values.key(session))
+                .map(value -> value == null ? SessionValues.ABSENT : values.versionOf(session, value));
+    }
+
+    private Future<Void> consume(String address) {
+        return vertx.eventBus()
+                .consumer(address, request -> request.reply(JsonObject.of("address", address)))
+                .completion();
+    }
+
+    private static Future<JsonObject> each(JsonArray numbers, IntFunction<Future<?>> operation) {
+        return Future.all(IntStream.range(0, numbers.size()).mapToObj(operation).toList())
+                .map(all -> JsonObject.of("outcomes", new JsonArray(all.list())));
+    }
+
+    /** Turns an exception that the operation throws into a failed future. */
+    private static <T> Future<T> attempt(Supplier<Future<T>> operation) {
+        return Future.succeededFuture().compose(now -> operation.get());
+    }
+
+    /** Reads the usage that the collector recorded, which leaves out what other threads have allocated since. */
+    private static long heapAfterGc() {
+        ManagementFactory.getMemoryMXBean().gc();
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                .sum();
+    }
+}

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/**
+ * Black-box tests of web sessions in clusters of real JVM processes with default settings.
+ *
+ * <p>The test keeps a model of all writes ({@code SessionModel}) and compares it with what the members read. {@code mvn verify}
+ * runs the short forms that need only the loopback. {@code .ci/sessions} runs the others, and the long forms.
+ */
+@NullMarked
+package io.gossip.cluster.sessions;
+
+import org.jspecify.annotations.NullMarked;
