@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class SerializationErrors {
     private static final int MAX_CAUSES = 8;
 
+    /** The message with which vertx-web rejects the class of a session attribute. */
+    private static final String INVALID_SESSION_TYPE = "Invalid type for data in session: class [\\w.$\\[;]+";
+
     private SerializationErrors() {}
 
     static IllegalArgumentException notWritable(Object object, String reason, @Nullable Throwable cause) {
@@ -34,7 +37,9 @@ final class SerializationErrors {
         boolean describesClass = failure instanceof ClassNotFoundException
                 || failure instanceof NoClassDefFoundError
                 || failure instanceof InvalidClassException
-                || failure instanceof NotSerializableException;
+                || failure instanceof NotSerializableException
+                || (failure instanceof IllegalStateException
+                        && String.valueOf(failure.getMessage()).matches(INVALID_SESSION_TYPE));
         return describesClass ? failure.toString() : failure.getClass().getName();
     }
 
