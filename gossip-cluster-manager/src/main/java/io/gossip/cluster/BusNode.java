@@ -68,7 +68,7 @@ final class BusNode {
         this.members = members;
         controlKeys = new ControlKeys(node, context);
         reunions = new Reunions(node.self(), new BusConnections(vertx)::renew, controlKeys::setLater);
-        maps = new ReplicatedMaps(node, context, controlKeys, monitor, this::welcome);
+        maps = new ReplicatedMaps(node, context, controlKeys, monitor, this::ticked);
         announcements = confirmations(Operation.REGISTRATION, CONFIRMATION_TIMEOUT, members::readers);
         registrations = confirmations(Operation.REGISTRATION, REGISTRATION_TIMEOUT, members::readers);
         closing = confirmations(Operation.LEAVE, CONFIRMATION_TIMEOUT, members::readers);
@@ -141,6 +141,11 @@ final class BusNode {
         events.forEach(reunions::changed);
         maps.changed(events);
         members.changed(events);
+        welcome();
+    }
+
+    private void ticked() {
+        mapOperations.resume();
         welcome();
     }
 

@@ -61,7 +61,8 @@ final class LeaveBarrier {
                 .toList();
         long now = replica.runningMillis();
         boolean hasNothingToLose = !maps.isReady() || maps.store().seen().isEmpty();
-        if (maps.isClosed() || hasNothingToLose || others.isEmpty() || replica.handOver()) {
+        boolean hasHeldWrites = !maps.isUpToDate() && maps.isReady();
+        if (maps.isClosed() || others.isEmpty() || (!hasHeldWrites && (hasNothingToLose || replica.handOver()))) {
             passed.complete();
         } else if (now - Math.max(startMillis, replica.lastTransferMillis()) > STALL_TIMEOUT_MILLIS
                 || now - startMillis > TIMEOUT_MILLIS) {

@@ -13,8 +13,10 @@ import io.gossip.transport.GossipNode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Writes switch to the node's event loop. A read stays on the caller's thread, unless a write to the same bucket is
  * on its way to the node; then it queues behind that write, so operations take effect in the order of their calls.
+ * After a pause of the node, all operations wait until it has caught up with the other members.
  *
  * <p><b>Threads:</b> thread-safe. Futures complete on the caller's context.
  */
@@ -40,6 +43,9 @@ final class MapOperations {
     private final Confirmations fallbackWrites;
     private final ClusterMonitor monitor;
     private final AtomicIntegerArray queuedWrites = new AtomicIntegerArray(EntryStore.BUCKETS);
+
+    /** The operations that wait for this member to catch up after a pause, for a few seconds at most. */
+    private final Queue<Runnable> held = new ArrayDeque<>();
 
     /** The tasks that wait for access to the gossip state. Later tasks follow them, to keep the order. */
     private int tasksAwaitingState;
@@ -58,7 +64,7 @@ final class MapOperations {
     }
 
     Future<byte @Nullable []> get(MapKey key) {
-        if (queuedWrites.get(key.bucket()) > 0) {
+        if (queuedWrites.get(key.bucket()) > 0 || !maps.isUpToDate()) {
             return onNode(() -> valueOf(key));
         }
         byte[] value = valueOf(key);
@@ -217,21 +223,36 @@ final class MapOperations {
     private void submit(Consumer<@Nullable ClusterAccess> task, Promise<?> result) {
         try {
             context.runOnContext(later -> {
-                if (tasksAwaitingState == 0 && !maps.fallback().isActive()) {
-                    run(task, null, result);
-                    return;
+                if (held.isEmpty() && maps.isUpToDate()) {
+                    start(task, result);
+                } else {
+                    held.add(() -> start(task, result));
                 }
-                tasksAwaitingState++;
-                node.withState(access -> {
-                            tasksAwaitingState--;
-                            run(task, access, result);
-                            return null;
-                        })
-                        .onFailure(result::tryFail);
             });
         } catch (RejectedExecutionException closed) {
             complete(result, null, new IllegalStateException("This member has left the cluster", closed));
         }
+    }
+
+    /** Starts the operations that were held back, if this member has caught up. Called on the node. */
+    void resume() {
+        while (!held.isEmpty() && maps.isUpToDate()) {
+            held.remove().run();
+        }
+    }
+
+    private void start(Consumer<@Nullable ClusterAccess> task, Promise<?> result) {
+        if (tasksAwaitingState == 0 && (!maps.fallback().isActive() || maps.isClosed())) {
+            run(task, null, result);
+            return;
+        }
+        tasksAwaitingState++;
+        node.withState(access -> {
+                    tasksAwaitingState--;
+                    run(task, access, result);
+                    return null;
+                })
+                .onFailure(result::tryFail);
     }
 
     private static void run(Consumer<@Nullable ClusterAccess> task, @Nullable ClusterAccess access, Promise<?> result) {

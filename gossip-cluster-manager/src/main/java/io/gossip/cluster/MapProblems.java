@@ -24,7 +24,9 @@ final class MapProblems {
         List<NodeIdentity> ahead = replica.peersAhead();
         if (!ahead.isEmpty()) {
             problems.add(new Problem(
-                    Kind.MISSING_DATA, "This member is catching up with map writes of " + MemberNames.of(ahead)));
+                    Kind.MISSING_DATA,
+                    "This member is catching up with map writes of " + MemberNames.of(ahead)
+                            + ". This is normal after a partition or a pause, and ends by itself"));
         }
         long bytes = maps.store().bytes();
         long limit = replica.limitBytes();

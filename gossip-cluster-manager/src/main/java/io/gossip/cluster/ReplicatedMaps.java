@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the replica and the gossip fallback on a node: it gives them their clocks, timers, connections and gossip keys.
  *
- * <p><b>Threads:</b> confined to the context of the node, except for {@link #nowMillis} and the accessors.
+ * <p><b>Threads:</b> confined to the context of the node, except for {@link #nowMillis}, {@link #isUpToDate} and the accessors.
  */
 final class ReplicatedMaps implements Environment {
     /** The pause between two steps of the fallback, in which gossip sends what the step wrote. */
@@ -57,6 +57,7 @@ final class ReplicatedMaps implements Environment {
     private boolean isStepScheduled;
     private boolean isReady;
     private boolean isClosed;
+    private volatile long upToDateUntilMillis = Long.MIN_VALUE;
 
     ReplicatedMaps(GossipNode node, Context context, ControlKeys controlKeys, ClusterMonitor monitor, Runnable onTick) {
         this.node = node;
@@ -100,6 +101,7 @@ final class ReplicatedMaps implements Environment {
     private void tick() {
         ticker = VertxTimers.setTimer(context, Replica.TICK_MILLIS, this::tick);
         replica.tick();
+        upToDateUntilMillis = replica.upToDateUntilMillis();
         fallback.review();
         if (fallback.isActive()) {
             fallbackBudgetBytes = MapLimits.fallbackBytes(node.options()); // max-state-bytes can change live
@@ -168,6 +170,7 @@ final class ReplicatedMaps implements Environment {
         }
         isReady = true;
         replica.markReady();
+        upToDateUntilMillis = replica.upToDateUntilMillis();
     }
 
     private static boolean isOldRelease(MapMember member) {
@@ -179,6 +182,13 @@ final class ReplicatedMaps implements Environment {
         isClosed = true;
         ticker.cancel();
         replica.close();
+        upToDateUntilMillis = Long.MAX_VALUE;
+        onTick.run();
+    }
+
+    /** {@return false while this member is paused or catching up after a pause; from any thread} */
+    boolean isUpToDate() {
+        return nowMillis() <= upToDateUntilMillis;
     }
 
     boolean isReady() {
@@ -245,5 +255,13 @@ final class ReplicatedMaps implements Environment {
                 Operation.WRITE,
                 () -> "Member " + peer.nodeId() + " did not acknowledge a map write within 1 s. Writes do not wait for"
                         + " it until it has caught up, and it may serve stale entries until then");
+    }
+
+    @Override
+    public void resyncTimedOut(List<NodeIdentity> peers) {
+        monitor.timedOut(
+                Operation.JOIN,
+                () -> "This member was paused and could not catch up with " + MemberNames.of(peers)
+                        + " afterwards, so it may serve stale map entries");
     }
 }

@@ -16,6 +16,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.ext.web.Session;
+import io.vertx.ext.web.sstore.ClusteredSessionStore;
+import io.vertx.ext.web.sstore.SessionStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -131,6 +134,14 @@ class ReplicatedMapsIT {
     }
 
     @Test
+    void namesTheClassOfASessionAttributeThatVertxWebCannotStore() {
+        SessionStore store = ClusteredSessionStore.create(start(options()).vertx());
+        Session session = store.createSession(60_000).put("cart", new ArrayList<String>());
+
+        assertThatThrownBy(() -> store.put(session).await()).hasMessageContaining("java.util.ArrayList");
+    }
+
+    @Test
     void aReadSeesAWriteThatWasCalledBeforeIt() {
         AsyncMap<String, Object> map = start(options()).map();
         for (int i = 0; i < 2_000; i++) {
@@ -224,6 +235,25 @@ class ReplicatedMapsIT {
 
         writer.until(() -> writer.problems().isEmpty());
         assertThat(frozen.map().get("key").await()).isEqualTo("value");
+    }
+
+    @Test
+    void aReadDuringAPauseSeesTheRemovalThatCompletedWithoutTheMember() {
+        Member writer = start(options());
+        start(options());
+        Member paused = start(options());
+        AsyncMap<String, Object> atPaused = paused.map();
+        writer.map().put("session", "logged in").await();
+        CompletableFuture<Void> thaw = paused.freeze();
+        Future<Object> read;
+        try {
+            writer.map().remove("session").await();
+            read = atPaused.get("session");
+        } finally {
+            thaw.complete(null);
+        }
+
+        assertThat(read.await()).isNull();
     }
 
     @Test

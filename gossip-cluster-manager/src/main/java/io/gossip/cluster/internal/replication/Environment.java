@@ -2,6 +2,7 @@
 package io.gossip.cluster.internal.replication;
 
 import io.gossip.core.identity.NodeIdentity;
+import java.util.List;
 
 /** The clocks and the network of a {@link Replica}. No method calls the replica before it returns. */
 public interface Environment {
@@ -19,4 +20,7 @@ public interface Environment {
 
     /** Reports that writes stopped waiting for a member, because it did not acknowledge them in time. */
     void peerTimedOut(NodeIdentity peer);
+
+    /** Reports that this member resumes after a pause without having caught up with some peers. */
+    void resyncTimedOut(List<NodeIdentity> peers);
 }

@@ -33,6 +33,15 @@ public final class Replica {
     /** The time without a connection after which a live peer counts as unreachable. */
     public static final long UNREACHABLE_MILLIS = 5_000;
 
+    /** After this time without a tick, peers may have stopped waiting for this member. */
+    public static final long PAUSE_MILLIS = PendingWrites.STALL_MILLIS - 2 * TICK_MILLIS;
+
+    /** The time without progress after which a member that has paused serves what it has. */
+    private static final long RESYNC_TIMEOUT_MILLIS = 5_000;
+
+    /** The time after which a peer that neither connects nor sends what it offered counts as lagging. */
+    private static final long SILENT_PEER_MILLIS = 2_000;
+
     private static final long HEARTBEAT_MILLIS = 1_000;
     private static final long MAX_TICK_GAP_MILLIS = 250;
 
@@ -60,6 +69,8 @@ public final class Replica {
     private boolean hasHeardOfEntries;
     private boolean hasFullCopy;
     private boolean isFlushScheduled;
+    private boolean isResyncing;
+    private long resumedAtMillis;
     private long lastTickMillis;
     private long runningAtTickMillis;
     private long nextHeartbeatMillis;
@@ -280,8 +291,14 @@ public final class Replica {
     /** Advances everything that depends on time. */
     public void tick() {
         long now = runningMillis();
+        if (isReady && environment.nowMillis() - lastTickMillis > PAUSE_MILLIS) {
+            isResyncing = true;
+            resumedAtMillis = now;
+            links().forEach(Link::requestSync);
+        }
         runningAtTickMillis = now;
         lastTickMillis = environment.nowMillis();
+        checkResync(now);
         store.sweep(lastTickMillis, SWEPT_ENTRIES_PER_TICK);
         pending.enforceDeadlines(now, peer -> environment.peerTimedOut(peer.identity()));
         for (Peer peer : List.copyOf(peers.values())) {
@@ -296,6 +313,24 @@ public final class Replica {
         }
         scheduler.startDue(links(), now);
         flush();
+    }
+
+    private void checkResync(long now) {
+        List<NodeIdentity> remaining = isResyncing ? unsynchronizedPeers() : List.of();
+        if (remaining.isEmpty() || isOverCapacity()) {
+            isResyncing = false;
+        } else if (now - Math.max(resumedAtMillis, lastTransferMillis()) > RESYNC_TIMEOUT_MILLIS) {
+            isResyncing = false;
+            environment.resyncTimedOut(remaining);
+        }
+    }
+
+    /**
+     * {@return until when this member may serve reads without another tick} After a pause it must first catch up, or a
+     * request that waited during the pause would read a removed session and store it again.
+     */
+    public long upToDateUntilMillis() {
+        return isResyncing ? Long.MIN_VALUE : lastTickMillis + PAUSE_MILLIS;
     }
 
     /** Disconnecting a peer that is still synchronizing would only make it start again. */
@@ -379,14 +414,23 @@ public final class Replica {
     /** {@return the peers that may lack completed writes of this member, except those that are known to be joining} */
     public List<NodeIdentity> laggingPeers() {
         long now = runningMillis();
-        return select(peer -> peer.wasAwaited()
-                ? !peer.isAwaited() || peer.confirmedSequence() < pending.completedSequence()
-                : linkIs(peer, Link::isPeerReady) || peer.disconnectedForMillis(now) >= PendingWrites.STALL_MILLIS);
+        return select(peer -> {
+            if (!peer.wasAwaited()) {
+                return linkIs(peer, Link::isPeerReady) || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
+            }
+            boolean isJoining = linkIs(peer, link -> link.isGreeted() && !link.isPeerReady());
+            return !peer.isAwaited() || (!isJoining && peer.confirmedSequence() < pending.completedSequence());
+        });
     }
 
     /** {@return the peers that have completed writes which this member is still catching up with} */
     public List<NodeIdentity> peersAhead() {
-        return select(peer -> linkIs(peer, Link::lacksPeerWrites));
+        // Taking this member out of service does not help while the peer sends nothing; the peer then counts as
+        // lagging.
+        long since = runningMillis() - SILENT_PEER_MILLIS;
+        return select(peer -> linkIs(
+                peer,
+                link -> link.lacksPeerWrites() && Math.max(link.openedAtMillis(), link.transferMillis()) > since));
     }
 
     /** {@return how far each connected peer's wall clock is ahead of this member's; negative if it is behind} */

@@ -317,4 +317,7 @@ class GossipFallbackTest implements Environment, GossipState {
 
     @Override
     public void peerTimedOut(NodeIdentity peer) {}
+
+    @Override
+    public void resyncTimedOut(List<NodeIdentity> peers) {}
 }

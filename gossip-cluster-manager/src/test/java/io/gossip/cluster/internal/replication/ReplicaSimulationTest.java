@@ -110,7 +110,8 @@ class ReplicaSimulationTest {
         writer.replica.write(entry, outcome -> {
             write.isCompleted = true;
             for (Member reader : cluster.running()) {
-                if (writer.replica.synchronizedPeers().contains(reader.identity)
+                if (reader.isReady()
+                        && writer.replica.synchronizedPeers().contains(reader.identity)
                         && !writer.replica.laggingPeers().contains(reader.identity)) {
                     assertThat(has(reader, write))
                             .as("a member that is not reported as lagging has the completed write")

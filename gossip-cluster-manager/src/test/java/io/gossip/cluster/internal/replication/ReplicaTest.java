@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single situations in virtual time. */
 @SuppressWarnings("FutureReturnValueIgnored") // these writes are checked by what the members hold
@@ -66,6 +68,47 @@ class ReplicaTest {
         assertThat(a.replica.laggingPeers()).containsExactly(c.identity);
         cluster.runUntil(() -> a.replica.laggingPeers().isEmpty());
         assertThat(c.get("second")).isEqualTo("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_500, 20_000})
+    void aMemberThatWasPausedServesNothingUntilItHasCaughtUp(long pauseMillis) {
+        Member c = cluster.join();
+        a.write("session", "logged in");
+        c.freeze(pauseMillis);
+        fill(a, "", 5_000);
+        a.write("session", null);
+
+        cluster.runUntil(c::isUpToDate);
+
+        assertThat(c.get("session")).isNull();
+        assertThat(c.timedOutPeers).isEmpty();
+    }
+
+    @Test
+    void aMemberThatCannotCatchUpAfterAPauseReportsItAndGoesOn() {
+        b.freeze(1_500);
+        cluster.run(1_000);
+        cluster.isolate(b);
+
+        cluster.runUntil(b::isUpToDate);
+
+        assertThat(b.timedOutPeers).containsExactly(a.identity);
+    }
+
+    @Test
+    void aPeerThatOffersWritesAndThenStallsDoesNotKeepThisMemberDown() {
+        cluster.isolate(b);
+        cluster.run(20_000);
+        fill(b, "", 5_000);
+        cluster.heal();
+        cluster.runUntil(() -> !a.replica.peersAhead().isEmpty());
+
+        b.freeze(60_000);
+        cluster.run(3_000);
+
+        assertThat(a.replica.peersAhead()).isEmpty();
+        assertThat(a.replica.laggingPeers()).containsExactly(b.identity);
     }
 
     @Test

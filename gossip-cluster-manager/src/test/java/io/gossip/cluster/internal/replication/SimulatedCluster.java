@@ -141,6 +141,10 @@ final class SimulatedCluster {
             return isReady;
         }
 
+        boolean isUpToDate() {
+            return nowMillis() <= replica.upToDateUntilMillis();
+        }
+
         boolean isFrozen() {
             return now < frozenUntil;
         }
@@ -262,6 +266,11 @@ final class SimulatedCluster {
         @Override
         public void peerTimedOut(NodeIdentity peer) {
             timedOutPeers.add(peer);
+        }
+
+        @Override
+        public void resyncTimedOut(List<NodeIdentity> peers) {
+            timedOutPeers.addAll(peers);
         }
     }
 
