@@ -45,7 +45,7 @@ final class ControlKeys {
             rejected.remove(key);
             return version;
         } catch (RefusedWriteException refused) {
-            if (refused.reason().name().equals("STATE_FULL")) {
+            if (refused.reason() == RefusedWriteException.Reason.STATE_FULL) {
                 value.ifPresent(wanted -> rejected.put(key, wanted));
                 scheduleRetry();
             }

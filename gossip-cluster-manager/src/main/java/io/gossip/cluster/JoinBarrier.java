@@ -126,6 +126,11 @@ final class JoinBarrier {
         if (stalledMillis > DISCOVERY_TIMEOUT_MILLIS && isIgnoredAsUnsigned(access)) {
             return true;
         }
+        if (maps.fallback().isActive() && access.stats().incompleteMembers() > 0) {
+            // Control keys overtake rejected data, so a welcome does not show that the entries before it have arrived.
+            throw failure("the map entries of the gossip fallback do not fit into the gossip state."
+                    + " Raise max-state-bytes, or the heap, of this member");
+        }
         return hasRegistrations(stalledMillis)
                 && hasEntries(stalledMillis)
                 && (!hasSilentSeeds || now - startMillis > SEED_TIMEOUT_MILLIS)

@@ -82,8 +82,7 @@ final class MapMembership {
         boolean isRelevant = false;
         if (keys.reset()) {
             fallback.forget(member);
-            // A reset without keys means that its signer was removed or its state evicted. Other resets send them
-            // again.
+            // A reset without keys means that its signer was removed. After other resets, the keys arrive again.
             if (keys.changes().isEmpty() && keys.maxVersion() != 0) {
                 member.clearKeys();
                 replica.disconnect(member.identity());

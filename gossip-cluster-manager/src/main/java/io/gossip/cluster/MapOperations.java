@@ -189,7 +189,7 @@ final class MapOperations {
             String prefix = "Cannot write " + entry.key() + " (" + entry.bytes() + " bytes): ";
             String reason = ". " + MapProblems.fallbackReason(maps);
             if (rejected instanceof RefusedWriteException refused
-                    && !refused.reason().name().equals("STATE_FULL")) {
+                    && refused.reason() != RefusedWriteException.Reason.STATE_FULL) {
                 throw new IllegalArgumentException(prefix + "it is too large for the gossip fallback, in which an"
                         + " entry must fit one datagram of " + node.options().getMaxDatagramBytes()
                         + " bytes (max-datagram) after Base64 encoding" + reason);

@@ -5,6 +5,7 @@ import io.gossip.consistent.group.Environment;
 import io.gossip.consistent.group.GroupMember;
 import io.gossip.consistent.group.GroupSettings;
 import io.gossip.consistent.group.GroupView;
+import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
@@ -163,8 +164,12 @@ final class NodeEnvironment implements Environment {
     @Override
     public void publish(String text) {
         String value = new GroupKey(Objects.requireNonNull(mail).port(), text).write();
-        // Fails only if the node is closed, and then nobody needs it.
-        node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.of(value)));
+        node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.of(value)))
+                .onFailure(failure -> {
+                    if (failure instanceof RefusedWriteException) { // otherwise the node is closed
+                        LOG.log(Level.WARNING, "Cannot announce this member's Raft role: " + failure.getMessage());
+                    }
+                });
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every future fails with a {@link io.vertx.core.eventbus.ReplyException} whose failure code is that of HTTP: 400 bad
  * request (also: empty key), 403 reserved key, 404 no such member or key, 412 the {@linkplain #onlyIf condition} does not hold, 413 too large, 422 refused by profile or
- * state, 503 the node is not there, is closing, or does not answer.
+ * state, 503 the node is not there, is closing, or does not answer, 507 the state limit is reached.
  *
  * <p><b>Threads:</b> may be called from any thread; futures complete on the caller's context.
  */

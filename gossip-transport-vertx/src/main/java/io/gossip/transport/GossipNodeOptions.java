@@ -254,8 +254,10 @@ public class GossipNodeOptions extends NodeSettings {
     }
 
     /**
-     * Sets how much is held of all members together: 1,048,576 to 1,099,511,627,776 bytes; null: a quarter of the
-     * largest heap of the JVM, at most {@link #DEFAULT_MAX_STATE_BYTES}.
+     * Sets the limit for the keys and values of all members together: 1,048,576 to 1,099,511,627,776 bytes; null: a quarter of the
+     * largest heap of the JVM, at most {@link #DEFAULT_MAX_STATE_BYTES}. At the limit, the keys of dead members are evicted.
+     * If that is not enough, writes that grow the state fail, and new data of other members is not stored. A higher limit
+     * needs more heap.
      */
     public GossipNodeOptions setMaxStateBytes(@Nullable Long value) {
         return set(MAX_STATE_BYTES, value);

@@ -204,8 +204,12 @@ final class NodeLoop {
 
     /** Tells others something of ourselves by a reserved key. */
     private void tell(String key, String value) {
-        perform(engine.withState(access -> access.setReserved(key, Optional.of(value)), System.nanoTime())
-                .effects());
+        Step<?> step = engine.withState(access -> access.setReserved(key, Optional.of(value)), System.nanoTime());
+        Throwable failure = step.failure();
+        if (failure != null) {
+            limited.log(Level.WARNING, key, () -> "Cannot announce " + key + ": " + failure.getMessage());
+        }
+        perform(step.effects());
     }
 
     /** {@return completes when all datagrams are sent that went out because of the input} */

@@ -166,7 +166,8 @@ public final class NodeOptionTable {
             "maxStateBytes",
             Form.bytes(LEAST_STATE_BYTES, 1L << 40),
             null,
-            "most bytes held of all members: keys, values and 128 bytes per entry"
+            "limit for the keys and values of all members, plus 128 bytes per entry; "
+                    + "at the limit, keys of dead members are evicted, then writes are rejected"
                     + " (default: 1/4 of the heap, at most 1GiB)");
     static final Option<Long> MAX_MAP_BYTES = OPTIONS.fixed(
             "maxMapBytes",

@@ -179,11 +179,8 @@ final class NodeStart {
     // One by one: what is refused now, because a limit was lowered, must not keep the node from starting.
     private void restore(List<MemberMemory.Key> keys, Gossiper engine) {
         for (MemberMemory.Key key : keys) {
-            Step<?> step = engine.withState(
-                    access -> key.collectedSince().isPresent()
-                            ? access.setWithTtl(key.key(), key.value())
-                            : access.set(key.key(), key.value()),
-                    System.nanoTime());
+            Step<?> step =
+                    engine.restore(key.key(), key.value(), key.collectedSince().isPresent(), System.nanoTime());
             if (step.failure() != null) {
                 logger.log(
                         Level.WARNING,

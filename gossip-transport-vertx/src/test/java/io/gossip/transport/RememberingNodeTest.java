@@ -187,6 +187,21 @@ class RememberingNodeTest {
     }
 
     @Test
+    void restoresAllKeysUnderALowerStateLimit() {
+        GossipNode first = start(NOW, Map.of());
+        for (int i = 0; i < 40; i++) {
+            String key = "k" + i;
+            await(first.withState(state -> state.set(key, "x".repeat(30_000))));
+        }
+        Waiting.get(first.close());
+
+        GossipNode second = Waiting.get(start(options().setMaxStateBytes(1L << 20), NOW, Map.of()));
+
+        List<KeyMutation> keys = Waiting.get(second.withState(state -> state.keys(second.self(), "k")));
+        assertThat(keys.size()).isEqualTo(40);
+    }
+
+    @Test
     void aRememberedKeyThatIsRefusedNowIsLeftOut() {
         GossipNode first = start(NOW, Map.of());
         await(first.withState(state -> state.set("large", "x".repeat(100))));

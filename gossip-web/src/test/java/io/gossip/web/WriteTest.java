@@ -125,6 +125,7 @@ public class WriteTest {
         "400, 400, Bad Request",
         "403, 403, Forbidden",
         "413, 413, Content Too Large",
+        "507, 507, Insufficient Storage",
         "422, 422, Unprocessable Content",
         "503, 503, Service Unavailable",
         "77, 503, Service Unavailable"

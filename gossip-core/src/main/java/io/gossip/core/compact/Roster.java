@@ -169,8 +169,8 @@ final class Roster {
     }
 
     /**
-     * Whether another member has taken its node id or its address. Its keys are then kept from some, so that copies would
-     * differ for hours after each restart.
+     * Whether another member has taken its node id or its address, or its keys were evicted. Its keys are then kept from some,
+     * so that copies would differ for hours.
      */
     boolean isReplaced(int slot) {
         if (slot == SELF || members.index.isOrdinary(slot)) {
@@ -179,6 +179,7 @@ final class Roster {
         Member member = members.index.at(slot);
         GossipAddress address = member.identity().gossipAddress();
         return member.retired
+                || member.isEvicted()
                 || (!member.isLive() && (members.trust.isLiveMember(address) || !members.canBeElsewhere(address)));
     }
 

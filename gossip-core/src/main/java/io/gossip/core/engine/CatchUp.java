@@ -79,7 +79,7 @@ final class CatchUp {
             leftThisRound--;
             asked(source);
             solicited.asked(source, nowNanos);
-            effects.send(new Effect.Send(outgoing.syn(version), source, Effect.Purpose.LIVE, DatagramType.SYN));
+            effects.send(new Effect.Send(outgoing.syn(version, source), source, Effect.Purpose.LIVE, DatagramType.SYN));
         }
     }
 
@@ -101,7 +101,9 @@ final class CatchUp {
     private boolean showsMore(Digest digest) {
         for (int i = 0; i < digest.size(); i++) {
             Member member = members.find(digest.identity(i));
-            if (member != null && Long.compareUnsigned(digest.maxVersion(i), member.node.maxVersion()) > 0) {
+            if (member != null
+                    && !member.isEvicted()
+                    && Long.compareUnsigned(digest.maxVersion(i), member.node.maxVersion()) > 0) {
                 return true;
             }
         }

@@ -142,7 +142,8 @@ public interface ClusterAccess {
      * version, max version), compared in this order.
      *
      * @param member whose state; not this node
-     * @param entries all entries of it, versions different and not above {@code maxVersion}
+     * @param entries all entries of it, versions different and not above {@code maxVersion}. Leave out what a
+     *     snapshot taken at the state limit has above its max version
      * @param maxVersion unsigned
      * @param lastGcVersion unsigned
      * @return whether it was newer and is now in place

@@ -14,7 +14,6 @@ import io.gossip.core.state.DeltaVerdict;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.trust.SourceTrust;
-import io.gossip.core.trust.StateBounds;
 import java.util.List;
 
 /** Applies received deltas, node by node, from those who may bring them. */
@@ -25,14 +24,23 @@ final class DeltaIntake {
     private final Effects effects;
     private final Counters counters;
     private final StateBounds bounds;
+    private final ReadAhead readAhead;
     private final Push push;
     private final Receipts receipts;
 
-    DeltaIntake(Members members, Effects effects, Counters counters, StateBounds bounds, Push push, Receipts receipts) {
+    DeltaIntake(
+            Members members,
+            Effects effects,
+            Counters counters,
+            StateBounds bounds,
+            ReadAhead readAhead,
+            Push push,
+            Receipts receipts) {
         this.members = members;
         this.effects = effects;
         this.counters = counters;
         this.bounds = bounds;
+        this.readAhead = readAhead;
         this.push = push;
         this.receipts = receipts;
     }
@@ -41,21 +49,31 @@ final class DeltaIntake {
         SourceTrust.Level level = members.trust.of(source);
         boolean anyReset = false;
         boolean isReceipt = false;
+        boolean hasReadAhead = false;
         Member sender = null;
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
             Member member = members.find(nodeDelta.identity());
-            if (push.isOn() && isReceipt(nodeDelta) && members.trust.isLiveMember(source)) {
-                isReceipt = true;
+            // A receipt counts wherever a digest does, because it corrects the digest of a read-ahead request.
+            if (isReceipt(nodeDelta) && level == SourceTrust.Level.VOUCHES) {
+                isReceipt = push.isOn() && members.trust.isLiveMember(source);
                 receipts.told(source, nodeDelta.maxVersion());
             } else if (member == null || !maySpeakFor(member, source, level)) {
                 counters.nodeDeltasIgnored++;
-            } else if (bounds.admit(member, nodeDelta)) {
+            } else {
+                long scanned = member.node.scannedVersion();
                 anyReset |= apply(member, nodeDelta, source, nowNanos);
+                if (!member.node.isComplete() && member.node.scannedVersion() != scanned) {
+                    readAhead.advanced(member);
+                    hasReadAhead = true;
+                }
                 sender = member.identity().gossipAddress().equals(source) ? member : sender;
             }
         }
         if (isReceipt && sender != null) {
             receipts.answer(sender);
+        }
+        if (hasReadAhead) {
+            readAhead.followUp(source, nowNanos);
         }
         if (anyReset) {
             effects.add(new Effect.CatchUpSuggested());
@@ -78,15 +96,27 @@ final class DeltaIntake {
 
     private boolean apply(Member member, NodeDelta nodeDelta, GossipAddress source, long nowNanos) {
         long before = member.node.maxVersion();
-        AppliedDelta applied = member.node.apply(nodeDelta, nowNanos);
+        long gcBefore = member.node.lastGcVersion();
+        AppliedDelta applied = bounds.apply(member, nodeDelta, nowNanos);
+        if (applied == null) {
+            return false;
+        }
+        boolean grew = member.node.maxVersion() != before;
         switch (applied.verdict()) {
-            case APPLY, APPLY_AFTER_RESET -> applied(member, applied, nowNanos);
+            case APPLY, APPLY_AFTER_RESET -> {
+                // At the limit, nothing of it may have been stored.
+                if (grew
+                        || member.node.lastGcVersion() != gcBefore
+                        || !applied.changes().isEmpty()) {
+                    applied(member, applied, nowNanos);
+                }
+            }
             case REJECT_FROM_FUTURE, REJECT_MISSED_DELETIONS, REJECT_ALREADY_KNOWN, REJECT_BARE -> {
                 counters.nodeDeltasRejected++;
                 counters.deltaEntriesRejected += nodeDelta.mutations().size();
             }
         }
-        if (applied.verdict() == DeltaVerdict.APPLY && before != 0) {
+        if (applied.verdict() == DeltaVerdict.APPLY && before != 0 && grew) {
             push.grew(member.node, before, source);
         }
         return applied.reset();
@@ -119,12 +149,9 @@ final class DeltaIntake {
         for (KeyChange change : changes) {
             if (isLonger(change, room)) {
                 owner.warnedOfLongEntry = true;
-                String key = ReservedKeys.isSecret(change.key())
-                        ? "an entry of a shared map or of the bus"
-                        : "key '" + WriteRules.shown(change.key()) + "'";
                 effects.notice(
                         Effect.Notice.Kind.ENTRY_TOO_LONG,
-                        key + " of " + owner.identity() + " takes more than the " + room
+                        WriteRules.describe(change.key()) + " of " + owner.identity() + " takes more than the " + room
                                 + " bytes that surely fit our datagrams: this node may fail to pass it on, and all later"
                                 + " keys of that member. Shorten it, and give all members the same max-datagram");
                 return;

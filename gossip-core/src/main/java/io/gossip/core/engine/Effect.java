@@ -107,7 +107,7 @@ public sealed interface Effect {
             DIGEST_SIZE,
             /** The cap on known members was reached. */
             MEMBERS_CAPPED,
-            /** The cap on keys and values of all members was reached: what does not fit is not taken over. */
+            /** The state limit was reached, and data of other members is not stored. */
             STATE_CAPPED,
             /** Two addresses claim the same node id and generation. */
             DUPLICATE_GENERATION,

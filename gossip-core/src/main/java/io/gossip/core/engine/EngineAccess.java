@@ -239,6 +239,10 @@ final class EngineAccess implements ClusterAccess {
                     .replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos); // throws before we act
             member = members.admit(identity, Member.Origin.PROVEN, 0, nowNanos);
         }
+        if (member.isEvicted()) {
+            new NodeState(identity).replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos); // throws likewise
+            members.evicted.release(member);
+        }
         Optional<AppliedDelta> applied = member.node.replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos);
         if (applied.isPresent() && !member.unlisted) {
             effects.changed(new ClusterEvent.KeysChanged(

@@ -25,12 +25,14 @@ final class EngineReport {
         int live = 1;
         int dead = 0;
         int left = 0;
+        int incomplete = 0;
         long keys = members.self.visibleKeys();
         for (Member member : members.inOrder()) {
             if (member.unlisted) {
                 continue;
             }
             keys += member.shown().visibleKeys();
+            incomplete += member.isLive() && !member.node.isComplete() ? 1 : 0;
             switch (member.state) {
                 case LIVE -> live++;
                 case DEAD -> dead++;
@@ -43,6 +45,7 @@ final class EngineReport {
                 admission.hearsaySize(),
                 keys,
                 members.cluster.stateBytes(),
-                liveness.isSuperseded());
+                liveness.isSuperseded(),
+                incomplete);
     }
 }

@@ -22,9 +22,9 @@ import java.util.Map;
  * @param deltaEntriesApplied key-values stored from deltas
  * @param deltaEntriesRejected key-values in the rejected node deltas
  * @param nodeDeltasRejected node deltas judged not applicable
- * @param nodeDeltasIgnored node deltas ignored: about ourselves, about a member not admitted, beyond the room of a
+ * @param nodeDeltasIgnored node deltas ignored: about ourselves, about a member not admitted or evicted, beyond the room of a
  *     newcomer, or from a source that may not speak for it
- * @param stateCapped node deltas not taken over because the cap on state was reached
+ * @param stateCapped node deltas that were not stored in full because of the state limit
  * @param resets node states dropped before a delta was applied
  * @param digestBytes encoded length of our digest when it was last sent, bytes
  * @param digestsPartial messages sent with a part of the digest
@@ -39,6 +39,8 @@ import java.util.Map;
  * @param noticesWithheld notices not handed out because there were too many of their kind
  * @param superseded whether a live member has our node id with a greater generation
  * @param answered whether any peer has answered us or opened a handshake with us since the start
+ * @param evictions times the keys of a member that was not live were dropped, or not fetched, because of the state limit
+ * @param incompleteMembers live members of which this node lacks keys because of the state limit
  */
 public record EngineStats(
         long rounds,
@@ -69,11 +71,78 @@ public record EngineStats(
         long harmfulKeysHeld,
         long noticesWithheld,
         boolean superseded,
-        boolean answered) {
+        boolean answered,
+        long evictions,
+        int incompleteMembers) {
     public EngineStats {
         received = Map.copyOf(received);
         sent = Map.copyOf(sent);
         refused = Map.copyOf(refused);
+    }
+
+    /** Creates statistics without evictions and without incomplete members. */
+    public EngineStats(
+            long rounds,
+            Map<DatagramType, Traffic> received,
+            Map<DatagramType, Traffic> sent,
+            Map<DecodeError, Long> refused,
+            long badClusters,
+            Members members,
+            int hearsay,
+            long membersCapped,
+            long revivals,
+            long deltaEntriesSent,
+            long deltaEntriesApplied,
+            long deltaEntriesRejected,
+            long nodeDeltasRejected,
+            long nodeDeltasIgnored,
+            long stateCapped,
+            long resets,
+            int digestBytes,
+            long digestsPartial,
+            long keys,
+            long stateBytes,
+            long repliesLimited,
+            long heartbeatJumps,
+            long implausibleClaims,
+            long oversizedNodeIds,
+            long renumberings,
+            long harmfulKeysHeld,
+            long noticesWithheld,
+            boolean superseded,
+            boolean answered) {
+        this(
+                rounds,
+                received,
+                sent,
+                refused,
+                badClusters,
+                members,
+                hearsay,
+                membersCapped,
+                revivals,
+                deltaEntriesSent,
+                deltaEntriesApplied,
+                deltaEntriesRejected,
+                nodeDeltasRejected,
+                nodeDeltasIgnored,
+                stateCapped,
+                resets,
+                digestBytes,
+                digestsPartial,
+                keys,
+                stateBytes,
+                repliesLimited,
+                heartbeatJumps,
+                implausibleClaims,
+                oversizedNodeIds,
+                renumberings,
+                harmfulKeysHeld,
+                noticesWithheld,
+                superseded,
+                answered,
+                0,
+                0);
     }
 
     /** The types of datagrams as counters know them. */

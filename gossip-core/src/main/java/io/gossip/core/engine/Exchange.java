@@ -122,7 +122,7 @@ final class Exchange {
         if (!members.config().quickStart() || members.trust.isLiveMember(source) || !askedBack.add(source)) {
             return;
         }
-        byte[] syn = outgoing.syn(version);
+        byte[] syn = outgoing.syn(version, source);
         if (replyLimit.mostBytes(0, source, nowNanos) < syn.length) {
             return;
         }

@@ -158,7 +158,10 @@ public final class GossipConfig {
         return settings.maxStreamBytes;
     }
 
-    /** {@return most bytes held of all members together: keys, values and 128 bytes per entry} */
+    /**
+     * {@return the state limit: the maximum bytes of all members' keys and values, plus 128 per entry} At the limit, the keys of
+     * dead members are evicted, and then data that grows the state is rejected. Control keys have a reserve beyond it.
+     */
     public long maxStateBytes() {
         return settings.maxStateBytes;
     }

@@ -12,7 +12,6 @@ import io.gossip.core.signed.Beliefs;
 import io.gossip.core.signed.OwnSignature;
 import io.gossip.core.trust.Admission;
 import io.gossip.core.trust.Solicited;
-import io.gossip.core.trust.StateBounds;
 import io.gossip.core.wire.Decoded;
 import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.IdentityTable;
@@ -22,7 +21,6 @@ import io.gossip.core.wire.ProtocolVersion;
 import java.security.KeyPair;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +54,7 @@ public final class Gossiper {
     private final PeerVersions versions;
     private final Push push;
     private final Receipts receipts;
+    private final ReadAhead readAhead;
     private final Exchange exchange;
     private final Rounds rounds;
     private final EngineReport report;
@@ -90,7 +89,8 @@ public final class Gossiper {
         this.codec = MessageCodec.borrowing(config.maxStreamBytes(), identities);
         this.members = new Members(config, effects);
         Solicited solicited = new Solicited(members::config);
-        StateBounds bounds = new StateBounds(members::config, members.cluster, effects, counters);
+        this.beliefs = new Beliefs(members, effects);
+        StateBounds bounds = new StateBounds(members, beliefs, effects, counters);
         Admission admission = new Admission(
                 members::config, members, members.strangers, members.deadNodes, effects, counters, random);
         LivenessSweep liveness = new LivenessSweep(members, effects);
@@ -99,12 +99,13 @@ public final class Gossiper {
 
         this.push = new Push(members, outgoing, versions, effects, random);
         this.receipts = new Receipts(members, outgoing, versions, push, effects);
-        this.ownState = new OwnState(members::config, members.self, effects, counters, push);
+        this.ownState = new OwnState(members::config, members.self, effects, counters, push, bounds);
+        this.readAhead = new ReadAhead(members, bounds, outgoing, versions, solicited, effects, random);
         CatchUp catchUp = new CatchUp(members, outgoing, effects, solicited);
         this.exchange = new Exchange(
                 members,
                 new DigestIntake(members, admission, ownState, counters, effects, receipts),
-                new DeltaIntake(members, effects, counters, bounds, push, receipts),
+                new DeltaIntake(members, effects, counters, bounds, readAhead, push, receipts),
                 outgoing,
                 effects,
                 counters,
@@ -116,8 +117,7 @@ public final class Gossiper {
                 catchUp, random);
         this.report = new EngineReport(members, admission, liveness, counters);
         this.signature = new OwnSignature(members, effects, identityKey, ownState::written);
-        this.beliefs = new Beliefs(members, effects);
-        initialKeyValues.forEach((key, value) -> ownState.set(key, value, nowNanos));
+        initialKeyValues.forEach((key, value) -> ownState.restore(key, value, false, nowNanos));
         announceVersions(nowNanos);
         signature.renew(nowNanos);
         ownState.beat();
@@ -154,6 +154,7 @@ public final class Gossiper {
             exchange.roundBegins();
             beliefs.roundBegins(nowNanos);
             rounds.run(nowNanos);
+            readAhead.roundBegins(nowNanos);
         } else if (input instanceof Input.Woken) {
             effects.woken();
             rounds.due(nowNanos);
@@ -170,7 +171,7 @@ public final class Gossiper {
         } else if (input instanceof Input.Reconfigured changed) {
             reconfigure(changed.config(), nowNanos);
         } else if (input instanceof Input.LeaveRequested) {
-            ownState.setReserved(ReservedKeys.STATE, Optional.of(ReservedKeys.LEAVING), nowNanos);
+            ownState.announce(ReservedKeys.STATE, ReservedKeys.LEAVING, nowNanos);
             signature.renew(nowNanos);
             rounds.farewell(nowNanos);
         } else {
@@ -196,6 +197,20 @@ public final class Gossiper {
         } catch (RuntimeException failure) {
             return new Step<>(null, failure, stepEnds(nowNanos), access.wroteKeys());
         }
+    }
+
+    /**
+     * Sets an own key that was persisted by an earlier run. Like the initial keys, it is accepted even beyond {@link
+     * GossipConfig#maxStateBytes()}, so that a lower limit loses nothing.
+     *
+     * @param key the key; not a reserved one
+     * @param value the value
+     * @param withTtl whether to set it as {@link ClusterAccess#setWithTtl} does
+     * @param nowNanos monotonic time, ns, not earlier than in the previous call
+     * @return the result, or a {@link RefusedWriteException} as the failure, and what the shell must do
+     */
+    public Step<WriteResult> restore(String key, String value, boolean withTtl, long nowNanos) {
+        return withState(access -> ownState.restore(key, value, withTtl, nowNanos), nowNanos);
     }
 
     private List<Effect> stepEnds(long nowNanos) {
@@ -235,14 +250,14 @@ public final class Gossiper {
         beliefs.reconfigured(nowNanos);
         announceVersions(nowNanos);
         if (members.self.get(ReservedKeys.CAN) != null) {
-            ownState.setReserved(ReservedKeys.CAN, Optional.of(wanted.abilities()), nowNanos);
+            ownState.announce(ReservedKeys.CAN, wanted.abilities(), nowNanos);
         }
     }
 
     // With any other choice it is left to the shell, and an engine by itself writes no key.
     private void announceVersions(long nowNanos) {
         if (config().protocolVersion() == ProtocolChoice.V2) {
-            ownState.setReserved(ReservedKeys.PROTOCOL, Optional.of(ProtocolVersion.codes()), nowNanos);
+            ownState.announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes(), nowNanos);
         }
     }
 

@@ -35,15 +35,23 @@ final class OwnState {
     private final Effects effects;
     private final Counters counters;
     private final Push push;
+    private final StateBounds bounds;
     private boolean renumbered;
     private long renumberedAtNanos;
 
-    OwnState(Supplier<GossipConfig> config, NodeState node, Effects effects, Counters counters, Push push) {
+    OwnState(
+            Supplier<GossipConfig> config,
+            NodeState node,
+            Effects effects,
+            Counters counters,
+            Push push,
+            StateBounds bounds) {
         this.config = config;
         this.node = node;
         this.effects = effects;
         this.counters = counters;
         this.push = push;
+        this.bounds = bounds;
     }
 
     void beat() {
@@ -52,12 +60,12 @@ final class OwnState {
 
     WriteResult set(String key, String value, long nowNanos) {
         WriteRules.checkUserKey(key, config.get());
-        return write(key, value, () -> node.set(key, value, nowNanos));
+        return writeWithinLimit(key, value, nowNanos, () -> node.set(key, value, nowNanos));
     }
 
     WriteResult setWithTtl(String key, String value, long nowNanos) {
         WriteRules.checkUserKey(key, config.get());
-        return write(key, value, () -> node.setWithTtl(key, value, nowNanos));
+        return writeWithinLimit(key, value, nowNanos, () -> node.setWithTtl(key, value, nowNanos));
     }
 
     WriteResult setReserved(String key, Optional<String> value, long nowNanos) {
@@ -65,8 +73,20 @@ final class OwnState {
             throw new IllegalArgumentException("not a reserved key: '" + key + "'");
         }
         return value.isPresent()
-                ? write(key, value.get(), () -> node.set(key, value.get(), nowNanos))
+                ? writeWithinLimit(key, value.get(), nowNanos, () -> node.set(key, value.get(), nowNanos))
                 : change(key, node.delete(key, nowNanos));
+    }
+
+    /** Sets a key that the node starts with. The state limit does not apply, because the key would be lost. */
+    WriteResult restore(String key, String value, boolean withTtl, long nowNanos) {
+        WriteRules.checkUserKey(key, config.get());
+        new WriteRules(config.get()).checkEntry(key, value);
+        return write(key, () -> withTtl ? node.setWithTtl(key, value, nowNanos) : node.set(key, value, nowNanos));
+    }
+
+    /** Sets one of the engine's own few short keys, which must never fail. */
+    void announce(String key, String value, long nowNanos) {
+        node.set(key, value, nowNanos).ifPresent(this::written);
     }
 
     WriteResult delete(String key, long nowNanos) {
@@ -88,8 +108,13 @@ final class OwnState {
         Optional<KeyChange> perform();
     }
 
-    private WriteResult write(String key, String value, Write write) {
+    private WriteResult writeWithinLimit(String key, String value, long nowNanos, Write write) {
         new WriteRules(config.get()).checkEntry(key, value);
+        bounds.admitWrite(key, value, nowNanos);
+        return write(key, write);
+    }
+
+    private WriteResult write(String key, Write write) {
         boolean visibleBefore = isVisible(node.get(key));
         WriteResult result = change(key, write.perform());
         return result.outcome() == Outcome.UPDATED && !visibleBefore

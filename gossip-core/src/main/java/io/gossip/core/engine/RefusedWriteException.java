@@ -14,7 +14,9 @@ public final class RefusedWriteException extends IllegalArgumentException {
         /** The key would stop Rust peers; profile {@code jvm} lifts this. */
         HARMS_PEERS,
         /** The key starts with {@code gossip:}, which belongs to the product. */
-        RESERVED
+        RESERVED,
+        /** The write would grow the cluster state beyond {@link GossipConfig#maxStateBytes()}. Deleting keys frees capacity. */
+        STATE_FULL
     }
 
     /** Why it was refused. */

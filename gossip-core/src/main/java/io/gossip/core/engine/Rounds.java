@@ -17,7 +17,6 @@ import io.gossip.core.selection.Peers;
 import io.gossip.core.state.ClusterState;
 import io.gossip.core.trust.Admission;
 import io.gossip.core.trust.Solicited;
-import io.gossip.core.trust.StateBounds;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -124,7 +123,7 @@ final class Rounds {
         sendSyns(targets, nowNanos);
         greet(targets.live(), nowNanos);
         if (reader != null) {
-            send(syn(ProtocolVersion.V1), reader, Effect.Purpose.LIVE, nowNanos);
+            send(syn(ProtocolVersion.V1, reader), reader, Effect.Purpose.LIVE, nowNanos);
         }
         judge(nowNanos);
         askSuspects(targets, nowNanos);
@@ -190,7 +189,7 @@ final class Rounds {
         for (GossipAddress target : targets.live()) {
             ProtocolVersion version = versions.towards(target);
             send(
-                    version == ProtocolVersion.V2 ? outgoing.synAboutSelf() : syn(version),
+                    version == ProtocolVersion.V2 ? outgoing.synAboutSelf() : syn(version, target),
                     target,
                     Effect.Purpose.FAREWELL,
                     nowNanos);
@@ -201,7 +200,7 @@ final class Rounds {
         if (target.equals(members.config().self().gossipAddress())) {
             return;
         }
-        send(outgoing.syn(versions.towards(target)), target, Effect.Purpose.REQUESTED, nowNanos);
+        send(outgoing.syn(versions.towards(target), target), target, Effect.Purpose.REQUESTED, nowNanos);
     }
 
     private void collectExpired(long nowNanos) {
@@ -236,7 +235,7 @@ final class Rounds {
 
     private void sendSyns(PeerSelection targets, long nowNanos) {
         for (GossipAddress target : targets.live()) {
-            send(syn(versions.inTurnOfLive(target)), target, Effect.Purpose.LIVE, nowNanos);
+            send(syn(versions.inTurnOfLive(target), target), target, Effect.Purpose.LIVE, nowNanos);
         }
         if (targets.dead() != null) {
             sendInTurn(targets.dead(), Effect.Purpose.DEAD, nowNanos);
@@ -253,16 +252,18 @@ final class Rounds {
             greetsUntilRound = Math.max(counters.rounds, QUICK_ROUNDS);
         }
         for (GossipAddress address : due) {
-            send(syn(versions.towards(address)), address, Effect.Purpose.LIVE, nowNanos);
+            send(syn(versions.towards(address), address), address, Effect.Purpose.LIVE, nowNanos);
         }
     }
 
     private void sendInTurn(GossipAddress target, Effect.Purpose purpose, long nowNanos) {
-        send(syn(versions.inTurn(target)), target, purpose, nowNanos);
+        send(syn(versions.inTurn(target), target), target, purpose, nowNanos);
     }
 
-    private byte[] syn(ProtocolVersion version) {
-        return syns.computeIfAbsent(version, outgoing::syn);
+    private byte[] syn(ProtocolVersion version, GossipAddress target) {
+        return members.evicted.mayHaveOwnerAt(target)
+                ? outgoing.syn(version, target)
+                : syns.computeIfAbsent(version, outgoing::syn);
     }
 
     private void send(byte[] syn, GossipAddress target, Effect.Purpose purpose, long nowNanos) {

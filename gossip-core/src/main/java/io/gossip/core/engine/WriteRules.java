@@ -40,7 +40,7 @@ final class WriteRules {
     void checkEntry(String key, String value) {
         if (!Utf8.isWellFormed(key) || !Utf8.isWellFormed(value)) {
             throw new RefusedWriteException(
-                    Reason.NOT_TEXT, "key or value of '" + shown(key) + "' holds an unpaired surrogate");
+                    Reason.NOT_TEXT, "the name or value of " + describe(key) + " holds an unpaired surrogate");
         }
         long bytes = (long) Utf8.length(key) + Utf8.length(value);
         // Our own keys are small and must always be writable: the goodbye is one of them.
@@ -48,7 +48,7 @@ final class WriteRules {
         if (bytes > most) {
             throw new RefusedWriteException(
                     Reason.TOO_LARGE,
-                    "key '" + shown(key) + "' and its value take " + bytes + " bytes, the maximum is " + most);
+                    describe(key) + " and its value take " + bytes + " bytes, the maximum is " + most);
         }
         if (sparesRustPeers && DeltaStanding.harmsRustPeers(key)) {
             throw new RefusedWriteException(
@@ -58,7 +58,12 @@ final class WriteRules {
         }
     }
 
-    static String shown(String key) {
+    /** Names a key in a message, unless it is secret. */
+    static String describe(String key) {
+        return ReservedKeys.isSecret(key) ? "an entry of a shared map or of the bus" : "key '" + shown(key) + "'";
+    }
+
+    private static String shown(String key) {
         return Utf8.shortened(key, 80);
     }
 }

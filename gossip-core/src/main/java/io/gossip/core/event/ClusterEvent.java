@@ -54,6 +54,10 @@ public sealed interface ClusterEvent {
     /**
      * All that one step changed in one member's state.
      *
+     * <p>When the keys of a member that is not live are evicted at the state limit, the event is a reset without changes, and
+     * both versions are 0 (they stay where signatures are required). While this node lacks capacity for a live member's data,
+     * changes may have versions above {@code maxVersion}.
+     *
      * @param identity the member
      * @param reset whether all its keys are to be forgotten before the changes are applied
      * @param maxVersion max version after the step, unsigned

@@ -42,6 +42,7 @@ public final class Members implements Admission.Roster {
     public final MemberIndex index;
     public final PhiAccrualDetector detector;
     public final Heartbeats heartbeats;
+    public final EvictedCopies evicted = new EvictedCopies(this);
     public Hearing hearing;
 
     private GossipConfig config;
@@ -177,6 +178,7 @@ public final class Members implements Admission.Roster {
     }
 
     public void becomeLive(Member member, long nowNanos) {
+        evicted.release(member);
         if (member.unlisted) {
             relist(member);
         }
@@ -280,8 +282,10 @@ public final class Members implements Admission.Roster {
 
     /** Looks after a member's keys changed for what they mean to us. */
     public void noticeKeys(Member member, long nowNanos) {
-        ToldPace.notice(member, config, detector);
-        noticeGoodbye(member, nowNanos);
+        if (!member.isEvicted()) { // a member that has left stays left without its keys
+            ToldPace.notice(member, config, detector);
+            noticeGoodbye(member, nowNanos);
+        }
     }
 
     private void noticeGoodbye(Member member, long nowNanos) {
@@ -290,8 +294,15 @@ public final class Members implements Admission.Roster {
             if (member.leaving) {
                 lapseGoodbye(member);
             }
-        } else if (member.goodbye == null || state.version() != member.goodbye.version()) {
-            member.goodbye = new Member.Goodbye(state.version(), nowNanos);
+        } else {
+            noticeGoodbye(member, state.version(), nowNanos);
+        }
+    }
+
+    /** Notes that a member announced its graceful leave at a version, unsigned. */
+    public void noticeGoodbye(Member member, long version, long nowNanos) {
+        if (member.goodbye == null || version != member.goodbye.version()) {
+            member.goodbye = new Member.Goodbye(version, nowNanos);
             becomeLeft(member, nowNanos);
         }
     }
@@ -364,6 +375,7 @@ public final class Members implements Admission.Roster {
         if (member.isLive()) {
             throw new IllegalStateException("cannot remove a live member: " + identity);
         }
+        evicted.release(member);
         index.remove(member);
         cluster.remove(identity);
         strangers.remove(member);

@@ -43,6 +43,11 @@ public final class Member {
     /** What operators are told of a lasting doubt about its state. */
     public @Nullable String notBelieved;
 
+    /** The empty state that readers see while its keys are evicted; null otherwise. */
+    public @Nullable NodeState placeholder;
+    /** The first round in which an incomplete copy of it may be read ahead from the start again. */
+    public long nextRescanRound;
+
     public Origin origin;
     public MemberState state = MemberState.DEAD;
     /** Whether it was ever live here. */
@@ -124,11 +129,17 @@ public final class Member {
 
     /** Its state as readers may see it. */
     public NodeState shown() {
-        if (believed == null) {
+        NodeState shown = believed != null ? believed : placeholder;
+        if (shown == null) {
             return node;
         }
-        believed.heartbeat(node.heartbeat());
-        return believed;
+        shown.heartbeat(node.heartbeat());
+        return shown;
+    }
+
+    /** Whether its keys were dropped to make capacity. The versions of {@link #node} then say nothing about what is stored. */
+    public boolean isEvicted() {
+        return placeholder != null;
     }
 
     /** Whether it may retire earlier generations of its node id: anybody can claim a greater one. */

@@ -47,6 +47,7 @@ public final class DeltaStanding implements DeltaPolicy {
         if ((mentionedOnly && !members.index.isMentioned(member))
                 || !member.isInDigest()
                 || member.retired
+                || member.isEvicted()
                 || member.unlisted
                 || member.identity().gossipAddress().equals(target)) {
             return Standing.EXCLUDED;

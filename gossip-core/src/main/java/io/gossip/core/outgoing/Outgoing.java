@@ -54,6 +54,12 @@ public final class Outgoing {
         this.standing = new DeltaStanding(members, counters);
     }
 
+    /** A SYN for one receiver. */
+    public byte[] syn(ProtocolVersion version, GossipAddress target) {
+        return members.evicted.hiddenFrom(target, () -> syn(version));
+    }
+
+    /** A SYN for any receiver but the owner of an evicted copy. */
     public byte[] syn(ProtocolVersion version) {
         int clusterIdBytes = 2 + Utf8.length(members.config().clusterId());
         writer.begin(version, MessageType.SYN);
@@ -80,7 +86,8 @@ public final class Outgoing {
     public byte @Nullable [] synAck(ProtocolVersion version, Digest peer, GossipAddress target, int maxBytes) {
         writer.begin(version, MessageType.SYN_ACK);
 
-        if (!digest.write(writer, version, maxBytes, EMPTY_DELTA_BYTES, target)) {
+        if (!members.evicted.hiddenFrom(
+                target, () -> digest.write(writer, version, maxBytes, EMPTY_DELTA_BYTES, target))) {
             return null;
         }
         partialDigest = digest.wasPart();
@@ -102,13 +109,15 @@ public final class Outgoing {
 
     /** Answers a SYN of version 2 in at most {@code maxBytes}; null if not even our own digest entry fits. */
     public byte @Nullable [] compactSynAck(Reading syn, GossipAddress target, int maxBytes) {
-        Digest own = compact.answer(syn, target, digestRoom(maxBytes));
+        Digest own = members.evicted.<@Nullable Digest>hiddenFrom(
+                target, () -> compact.answer(syn, target, digestRoom(maxBytes)));
         return own == null ? null : compactAnswer(own, syn, target, maxBytes);
     }
 
     /** Answers a SYN-ACK of version 2 that asked back with another one; null if an ACK will do. */
     public byte @Nullable [] compactSynAckBack(Reading synAck, GossipAddress target, int maxBytes) {
-        Digest own = compact.answerBack(synAck, target, digestRoom(maxBytes));
+        Digest own = members.evicted.<@Nullable Digest>hiddenFrom(
+                target, () -> compact.answerBack(synAck, target, digestRoom(maxBytes)));
         return own == null ? null : compactAnswer(own, synAck, target, maxBytes);
     }
 
@@ -160,7 +169,7 @@ public final class Outgoing {
         GossipAddress target = member.identity().gossipAddress();
         beginUnasked(version);
         ByteBudget budget = writer.beginDelta(members.config().maxDatagramBytes() - writer.length());
-        addNothingNew(member.node, member.node.maxVersion(), budget);
+        addNothingNew(member.node, member.isEvicted() ? 0 : member.node.maxVersion(), budget);
         if (asks) {
             Delta own = deltas.build(Map.of(members.self, ownFromVersion), budget, standing.towards(target, false));
             count(own);
@@ -172,8 +181,21 @@ public final class Outgoing {
         return writer.finish();
     }
 
-    private static void addNothingNew(NodeState node, long version, ByteBudget budget) {
-        budget.addNodeWithMaxVersion(new NodeHead(node.identity(), 0, version), version);
+    /** Asks a live member for what follows our scanned versions, and tells it how much of its own state is stored; null if that does not fit. */
+    public byte @Nullable [] readAhead(ProtocolVersion version, Member peer) {
+        writer.begin(version, MessageType.SYN_ACK);
+        if (!ReadAheadDigest.write(writer, version, members, peer, random)) {
+            return null;
+        }
+        ByteBudget budget = writer.beginDelta(members.config().maxDatagramBytes() - writer.length());
+        boolean isTruthful = peer.node.isComplete() || addNothingNew(peer.node, peer.node.maxVersion(), budget);
+        writer.endDelta();
+        byte[] request = writer.finish();
+        return isTruthful ? request : null;
+    }
+
+    private static boolean addNothingNew(NodeState node, long version, ByteBudget budget) {
+        return budget.addNodeWithMaxVersion(new NodeHead(node.identity(), 0, version), version);
     }
 
     public byte[] badCluster(ProtocolVersion version) {

@@ -55,6 +55,11 @@ final class NodeDeltaFilling implements EntryVisitor {
 
     @Override
     public boolean visit(KeyMutation mutation, int keyBytes, int valueBytes) {
+        if (Long.compareUnsigned(mutation.version(), node.maxVersion()) > 0) {
+            // It was read ahead. Relaying it would claim the versions before it, which are not stored here.
+            endsWithheld = maxVersion != node.maxVersion();
+            return true;
+        }
         endsWithheld = policy.withholds(mutation.key());
         // Receivers refuse a whole message in which versions do not rise.
         if (endsWithheld || Long.compareUnsigned(mutation.version(), maxVersion) <= 0) {

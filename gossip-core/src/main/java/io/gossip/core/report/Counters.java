@@ -47,6 +47,7 @@ public final class Counters {
     public long nodeDeltasRejected;
     public long nodeDeltasIgnored;
     public long stateCapped;
+    public long evictions;
     public long resets;
     public int digestBytes;
     public long digestsPartial;
@@ -72,7 +73,13 @@ public final class Counters {
     }
 
     public EngineStats snapshot(
-            EngineStats.Members members, long revivals, int hearsay, long keys, long stateBytes, boolean superseded) {
+            EngineStats.Members members,
+            long revivals,
+            int hearsay,
+            long keys,
+            long stateBytes,
+            boolean superseded,
+            int incompleteMembers) {
         return new EngineStats(
                 rounds,
                 received.traffic(),
@@ -102,6 +109,8 @@ public final class Counters {
                 harmfulKeysHeld,
                 noticesWithheld,
                 superseded,
-                answered);
+                answered,
+                evictions,
+                incompleteMembers);
     }
 }

@@ -40,6 +40,7 @@ final class Belief {
     boolean failed;
 
     private final Effects effects;
+    private boolean wasEvicted;
     private List<KeyMutation> withTtl = List.of(); // as believed last
 
     Belief(Member member, Effects effects) {
@@ -77,7 +78,7 @@ final class Belief {
         if (progress < 0) {
             return "its signature is older than what was believed before";
         }
-        if (progress > 0 || member.signer == null) {
+        if (progress > 0 || member.signer == null || wasEvicted) {
             Optional<List<KeyMutation>> signed = readings(SignedText.covered(member.node, form, version)).stream()
                     .filter(entries -> signer.signed(
                             SignedText.of(config, member.identity(), version, entries), value.signature()))
@@ -117,12 +118,13 @@ final class Belief {
     }
 
     private void believe(List<KeyMutation> entries, long version, long nowNanos) {
-        Optional<List<KeyMutation>> news = news(entries, version);
+        Optional<List<KeyMutation>> news = wasEvicted ? Optional.empty() : news(entries, version);
         show(news.orElse(entries), news.isEmpty(), version, nowNanos);
         withTtl = entries.stream()
                 .filter(entry -> entry.status() == EntryStatus.DELETE_AFTER_TTL)
                 .toList();
         doubtedRounds = 0;
+        wasEvicted = false;
     }
 
     /**
@@ -164,6 +166,15 @@ final class Belief {
         if (member.signer != null
                 && rules.signer(member.signer, member.identity().nodeId()).isEmpty()) {
             member.signer = null;
+            show(List.of(), true, member.shown().maxVersion(), nowNanos);
+        }
+    }
+
+    /** Takes all keys out of view. The signer and the versions stay, so the member returns with nothing older. */
+    void evicted(long nowNanos) {
+        wasEvicted = true;
+        withTtl = List.of();
+        if (member.shown().entryCount() > 0) {
             show(List.of(), true, member.shown().maxVersion(), nowNanos);
         }
     }

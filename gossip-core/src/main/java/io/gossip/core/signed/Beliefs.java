@@ -86,6 +86,14 @@ public final class Beliefs {
         member.notBelieved = lasting;
     }
 
+    /** Takes the keys of a member out of view, because its copy was evicted. */
+    public void evicted(Member member, long nowNanos) {
+        Belief belief = beliefs.get(member.identity());
+        if (belief != null && belief.member.equals(member)) {
+            belief.evicted(nowNanos);
+        }
+    }
+
     public void reconfigured(long nowNanos) {
         for (Belief belief : beliefs.values()) {
             belief.rulesChanged(members.config().signatures(), nowNanos);

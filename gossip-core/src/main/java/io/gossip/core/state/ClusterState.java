@@ -170,6 +170,16 @@ public final class ClusterState {
         return tables.size().bytes();
     }
 
+    /** {@return the {@link Footprint} of all entries, in bytes} */
+    public long footprint() {
+        return stateBytes() + Footprint.ENTRY_BYTES * entryCount();
+    }
+
+    /** {@return the {@link Footprint} of all control keys, in bytes} */
+    public long controlFootprint() {
+        return tables.size().controlFootprint();
+    }
+
     /** {@return a number that grows whenever a node state is created or removed} */
     public long membershipVersion() {
         return membershipVersion;

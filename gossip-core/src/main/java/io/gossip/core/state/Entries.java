@@ -17,6 +17,8 @@ final class Entries {
     private SharedTables tables;
     private int visible;
     private long bytes;
+    private long controlFootprint;
+    private long busAddressFootprint;
     private @Nullable List<KeyMutation> image;
 
     Entries(NodeState owner, SharedTables tables) {
@@ -34,6 +36,7 @@ final class Entries {
         Entry entry = found == null ? added(tables.instances().mutation(mutation)) : replaced(found, mutation);
         byVersion.insert(entry);
         count(0, entry.valueBytes);
+        countControl(entry, 1);
         visible += entry.isVisible() ? 1 : 0;
         if (mutation.status() != EntryStatus.SET) {
             entry.ticket = new ExpiryQueue.Ticket(owner, entry, nowNanos);
@@ -70,6 +73,7 @@ final class Entries {
     private void unlink(Entry entry) {
         byVersion.remove(entry);
         count(0, -entry.valueBytes);
+        countControl(entry, -1);
         visible -= entry.isVisible() ? 1 : 0;
         if (entry.ticket != null) {
             entry.ticket.leave();
@@ -80,6 +84,8 @@ final class Entries {
     void clear() {
         stopWaiting();
         count(-size(), -bytes);
+        countControl(-controlFootprint);
+        busAddressFootprint = 0;
         byKey.clear();
         byVersion.clear();
         visible = 0;
@@ -91,11 +97,26 @@ final class Entries {
         tables.size().add(moreEntries, moreBytes);
     }
 
+    private void countControl(long moreBytes) {
+        controlFootprint += moreBytes;
+        tables.size().addControl(moreBytes);
+    }
+
+    private void countControl(Entry entry, int sign) {
+        String key = entry.mutation.key();
+        if (Footprint.isControlKey(key)) {
+            countControl(sign * entry.footprint());
+            busAddressFootprint += Footprint.isBusAddress(key) ? sign * entry.footprint() : 0;
+        }
+    }
+
     /** Nothing of this state waits any more; what is stored later waits in {@code others}, and all is counted there. */
     void moveTo(SharedTables others) {
         stopWaiting();
         tables.size().add(-size(), -bytes);
         others.size().add(size(), bytes);
+        tables.size().addControl(-controlFootprint);
+        others.size().addControl(controlFootprint);
         tables = others;
     }
 
@@ -148,6 +169,14 @@ final class Entries {
 
     long bytes() {
         return bytes;
+    }
+
+    long busAddressFootprint() {
+        return busAddressFootprint;
+    }
+
+    long controlFootprint() {
+        return controlFootprint;
     }
 
     List<KeyMutation> visible(String prefix) {

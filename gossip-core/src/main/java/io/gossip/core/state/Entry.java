@@ -32,6 +32,10 @@ final class Entry {
         return Utf8.length(mutation.key());
     }
 
+    long footprint() {
+        return (long) Footprint.ENTRY_BYTES + keyBytes() + valueBytes;
+    }
+
     long version() {
         return mutation.version();
     }

@@ -3,7 +3,9 @@ package io.gossip.core.state;
 
 import io.gossip.core.identity.NodeIdentity;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * and time change them.
  *
  * <p>Laws: the pair (last GC version, max version), compared in this order, never decreases; no entry's version is
- * above max version. Last GC version may be above max version, while a reset is only partly transferred.
+ * above max version. Last GC version may be above max version, while a reset is only partly transferred. The state limit
+ * makes two exceptions: {@link #discard} sets any versions, and a copy that is not {@linkplain #isComplete complete} may hold
+ * entries above its max version.
  *
  * <p>All versions and heartbeats are unsigned. Times are monotonic nanoseconds and must not run backwards. A write of the
  * owner returns the change, or nothing if it made none; it throws an {@link IllegalStateException} if the versions are used up.
@@ -23,6 +27,7 @@ public final class NodeState {
     private final NodeIdentity identity;
     private final Entries entries;
     private final int slot;
+    private @Nullable Backlog backlog;
     private NodeNumbers numbers;
     private int row; // of the numbers: the slot, until it leaves its cluster state
 
@@ -68,7 +73,7 @@ public final class NodeState {
         return numbers.maxVersion(row);
     }
 
-    private void maxVersion(long value) {
+    void maxVersion(long value) {
         numbers.maxVersion(row, value);
     }
 
@@ -77,7 +82,7 @@ public final class NodeState {
         return numbers.lastGcVersion(row);
     }
 
-    private void lastGcVersion(long value) {
+    void lastGcVersion(long value) {
         numbers.lastGcVersion(row, value);
     }
 
@@ -194,14 +199,94 @@ public final class NodeState {
         return switch (verdict) {
             case APPLY -> AppliedDelta.accepted(false, store(delta, nowNanos));
             case APPLY_AFTER_RESET -> {
-                entries.clear();
-                maxVersion(0);
-                lastGcVersion(delta.lastGcVersion());
+                reset(delta.lastGcVersion());
                 yield AppliedDelta.accepted(true, store(delta, nowNanos));
             }
             case REJECT_FROM_FUTURE, REJECT_MISSED_DELETIONS, REJECT_ALREADY_KNOWN, REJECT_BARE ->
                 AppliedDelta.rejected(verdict);
         };
+    }
+
+    /**
+     * Applies as much of a node delta as there is capacity for. The max version stops before the first entry that does not fit.
+     * Behind it, only control keys and entries that do not grow the copy are stored, and the {@linkplain #scannedVersion scanned
+     * version} moves on. The delta may continue from either version.
+     *
+     * @param delta about this identity
+     * @return the verdict and what changed
+     */
+    public AppliedDelta applyWithin(NodeDelta delta, Capacity capacity, long nowNanos) {
+        Backlog open = backlog == null ? new Backlog(this, entries) : backlog;
+        AppliedDelta applied = open.apply(delta, capacity, nowNanos);
+        backlog = open.isEmpty() ? null : open;
+        return applied;
+    }
+
+    /**
+     * {@return how much {@link #apply} would grow the footprint, in bytes: negative if it shrinks, 0 if the delta is rejected}
+     * Control keys that shrink do not make up for data that grows, or a sender could turn their reserve into data again and again.
+     */
+    public long growthOf(NodeDelta delta) {
+        DeltaVerdict verdict = judge(delta);
+        boolean resets = verdict == DeltaVerdict.APPLY_AFTER_RESET;
+        if (!resets && verdict != DeltaVerdict.APPLY) {
+            return 0;
+        }
+        long growth = resets ? -footprint() : 0;
+        long controlGrowth = resets ? -controlFootprint() : 0;
+        // A sender may repeat a key, and what it replaces must be subtracted only once.
+        Map<String, Long> replaced = new HashMap<>();
+        for (KeyMutation mutation : delta.mutations()) {
+            Entry held = resets ? null : entries.find(mutation.key());
+            if (resets ? !isCollected(mutation, delta.lastGcVersion()) : supersedes(mutation, held)) {
+                long bytes = Footprint.of(mutation);
+                Long earlier = replaced.put(mutation.key(), bytes);
+                long change = bytes - (earlier != null ? earlier : held == null ? 0 : held.footprint());
+                growth += change;
+                controlGrowth += Footprint.isControlKey(mutation.key()) ? change : 0;
+            }
+        }
+        return growth - Math.min(0, controlGrowth);
+    }
+
+    /** {@return whether no version that was seen has been skipped for lack of capacity} */
+    public boolean isComplete() {
+        return backlog == null;
+    }
+
+    /** {@return the version up to which control keys and deletions were read, unsigned; the max version if it is complete} */
+    public long scannedVersion() {
+        return backlog == null ? maxVersion() : backlog.scannedVersion();
+    }
+
+    /** {@return whether a control key was skipped since the last {@link #rescan}} */
+    public boolean lacksControlKeys() {
+        return backlog != null && backlog.lacksControlKeys();
+    }
+
+    /** Moves the scanned version back to the max version, so that skipped entries are offered again. */
+    public void rescan() {
+        if (backlog != null) {
+            backlog.rescan();
+        }
+    }
+
+    /**
+     * Drops all entries and sets the versions. Unless both are 0, the copy must not be relayed afterwards.
+     *
+     * @param newLastGcVersion unsigned
+     * @param newMaxVersion unsigned
+     */
+    public void discard(long newLastGcVersion, long newMaxVersion) {
+        reset(newLastGcVersion);
+        maxVersion(newMaxVersion);
+    }
+
+    void reset(long newLastGcVersion) {
+        entries.clear();
+        backlog = null;
+        maxVersion(0);
+        lastGcVersion(newLastGcVersion);
     }
 
     private List<KeyChange> store(NodeDelta delta, long nowNanos) {
@@ -221,12 +306,19 @@ public final class NodeState {
 
     // Max version moves only when the whole delta is stored: until then it is what we had before.
     private boolean isNews(KeyMutation mutation) {
-        boolean wouldBeCollected =
-                mutation.status() != EntryStatus.SET && isAtLeast(lastGcVersion(), mutation.version());
-        return isAbove(mutation.version(), maxVersion()) && !wouldBeCollected;
+        return isAbove(mutation.version(), maxVersion()) && !isCollected(mutation, lastGcVersion());
     }
 
-    private KeyChange store(@Nullable Entry entry, KeyMutation mutation, long nowNanos) {
+    private static boolean isCollected(KeyMutation mutation, long lastGcVersion) {
+        return mutation.status() != EntryStatus.SET && isAtLeast(lastGcVersion, mutation.version());
+    }
+
+    /** Whether a received mutation takes the place of {@code held}, the present entry of its key. */
+    boolean supersedes(KeyMutation mutation, @Nullable Entry held) {
+        return isNews(mutation) && (held == null || isAbove(mutation.version(), held.version()));
+    }
+
+    KeyChange store(@Nullable Entry entry, KeyMutation mutation, long nowNanos) {
         // A tombstone has no value, whatever was sent with it.
         KeyMutation clean =
                 mutation.status() == EntryStatus.TOMBSTONE && !mutation.value().isEmpty()
@@ -252,13 +344,12 @@ public final class NodeState {
         if (byGc < 0 || (byGc == 0 && !isAbove(newMaxVersion, maxVersion()))) {
             return Optional.empty();
         }
-        entries.clear();
+        reset(newLastGcVersion);
         List<KeyChange> changes = new ArrayList<>(inOrder.size());
         for (KeyMutation mutation : inOrder) {
             changes.add(store(null, mutation, nowNanos));
         }
         maxVersion(newMaxVersion);
-        lastGcVersion(newLastGcVersion);
         return Optional.of(AppliedDelta.accepted(true, changes));
     }
 
@@ -286,11 +377,16 @@ public final class NodeState {
     }
 
     KeyChange collect(Entry entry) {
+        // During a rescan, an entry may lie beyond deletions that have yet to be read again.
+        if (isAbove(entry.version(), lastGcVersion()) && !isAbove(entry.version(), scannedVersion())) {
+            lastGcVersion(entry.version());
+        }
+        return drop(entry);
+    }
+
+    KeyChange drop(Entry entry) {
         KeyMutation old = entry.mutation;
         entries.remove(entry);
-        if (isAbove(old.version(), lastGcVersion())) {
-            lastGcVersion(old.version());
-        }
         return new KeyChange(old.key(), old.value(), old.version(), KeyChange.Kind.EXPIRED);
     }
 
@@ -347,6 +443,21 @@ public final class NodeState {
     /** {@return UTF-8 bytes of all keys and values held, tombstones included} */
     public long stateBytes() {
         return entries.bytes();
+    }
+
+    /** {@return the {@link Footprint} of all entries, in bytes} */
+    public long footprint() {
+        return entries.bytes() + (long) Footprint.ENTRY_BYTES * entries.size();
+    }
+
+    /** {@return the {@link Footprint} of the control keys that are event bus addresses, in bytes} */
+    public long busAddressFootprint() {
+        return entries.busAddressFootprint();
+    }
+
+    /** {@return the {@link Footprint} of the control keys, in bytes} */
+    public long controlFootprint() {
+        return entries.controlFootprint();
     }
 
     /** {@return the state now; the list of entries is the same until one changes} */

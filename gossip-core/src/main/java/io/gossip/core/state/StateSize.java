@@ -5,11 +5,20 @@ package io.gossip.core.state;
 final class StateSize {
     private long entries;
     private long bytes;
+    private long controlFootprint;
 
     /** Both may be negative, for what is held no longer. */
     void add(int moreEntries, long moreBytes) {
         entries += moreEntries;
         bytes += moreBytes;
+    }
+
+    void addControl(long moreBytes) {
+        controlFootprint += moreBytes;
+    }
+
+    long controlFootprint() {
+        return controlFootprint;
     }
 
     long entries() {

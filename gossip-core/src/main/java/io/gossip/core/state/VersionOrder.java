@@ -12,9 +12,19 @@ final class VersionOrder {
     private @Nullable Entry oldest;
     private @Nullable Entry newest;
 
-    /** Versions arrive in ascending order, so the loop ends at once in all but odd cases. */
+    /** Where a backlog is being filled in. Without it, each insertion would pass all entries that were read ahead. */
+    private @Nullable Entry lastInserted;
+
+    /** Versions arrive in ascending order, so the loops end at once in all but odd cases. */
     void insert(Entry entry) {
         Entry before = newest;
+        if (lastInserted != null && !lastInserted.isNewerThan(entry.version())) {
+            before = lastInserted;
+            while (before.newer != null && !before.newer.isNewerThan(entry.version())) {
+                before = before.newer;
+            }
+        }
+        lastInserted = entry;
         while (before != null && before.isNewerThan(entry.version())) {
             before = before.older;
         }
@@ -23,7 +33,11 @@ final class VersionOrder {
         link(entry, after);
     }
 
+    @SuppressWarnings("ReferenceEquality") // entries are list nodes
     void remove(Entry entry) {
+        if (entry == lastInserted) {
+            lastInserted = entry.older;
+        }
         link(entry.older, entry.newer);
         entry.older = null;
         entry.newer = null;
@@ -45,6 +59,7 @@ final class VersionOrder {
     void clear() {
         oldest = null;
         newest = null;
+        lastInserted = null;
     }
 
     @Nullable

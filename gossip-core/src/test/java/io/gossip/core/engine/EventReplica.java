@@ -66,7 +66,9 @@ final class EventReplica {
         List<Long> before = Objects.requireNonNull(versions.get(id));
         int byGc = Long.compareUnsigned(changed.lastGcVersion(), before.get(0));
         int byMax = Long.compareUnsigned(changed.maxVersion(), before.get(1));
-        assertThat(byGc > 0 || (byGc == 0 && byMax >= 0))
+        boolean isEviction = states.get(id) != MemberState.LIVE
+                && changed.equals(new ClusterEvent.KeysChanged(id, true, 0, 0, List.of()));
+        assertThat(isEviction || byGc > 0 || (byGc == 0 && byMax >= 0))
                 .as(before + " -> " + changed)
                 .isTrue();
         versions.put(id, List.of(changed.lastGcVersion(), changed.maxVersion()));

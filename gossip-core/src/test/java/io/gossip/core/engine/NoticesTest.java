@@ -29,6 +29,7 @@ class NoticesTest {
         peer.ack(node, large(peer, 0, 13));
         cluster.run(VirtualCluster.INTERVAL);
         for (int round = 0; round < 5; round++) {
+            peer.syn(node, VirtualCluster.entry(peer.identity("peer", 1), 4 + round)); // a dead member would be evicted
             peer.ack(node, large(peer, 13, 18));
             cluster.run(VirtualCluster.INTERVAL);
         }
@@ -41,8 +42,15 @@ class NoticesTest {
                 .asString()
                 .contains("max-state-bytes", "peer");
 
-        cluster.run(VirtualCluster.INTERVAL.multipliedBy(2));
-        peer.ack(node, large(peer, 13, 18));
+        List<KeyMutation> deletions = LongStream.rangeClosed(14, 18)
+                .mapToObj(key -> new KeyMutation("k" + key, "", key + 5, EntryStatus.TOMBSTONE))
+                .toList();
+        peer.ack(node, new NodeDelta(peer.identity("peer", 1), 0, 17, deletions, 23));
+        for (int heartbeat = 9; heartbeat < 11; heartbeat++) {
+            peer.syn(node, VirtualCluster.entry(peer.identity("peer", 1), heartbeat));
+            cluster.run(VirtualCluster.INTERVAL);
+        }
+        peer.ack(node, large(peer, 23, 28));
         assertThat(notices(node, Effect.Notice.Kind.STATE_CAPPED)).hasSize(2);
     }
 

@@ -107,6 +107,26 @@ final class SignedStateTest {
         assertThat(taken).isTrue();
     }
 
+    @ParameterizedTest
+    @EnumSource(SignatureForm.class)
+    void verifiesAnEvictedMemberAgainWhenItReturnsUnchanged(SignatureForm form) {
+        Node owner = owner(form);
+        Node reader = reader(form);
+        cluster.links((from, to) -> !from.equals(reader.address) && !to.equals(reader.address));
+        cluster.runUntil(() -> reader.live().size() == 1, Duration.ofSeconds(60));
+        reader.reconfigure(config -> config.maxStateBytes(1 << 20));
+        int written = 0;
+        while (!keys(reader, owner).isEmpty()) {
+            String key = "filler" + written++;
+            reader.with(state -> state.set(key, ""));
+        }
+        reader.reconfigure(config -> config.maxStateBytes(1 << 30));
+
+        cluster.links((from, to) -> true);
+
+        cluster.runUntil(() -> keys(reader, owner).equals(keys(owner, owner)), Duration.ofSeconds(60));
+    }
+
     private static WriteResult writeMany(Node owner, Random random) {
         return owner.with(state -> {
             WriteResult first = state.set("first", "v" + random.nextLong());

@@ -282,7 +282,19 @@ public final class NodeMeters {
         counter("gossip.delta.entries", text, EngineStats::deltaEntriesApplied, Tag.of("result", "applied"));
         counter("gossip.delta.entries", text, EngineStats::deltaEntriesRejected, Tag.of("result", "rejected"));
         counter("gossip.resets", "Node states dropped and taken over anew", EngineStats::resets);
-        counter("gossip.state.capped", "Deltas not taken over for want of room", EngineStats::stateCapped);
+        counter(
+                "gossip.state.capped",
+                "Deltas not stored in full because of the state limit",
+                EngineStats::stateCapped);
+        counter(
+                "gossip.state.evictions",
+                "Dead members whose keys were evicted at the state limit",
+                EngineStats::evictions);
+        gauge(
+                "gossip.state.incomplete",
+                "Live members whose keys do not all fit the state limit",
+                null,
+                it -> it.stats().incompleteMembers());
         gauge(
                 "gossip.digest.bytes",
                 "Length of our digest when last sent",

@@ -51,6 +51,7 @@ final class Refusal {
             case RESERVED -> 403;
             case TOO_LARGE -> 413;
             case HARMS_PEERS -> 422;
+            case STATE_FULL -> 507;
         };
     }
 }

@@ -31,7 +31,14 @@ public final class RandomScenarios {
     private static final int SMALL_DATAGRAM_BYTES = 1_400;
     private static final int SMALL_STATE_BYTES = 3_000;
 
+    private static final int FULL_DATAGRAM_BYTES = 65_507;
+    private static final int BULK_KEYS = 24;
+
     private final RandomGenerator random;
+
+    /** A generator of its own, so that a random seed still stands for the same faults. */
+    private final RandomGenerator bulk;
+
     private final int members;
     private final boolean maySeal;
     private final ScenarioBuilder builder;
@@ -42,6 +49,7 @@ public final class RandomScenarios {
 
     private RandomScenarios(long randomSeed) {
         this.random = new SplittableRandom(randomSeed);
+        this.bulk = new SplittableRandom(randomSeed).split();
         this.members = 2 + random.nextInt(random.nextInt(8) == 0 ? 20 : 7);
         this.builder = Scenario.builder("explored-" + Long.toUnsignedString(randomSeed))
                 .members(members)
@@ -112,13 +120,37 @@ public final class RandomScenarios {
         int keys = pick(0, 1, 5, 40);
         int valueBytes = pick(0, 10, 300);
         Duration deadNodeGrace = Duration.ofSeconds(pick(15, 60, 86_400));
-        int datagramBytes = pick(SMALL_DATAGRAM_BYTES, 9_000, 65_507);
+        int datagramBytes = pick(SMALL_DATAGRAM_BYTES, 9_000, FULL_DATAGRAM_BYTES);
         builder.initialKeys(keys, valueBytes)
                 .grace(tombstoneGrace, deadNodeGrace)
                 .limits(datagramBytes, 10_000);
         fillsSlowly = datagramBytes == SMALL_DATAGRAM_BYTES && keys * valueBytes > SMALL_STATE_BYTES;
+        if (datagramBytes == FULL_DATAGRAM_BYTES && members <= 8 && bulk.nextBoolean()) {
+            exceedStateLimit();
+        }
         if (random.nextInt(4) == 0) {
             builder.seedNodes(MemberSet.range(1, 1 + random.nextInt(Math.min(3, members))));
+        }
+    }
+
+    /** Members write more than fits the smallest state limit, and delete it when the faults end. */
+    private void exceedStateLimit() {
+        builder.stateLimit(1 << 20);
+        for (int bursts = 1 + bulk.nextInt(4); bursts > 0; bursts--) {
+            Duration at = Duration.ofMillis(bulk.nextInt(FAULT_MILLIS));
+            MemberSet writers = MemberSet.range(1 + bulk.nextInt(members), members);
+            for (int key = bulk.nextInt(BULK_KEYS / 2); key < BULK_KEYS; key++) {
+                int dice = bulk.nextInt(8);
+                builder.at(
+                        at,
+                        dice == 0
+                                ? new Action.Delete(writers, "bulk" + key)
+                                : new Action.Write(
+                                        writers, "bulk" + key, "x*" + (20_000 + bulk.nextInt(10_000)), dice == 1));
+            }
+        }
+        for (int key = 0; key < BULK_KEYS; key++) {
+            builder.at(Duration.ofMillis(FAULT_MILLIS), new Action.Delete(MemberSet.range(1, members), "bulk" + key));
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What every member itself wrote, version by version: the truth that copies are compared with. */
@@ -33,6 +34,14 @@ final class Histories {
         /** {@return the version of the latest write of a key; 0 if there was none} */
         long latest(String key) {
             return latestByKey.getOrDefault(key, 0L);
+        }
+
+        /** {@return the writes up to a version that are plain values and the latest of their keys} */
+        Stream<KeyMutation> lastingUpTo(long version) {
+            return latestByKey.values().stream()
+                    .filter(latest -> Long.compareUnsigned(latest, version) <= 0)
+                    .flatMap(latest -> byVersion.getOrDefault(latest, List.of()).stream())
+                    .filter(mutation -> mutation.status() == EntryStatus.SET);
         }
 
         private void add(KeyMutation mutation) {

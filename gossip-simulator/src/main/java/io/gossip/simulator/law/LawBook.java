@@ -8,12 +8,14 @@ import io.gossip.core.engine.Input;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
+import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,9 +38,11 @@ public final class LawBook {
     public static final String DATAGRAM_SIZE = "datagram-size";
     /** Members, strangers, keys and bytes held stay within the configured bounds. */
     public static final String BOUNDED_MEMORY = "bounded-memory";
+    /** Only members that are not live are evicted, they stay so until they are live, and their keys never block a write. */
+    public static final String LIVE_MEMBERS_FIRST = "live-members-first";
     /** What anyone holds of a member is what that member wrote at that version. */
     public static final String OWN_STATE = "own-state";
-    /** A copy that claims to include the latest write of a key holds no earlier one. */
+    /** A copy that claims to include the latest write of a key holds no earlier one, and holds it if it is a plain value. */
     public static final String NOTHING_OVERLOOKED = "nothing-overlooked";
     /** The pair (last GC version, max version) of a listed member never decreases. */
     public static final String VERSIONS_NEVER_DECREASE = "versions-never-decrease";
@@ -107,6 +111,7 @@ public final class LawBook {
                 NO_MESSAGE_TO_SELF,
                 DATAGRAM_SIZE,
                 BOUNDED_MEMORY,
+                LIVE_MEMBERS_FIRST,
                 OWN_STATE,
                 NOTHING_OVERLOOKED,
                 VERSIONS_NEVER_DECREASE,
@@ -310,12 +315,38 @@ public final class LawBook {
         }
     }
 
+    /**
+     * A member has rejected a local write because of the state limit.
+     *
+     * @param config how it is configured
+     * @param picture what it knows now
+     */
+    public void rejectedWrite(GossipConfig config, ClusterSnapshot picture) {
+        for (MemberSnapshot member : picture.members()) {
+            if (member.state() != MemberState.LIVE && !member.node().entries().isEmpty()) {
+                verdicts.broken(
+                        LIVE_MEMBERS_FIRST,
+                        config.self() + " rejects a write while it holds keys of " + member.identity()
+                                + ", which is not live");
+            }
+        }
+    }
+
     // A history is ambiguous once the same generation was started twice, until the owner has renumbered.
     private void compareWithHistory(NodeIdentity self, NodeSnapshot copy) {
         Histories.History history = histories.of(copy.identity());
         if (history == null || history.runs > 1 || copy.identity().equals(self)) {
             return;
         }
+        Set<KeyMutation> held = new HashSet<>(copy.entries());
+        history.lastingUpTo(copy.maxVersion())
+                .filter(written -> !held.contains(written))
+                .findFirst()
+                .ifPresent(missing -> verdicts.broken(
+                        NOTHING_OVERLOOKED,
+                        "at %s, %s is at version %d without key '%s' of version %d"
+                                .formatted(
+                                        self, copy.identity(), copy.maxVersion(), missing.key(), missing.version())));
         for (KeyMutation entry : copy.entries()) {
             long latest = history.latest(entry.key());
             // What was written yet again later comes with that later version: a cut delta leaves such a gap for a

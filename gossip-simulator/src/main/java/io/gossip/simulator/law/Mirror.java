@@ -19,6 +19,7 @@ final class Mirror {
         MemberState state;
         long maxVersion;
         long lastGcVersion;
+        boolean isEvicted;
         final Map<String, KeyMutation> keys = new HashMap<>();
         final Map<String, Long> deletedAt = new HashMap<>();
 
@@ -81,6 +82,7 @@ final class Mirror {
             verdicts.broken(LawBook.SNAPSHOT_PLUS_EVENTS, self + " calls " + identity + ", not listed, " + state);
         } else {
             copy.state = state;
+            copy.isEvicted &= state != MemberState.LIVE;
         }
     }
 
@@ -99,6 +101,15 @@ final class Mirror {
         if (copy == null) {
             verdicts.broken(LawBook.SNAPSHOT_PLUS_EVENTS, self + " has keys of " + event.identity() + ", not listed");
             return;
+        }
+        if (isEviction(event)) {
+            evict(event.identity(), copy);
+            return;
+        }
+        if (copy.isEvicted) {
+            verdicts.broken(
+                    LawBook.LIVE_MEMBERS_FIRST,
+                    self + " stores keys of the evicted " + event.identity() + ", which is not live");
         }
         int byGc = Long.compareUnsigned(event.lastGcVersion(), copy.lastGcVersion);
         if (byGc < 0 || (byGc == 0 && Long.compareUnsigned(event.maxVersion(), copy.maxVersion) < 0)) {
@@ -121,6 +132,20 @@ final class Mirror {
         for (KeyChange change : event.changes()) {
             apply(event.identity(), copy, change);
         }
+    }
+
+    private static boolean isEviction(ClusterEvent.KeysChanged event) {
+        return event.reset() && event.changes().isEmpty() && event.maxVersion() == 0 && event.lastGcVersion() == 0;
+    }
+
+    /** After an eviction, the member knows as much of the owner as a joining member does. */
+    private void evict(NodeIdentity owner, Copy copy) {
+        if (copy.state == MemberState.LIVE) {
+            verdicts.broken(LawBook.LIVE_MEMBERS_FIRST, self + " evicts the keys of " + owner + ", which is live");
+        }
+        Copy blank = new Copy(copy.state);
+        blank.isEvicted = true;
+        copies.put(owner, blank);
     }
 
     private void apply(NodeIdentity owner, Copy copy, KeyChange change) {

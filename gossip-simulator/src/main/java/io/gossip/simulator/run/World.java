@@ -6,6 +6,7 @@ import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.Gossiper;
 import io.gossip.core.engine.Input;
+import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.Step;
 import io.gossip.core.event.ClusterSnapshot;
@@ -18,6 +19,7 @@ import io.gossip.simulator.scenario.Scenario;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -277,7 +279,11 @@ final class World {
     <T> @Nullable T with(SimulatedMember member, Function<? super ClusterAccess, ? extends T> function) {
         Step<T> step = member.engine().withState(function, member.clock.localNanos(nowNanos));
         perform(member, step.effects());
-        if (step.failure() != null) {
+        boolean isFull = step.failure() instanceof RefusedWriteException refused
+                && refused.reason() == RefusedWriteException.Reason.STATE_FULL;
+        if (isFull) {
+            laws.rejectedWrite(member.engine().config(), Objects.requireNonNull(with(member, ClusterAccess::snapshot)));
+        } else if (step.failure() != null) {
             threw(member, "access", step.failure());
         }
         return step.value();

@@ -22,6 +22,7 @@ final class EngineDraft {
     MemberSet rustLike;
     Duration lifeLine;
     boolean sealed;
+    long stateBytes;
 
     EngineDraft(EngineSettings from) {
         interval = from.interval();
@@ -39,6 +40,7 @@ final class EngineDraft {
         rustLike = from.rustLike();
         lifeLine = from.lifeLine();
         sealed = from.sealed();
+        stateBytes = from.stateBytes();
     }
 
     EngineSettings settings() {
@@ -57,6 +59,7 @@ final class EngineDraft {
                 older,
                 rustLike,
                 lifeLine,
-                sealed);
+                sealed,
+                stateBytes);
     }
 }

@@ -28,6 +28,7 @@ import java.util.Locale;
  * @param rustLike members that behave as the reference does, which judge by its rule besides
  * @param lifeLine how soon members know that a process has ended; zero: silence tells
  * @param sealed whether members take every sender for one that knows their secret
+ * @param stateBytes the state limit of each member, in bytes
  */
 public record EngineSettings(
         Duration interval,
@@ -44,7 +45,10 @@ public record EngineSettings(
         MemberSet older,
         MemberSet rustLike,
         Duration lifeLine,
-        boolean sealed) {
+        boolean sealed,
+        long stateBytes) {
+    private static final long DEFAULT_STATE_BYTES = 1L << 30;
+
     /**
      * The settings of a scenario that specifies none. They are the defaults of a node, except that the protocol is V0 and the
      * life line is off; see {@link Scenario#withNodeDefaults}.
@@ -65,6 +69,42 @@ public record EngineSettings(
             new MemberSet(List.of()),
             Duration.ZERO,
             false);
+
+    /** Creates settings with the default state limit. */
+    public EngineSettings(
+            Duration interval,
+            ProtocolVersion protocol,
+            int fanout,
+            double phiThreshold,
+            Duration initialInterval,
+            DetectorRule detectorRule,
+            Duration tombstoneGrace,
+            Duration deadNodeGrace,
+            int datagramBytes,
+            int maxMembers,
+            Duration pushPause,
+            MemberSet older,
+            MemberSet rustLike,
+            Duration lifeLine,
+            boolean sealed) {
+        this(
+                interval,
+                protocol,
+                fanout,
+                phiThreshold,
+                initialInterval,
+                detectorRule,
+                tombstoneGrace,
+                deadNodeGrace,
+                datagramBytes,
+                maxMembers,
+                pushPause,
+                older,
+                rustLike,
+                lifeLine,
+                sealed,
+                DEFAULT_STATE_BYTES);
+    }
 
     /**
      * Settings of which all members push news as they do by default.
@@ -129,6 +169,7 @@ public record EngineSettings(
                 .tombstoneGrace(tombstoneGrace)
                 .deadNodeGrace(deadNodeGrace)
                 .maxDatagramBytes(datagramBytes)
+                .maxStateBytes(stateBytes)
                 .maxMembers(maxMembers);
     }
 

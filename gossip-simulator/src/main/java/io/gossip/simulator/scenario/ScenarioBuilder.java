@@ -204,6 +204,12 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /** Sets the state limit of each member, in bytes; at least 1 MiB. */
+    public ScenarioBuilder stateLimit(long bytes) {
+        engine.stateBytes = bytes;
+        return this;
+    }
+
     /** How the network behaves from the start. */
     public ScenarioBuilder network(NetworkSettings.Change change) {
         network = network.with(change);

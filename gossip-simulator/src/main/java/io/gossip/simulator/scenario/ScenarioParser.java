@@ -93,6 +93,7 @@ final class ScenarioParser {
             case "detector-rule" -> builder.detectorRule(words.oneOf(DetectorRule.values(), DetectorRule::word));
             case "grace" -> builder.grace(words.duration(), words.duration());
             case "limits" -> builder.limits((int) words.whole(512, 65_507), (int) words.whole(1, 1_000_000));
+            case "state-limit" -> builder.stateLimit(words.whole(1L << 20, 1L << 40));
             case "network" -> builder.network(NetworkWords.change(words));
             case "excuse" -> builder.excuse(words.next("the name of a law"));
             case "expect" -> builder.expect(ExpectationWords.expectation(words));
@@ -101,7 +102,7 @@ final class ScenarioParser {
                 throw new ScenarioException(
                         "expected about, members, seed-nodes, start-every, keys, node-id-bytes, duration, at-most, random-seed, "
                                 + "interval, protocol, fanout, push-pause, older, rust-like, life-line, sealed, detector, detector-rule, grace, limits, "
-                                + "network, excuse, expect or at, got '"
+                                + "state-limit, network, excuse, expect or at, got '"
                                 + first + "'");
         }
     }

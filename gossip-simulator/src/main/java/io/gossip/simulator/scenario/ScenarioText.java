@@ -44,6 +44,7 @@ final class ScenarioText {
         unlessDefault(engine, standard, e -> "older " + e.older());
         unlessDefault(engine, standard, e -> "rust-like " + e.rustLike());
         unlessDefault(engine, standard, e -> "life-line " + Quantity.text(e.lifeLine()));
+        unlessDefault(engine, standard, e -> "state-limit " + e.stateBytes());
         if (engine.sealed()) {
             line("sealed");
         }

@@ -88,7 +88,10 @@ public final class ClusterLog {
             neverLive.remove(member);
         } else if (event instanceof ClusterEvent.KeysChanged keys) {
             if (keys.reset()) {
-                tell(member, "reset, its keys are taken over anew");
+                boolean isEvicted = keys.maxVersion() == 0 && keys.lastGcVersion() == 0;
+                tell(
+                        member,
+                        isEvicted ? "has its keys evicted at the state limit" : "reset, its keys are taken over anew");
             }
             if (logger.isLoggable(Level.DEBUG)) {
                 tellKeys(

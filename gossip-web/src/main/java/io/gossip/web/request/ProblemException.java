@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final System.Logger LOGGER = System.getLogger(ProblemException.class.getName());
-    private static final Set<Integer> CODES_OF_THE_SERVICE = Set.of(400, 403, 404, 412, 413, 422, 503);
+    private static final Set<Integer> CODES_OF_THE_SERVICE = Set.of(400, 403, 404, 412, 413, 422, 503, 507);
 
     private final int status;
     private final String detail;

@@ -100,7 +100,7 @@ public final class MapMember {
         return value == null ? Set.of() : Set.copyOf(Arrays.asList(value.split(" ", -1)));
     }
 
-    /** Forgets all keys, as when the member's signer is no longer trusted or its state was evicted. */
+    /** Forgets all keys, as when the member's signer is no longer trusted. */
     public void clearKeys() {
         for (String key : Set.of(BusKeys.NODE, ENDPOINT_KEY, UNREACHABLE_KEY, PUBLISHED_KEY)) {
             keyChanged(key, null);
