@@ -37,7 +37,7 @@ class ArchitectureTest {
     void whatDecidesHasNoClockThreadOrNetworkOfItsOwn() {
         noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + ".state", ROOT + ".message", ROOT + ".group")
+                .resideInAnyPackage(ROOT + ".state", ROOT + ".message", ROOT + ".group", ROOT + ".internal..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(ROOT, "io.vertx..", "io.netty..", "java.net..", "java.nio.channels..")

@@ -3,6 +3,7 @@ package io.gossip.consistent.group;
 
 import io.gossip.consistent.group.VoterRules.Change;
 import io.gossip.consistent.group.VoterRules.Standing;
+import io.gossip.consistent.internal.microraft.MajorityQuorum;
 import io.gossip.consistent.message.Founders;
 import io.gossip.consistent.message.Message;
 import io.gossip.consistent.message.Message.Outcome;
@@ -61,6 +62,7 @@ final class VoterNode implements StateMachine, Transport {
     private final SharedState state;
     private final RaftNode raft;
     private final VoterChanges changes;
+    private final MajorityQuorum quorum = new MajorityQuorum();
 
     private final SignsOfLife signsOfLife;
     private final Set<String> leaving = new HashSet<>();
@@ -168,7 +170,11 @@ final class VoterNode implements StateMachine, Transport {
         if (message instanceof AppendEntriesFailureResponse refusal && learns(refusal.getSender())) {
             LogTransfer.skipBack(refusal, 2L * settings.snapshotEntries() + MOST_PENDING, raft::handle);
         } else {
-            raft.handle(message);
+            quorum.filter(
+                            message,
+                            raft.getTerm().getTerm(),
+                            raft.getEffectiveMembers().getVotingMembers())
+                    .forEach(raft::handle);
         }
     }
 

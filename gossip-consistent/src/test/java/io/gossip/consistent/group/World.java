@@ -1,17 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.group;
 
+import io.gossip.consistent.message.Message;
+import io.gossip.consistent.message.MessageCodec;
 import io.gossip.transport.context.TimerHandle;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +43,9 @@ final class World {
     private final Map<String, Integer> killedSides = new TreeMap<>();
     private final Map<String, Long> lastDelivery = new HashMap<>();
     final List<Throwable> bugs = new ArrayList<>();
+    private @Nullable BiConsumer<Machine, Message> sendObserver;
     private boolean isCut;
+    private long maxLatencyNanos = 2_000_000;
     private long slowMillis;
     private String slowMachine = "";
     private long nowNanos = -5_000_000_000L; // as System.nanoTime may
@@ -97,11 +104,14 @@ final class World {
 
         @Override
         public void send(String target, byte[] message) {
+            if (sendObserver != null) {
+                sendObserver.accept(this, Objects.requireNonNull(MessageCodec.read(message)));
+            }
             Machine receiver = machines.get(target);
             if (receiver == null || receiver.side != side) {
                 return;
             }
-            long latencyNanos = random.nextLong(50_000, 2_000_000);
+            long latencyNanos = random.nextLong(50_000, maxLatencyNanos);
             if (name.equals(slowMachine) || target.equals(slowMachine)) {
                 latencyNanos += TimeUnit.MILLISECONDS.toNanos(random.nextLong(1 + slowMillis));
             }
@@ -216,6 +226,32 @@ final class World {
 
     List<Machine> machines() {
         return List.copyOf(machines.values());
+    }
+
+    void limitLatency(long nanos) {
+        maxLatencyNanos = nanos;
+    }
+
+    Machine leader() {
+        return machines.values().stream()
+                .filter(machine -> machine.name.equals(machine.member.view().leader()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Shows each message and its sender to an observer, which can partition the network before the message leaves. */
+    void beforeSend(BiConsumer<Machine, Message> observer) {
+        sendObserver = observer;
+    }
+
+    /** Runs until a condition holds, and fails if it does not within the timeout. */
+    void runUntil(BooleanSupplier condition, long timeoutMillis) {
+        for (long millis = 0; !condition.getAsBoolean(); millis++) {
+            if (millis == timeoutMillis) {
+                throw new AssertionError("The condition did not hold within " + timeoutMillis + " ms");
+            }
+            run(1);
+        }
     }
 
     boolean isCut() {
