@@ -7,7 +7,7 @@ import io.vertx.core.shareddata.Lock;
 /**
  * A lock that is held by one member at a time.
  *
- * <p>A member that is frozen or cut off does not know that the others have given its lock away. So whatever must not be done by
+ * <p>A member that is paused does not know that the others have given its lock away. So whatever must not be done by
  * two at once, give the {@link #token} along, and have the receiver refuse one that is smaller than the last.
  *
  * <p><b>Threads:</b> thread-safe.
@@ -17,8 +17,9 @@ public interface GossipLock extends Lock {
     long token();
 
     /**
-     * {@return completes when this member has heard that the lock was given away, after it had not answered for too long, or when the
-     * group has not answered it for 10 s} Others may hold it by then, or soon.
+     * {@return a future that completes when this member must stop using the lock} That happens when the group has not confirmed its
+     * lease for 4.5 s, and when it leaves. The group waits 5 s, so a member that is running learns of the loss before the lock is
+     * granted to another one. A member that is paused learns of it when it resumes.
      */
     Future<Void> lost();
 }

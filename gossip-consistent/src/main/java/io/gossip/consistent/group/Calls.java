@@ -39,6 +39,11 @@ final class Calls {
         long sentNanos;
         boolean isDue = true;
 
+        /** The session of the first attempt; -1 before it. A response may belong to any attempt, so a lease counts from the first. */
+        long firstSession = -1;
+
+        long firstSentNanos;
+
         Call(Command command, long number, long deadlineNanos) {
             this.command = command;
             this.number = number;
@@ -49,6 +54,7 @@ final class Calls {
     private final String self;
     private final Environment environment;
     private final BiConsumer<String, Message> sender;
+    private final Lease lease;
     private final Runnable sessionEnd;
     private final TreeMap<Long, Call> open = new TreeMap<>();
     private String group = "";
@@ -63,17 +69,16 @@ final class Calls {
     /** Whether a voter is asked who leads: its answer is for all that wait. */
     private boolean isProbing;
 
-    private long answeredNanos;
     /** Since the group answered. Who sleeps does not tick, and asks first when it wakes up. */
     private int silentTicks;
 
     /** {@code sessionEnd} is run when the session has ended, and all locks with it. */
-    Calls(String self, Environment environment, BiConsumer<String, Message> sender, Runnable sessionEnd) {
+    Calls(String self, Environment environment, BiConsumer<String, Message> sender, Lease lease, Runnable sessionEnd) {
         this.self = self;
         this.environment = environment;
         this.sender = sender;
         this.sessionEnd = sessionEnd;
-        this.answeredNanos = environment.nanoTime();
+        this.lease = lease;
     }
 
     /** Whom to ask from now on. */
@@ -95,11 +100,6 @@ final class Calls {
     @Nullable
     String leader() {
         return leader;
-    }
-
-    /** {@return whether the group has answered lately, so that the session cannot have ended unnoticed} */
-    boolean isFresh(long nanos) {
-        return environment.nanoTime() - answeredNanos < nanos;
     }
 
     /** {@return whether a question is open, and none was answered while this member was awake for so long} */
@@ -132,6 +132,10 @@ final class Calls {
         call.sentNanos = environment.nanoTime();
         long settledBelow = open.firstKey();
         long asked = call.command.verb().needsSession() ? call.session : session;
+        if (call.firstSession < 0) {
+            call.firstSession = asked;
+            call.firstSentNanos = call.sentNanos;
+        }
         sender.accept(target, new Message.Call(group, new Request(asked, call.number, settledBelow, call.command)));
     }
 
@@ -187,7 +191,9 @@ final class Calls {
                 silentTicks = 0;
                 Answer answer = reply.answer();
                 if (answer != null) {
-                    answeredNanos = Math.max(answeredNanos, call.sentNanos);
+                    if (confirmsSession(call, answer)) {
+                        lease.renew(call.firstSentNanos);
+                    }
                     open.remove(call.number);
                     lead(from);
                     call.answer.complete(answer);
@@ -208,6 +214,15 @@ final class Calls {
                 }
             }
         }
+    }
+
+    /** {@return whether an answer proves that the current session was alive after the call was first sent} */
+    private boolean confirmsSession(Call call, Answer answer) {
+        Command.Verb verb = call.command.verb();
+        boolean needsLiveSession = verb.needsSession()
+                || (verb == Command.Verb.PRESENCE && answer.isDone())
+                || (verb == Command.Verb.CLAIM && answer.number() >= 0);
+        return needsLiveSession && session != 0 && call.firstSession == session;
     }
 
     private void lead(String member) {

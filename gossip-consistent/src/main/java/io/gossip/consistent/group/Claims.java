@@ -19,18 +19,19 @@ import java.util.concurrent.TimeoutException;
 final class Claims {
     private static final long ASK_MILLIS = 1_000;
 
-    /** After a longer silence, as of a process that slept, what is read may be old: the group is asked again. */
-    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long ASK_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** However little patience there is, a free lock is had: the group gets so long to say whether it is free. */
     private static final long FIRST_ANSWER_MILLIS = 2_000;
 
     private final Calls calls;
+    private final Lease lease;
     private final Environment environment;
     private final Map<Long, Claim> claims = new HashMap<>();
     private long nextClaim = 1;
 
-    Claims(Calls calls, Environment environment) {
+    Claims(Calls calls, Lease lease, Environment environment) {
+        this.lease = lease;
         this.calls = calls;
         this.environment = environment;
     }
@@ -85,7 +86,7 @@ final class Claims {
 
         private void ask() {
             if (isWaiting()) {
-                calls.call(Command.claim(lock, number), FRESH_NANOS).whenComplete((answer, failure) -> {
+                calls.call(Command.claim(lock, number), ASK_TIMEOUT_NANOS).whenComplete((answer, failure) -> {
                     if (failure == null && answer.number() < 0) {
                         giveUp(new IllegalStateException("the claim on lock " + lock + " was lost"));
                     } else {
@@ -99,7 +100,7 @@ final class Claims {
             if (!isWaiting()) {
                 return;
             }
-            if (given > 0 && calls.isFresh(FRESH_NANOS)) {
+            if (given > 0 && lease.isFresh(environment.nanoTime())) {
                 token = given;
                 stopWaiting();
                 held.complete(this);
@@ -163,6 +164,21 @@ final class Claims {
         Claim claim = claims.get(granted.claim());
         if (claim != null && granted.session() == calls.session()) {
             claim.granted(granted.token());
+        }
+    }
+
+    /**
+     * Reports all held locks as lost if the lease has expired. Waiting claims stay queued. The session may yet survive, so the
+     * locks are also released, but only after the application has had the lease's margin to stop using them.
+     */
+    void checkLease() {
+        if (claims.isEmpty() || !lease.isExpired(environment.nanoTime())) {
+            return;
+        }
+        for (Claim claim : List.copyOf(claims.values())) {
+            if (claim.token > 0 && claim.lost.complete(null)) {
+                environment.setTimer(Math.max(1, lease.marginMillis()), claim::release);
+            }
         }
     }
 

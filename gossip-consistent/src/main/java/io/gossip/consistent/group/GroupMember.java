@@ -62,8 +62,9 @@ public final class GroupMember {
         this.settings = settings;
         this.environment = environment;
         this.founding = new Founding(self, settings.expectedMembers(), settings.voters(), this::send);
-        this.calls = new Calls(self, environment, this::send, this::sessionEnded);
-        this.claims = new Claims(calls, environment);
+        Lease lease = new Lease(settings.sessionMillis(), environment.nanoTime());
+        this.calls = new Calls(self, environment, this::send, lease, this::sessionEnded);
+        this.claims = new Claims(calls, lease, environment);
     }
 
     private void sessionEnded() {
@@ -242,6 +243,7 @@ public final class GroupMember {
             return;
         }
         timer = environment.setTimer(TICK_MILLIS, this::tick);
+        claims.checkLease();
         boolean isTurn = ticks++ % TICKS == 0;
         TreeSet<String> members = new TreeSet<>(others.live().keySet());
         members.add(self);
@@ -362,7 +364,7 @@ public final class GroupMember {
         if (left == null) {
             left = new Departure(environment.nanoTime());
             departure = left;
-
+            claims.sessionEnded(Reasons.LEFT); // before the group can grant the locks to others
             long session = calls.session();
             if (session != 0) {
                 calls.call(Command.end(session), Departure.MOST_NANOS).thenAccept(ended -> {

@@ -7,7 +7,7 @@ package io.gossip.consistent.group;
  * @param expectedMembers how many members the first start has
  * @param mayFound whether this member may be among the founders
  * @param voters how many members vote, odd
- * @param sessionMillis after which silence a member's locks are free
+ * @param sessionMillis the length of a lease: the silence after which the leader frees a member's locks
  * @param snapshotEntries how many entries of the log there are between two snapshots
  */
 public record GroupSettings(

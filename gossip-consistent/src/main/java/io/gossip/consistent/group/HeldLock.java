@@ -11,6 +11,6 @@ public interface HeldLock {
     /** Gives it up; does nothing the second time. */
     void release();
 
-    /** {@return completes when the group may have given the lock to others, for it and this member did not hear of one another} */
+    /** {@return completes when the lease has expired or the session has ended; at a running member, before the next grant} */
     CompletableFuture<Void> lost();
 }

@@ -13,6 +13,10 @@ final class SignsOfLife {
 
     private final long sessionNanos;
     private final Map<Long, Long> heardNanos = new HashMap<>();
+
+    /** Sessions whose end this leader may have appended to the log. A read could confirm them before that entry commits. */
+    private final Set<Long> expired = new HashSet<>();
+
     private long askedNanos;
 
     /** {@code sessionMillis}: after which silence a session ends. */
@@ -20,11 +24,18 @@ final class SignsOfLife {
         this.sessionNanos = TimeUnit.MILLISECONDS.toNanos(sessionMillis);
     }
 
-    void heard(long session, long nowNanos) {
+    /** {@return whether the session's lease was renewed; false if it has expired, and must not be confirmed to its member} */
+    boolean renew(long session, long nowNanos) {
         heardNanos.put(session, nowNanos);
+        return !expired.contains(session);
     }
 
-    /** Gives everybody the whole time again. */
+    /** Forgets expired sessions: a later term commits or discards their end before it serves anything. */
+    void leadershipLost() {
+        expired.clear();
+    }
+
+    /** Restarts every lease that has not expired. */
     void clear() {
         heardNanos.clear();
     }
@@ -36,12 +47,12 @@ final class SignsOfLife {
         }
         askedNanos = nowNanos;
         heardNanos.keySet().retainAll(sessions);
-        Set<Long> silent = new HashSet<>();
+        expired.retainAll(sessions);
         for (long session : sessions) {
             if (nowNanos - heardNanos.computeIfAbsent(session, unheard -> nowNanos) > sessionNanos) {
-                silent.add(session);
+                expired.add(session);
             }
         }
-        return silent;
+        return Set.copyOf(expired);
     }
 }

@@ -34,14 +34,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One voter: a Raft node with its copy of the state. While it leads it serves the members, ends the sessions of those who
- * are gone, and keeps up the number of voters.
+ * One voter: a Raft node with its copy of the state. While it leads it serves the members, ends the sessions whose
+ * leases have expired, and keeps up the number of voters.
  *
  * <p>It never trusts the lease of MicroRaft 0.9, which counts those that only learn: reads ask a majority each time.
  * Confined.
@@ -161,6 +162,9 @@ final class VoterNode implements StateMachine, Transport {
             signsOfLife.clear();
             leaving.clear();
         }
+        if (!isLeader) {
+            signsOfLife.leadershipLost();
+        }
         leads = isLeader;
     }
 
@@ -242,11 +246,10 @@ final class VoterNode implements StateMachine, Transport {
     // ---- what members ask for
 
     void serve(String from, Request request) {
-        if (!leads) {
+        if (!leads || !signsOfLife.renew(request.session(), environment.nanoTime())) {
             reply(from, request, Outcome.ASK_AGAIN, null);
             return;
         }
-        signsOfLife.heard(request.session(), environment.nanoTime());
         if (request.command().verb() == Command.Verb.PRESENCE
                 && !request.command().key().isEmpty()) {
             leaving.add(from);
@@ -316,12 +319,10 @@ final class VoterNode implements StateMachine, Transport {
         }
     }
 
+    /** Only silence ends a session. A member that seems gone may be running behind a firewall that rejects connections. */
     private void endSessions() {
-        Set<Long> silent = signsOfLife.silent(state.sessions(), environment.nanoTime());
-        for (long session : List.copyOf(state.sessions())) {
-            if (silent.contains(session) || gone.contains(state.owner(session))) {
-                raft.replicate(Entry.own(environment.wallMillis(), Command.end(session)));
-            }
+        for (long session : new TreeSet<>(signsOfLife.silent(state.sessions(), environment.nanoTime()))) {
+            raft.replicate(Entry.own(environment.wallMillis(), Command.end(session)));
         }
     }
 

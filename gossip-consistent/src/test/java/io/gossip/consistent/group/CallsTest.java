@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class CallsTest {
     private final World world = new World(1, new GroupSettings(1, true, 3, 3_000, 100));
     private final List<String> asked = new ArrayList<>();
-    private final Calls calls = new Calls("a", world.start("a"), (member, message) -> asked.add(member), () -> {});
+    private final Calls calls =
+            new Calls("a", world.start("a"), (member, message) -> asked.add(member), new Lease(3_000, 0), () -> {});
 
     @Test
     void asksOneVoterForAllWhileItDoesNotKnowWhoLeads() {

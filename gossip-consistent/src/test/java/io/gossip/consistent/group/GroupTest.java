@@ -199,9 +199,9 @@ class GroupTest {
         List<Machine> machines = start(3);
         HeldLock held = get(machines.get(0).member.acquire("lock", 5_000));
         world.cut(List.of(machines.get(0)));
-        world.run(5_000);
+        world.run(2_000);
         assertThat(held.lost()).isNotDone();
-        world.run(3_000);
+        world.run(900);
         assertThat(held.lost()).isCompleted();
 
         world.heal();

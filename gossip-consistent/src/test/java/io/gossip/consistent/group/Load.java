@@ -111,7 +111,7 @@ final class Load {
             locked++;
             holders.removeIf(other -> other.machine.isKilled());
             for (Holder other : holders) {
-                if (!other.machine.wasAway(sessionMillis / 2) || other.lock.token() >= lock.token()) {
+                if (!other.machine.wasFrozen(sessionMillis / 2) || other.lock.token() >= lock.token()) {
                     broken.add(machine.name + " got the lock by " + lock.token() + " while " + other.machine.name
                             + " held it by " + other.lock.token());
                 }

@@ -45,6 +45,7 @@ final class World {
     final List<Throwable> bugs = new ArrayList<>();
     private @Nullable BiConsumer<Machine, Message> sendObserver;
     private boolean isCut;
+    private boolean isRejecting;
     private long maxLatencyNanos = 2_000_000;
     private long slowMillis;
     private String slowMachine = "";
@@ -67,9 +68,11 @@ final class World {
         private final TreeSet<Long> timers = new TreeSet<>();
         private String published = "";
         private int side;
+        private boolean isMuted;
+        private long inboundDelayNanos;
         private long frozenUntilNanos = Long.MIN_VALUE;
         private boolean isKilled;
-        /** When it was last out of reach or asleep, and since when. */
+        /** When it was last frozen, and since when. */
         private long troubleNanos = LONG_AGO;
 
         private long troubleBeginNanos = LONG_AGO;
@@ -87,14 +90,14 @@ final class World {
             return isKilled;
         }
 
-        /** {@return whether it was out of reach for so long, until now or until lately} */
-        boolean wasAway(long millis) {
+        /** {@return whether it was frozen for so long, until now or until lately} */
+        boolean wasFrozen(long millis) {
             return nowNanos - troubleNanos < TimeUnit.SECONDS.toNanos(2)
                     && troubleNanos - troubleBeginNanos > TimeUnit.MILLISECONDS.toNanos(millis);
         }
 
         private void noteTrouble() {
-            if (isFrozen() || isCut) {
+            if (isFrozen()) {
                 if (nowNanos - troubleNanos > TimeUnit.MILLISECONDS.toNanos(3 * GOSSIP_MILLIS)) {
                     troubleBeginNanos = nowNanos;
                 }
@@ -108,10 +111,10 @@ final class World {
                 sendObserver.accept(this, Objects.requireNonNull(MessageCodec.read(message)));
             }
             Machine receiver = machines.get(target);
-            if (receiver == null || receiver.side != side) {
+            if (receiver == null || receiver.side != side || isMuted) {
                 return;
             }
-            long latencyNanos = random.nextLong(50_000, maxLatencyNanos);
+            long latencyNanos = random.nextLong(50_000, maxLatencyNanos) + receiver.inboundDelayNanos;
             if (name.equals(slowMachine) || target.equals(slowMachine)) {
                 latencyNanos += TimeUnit.MILLISECONDS.toNanos(random.nextLong(1 + slowMillis));
             }
@@ -179,6 +182,12 @@ final class World {
                     gone.add(killed);
                 }
             });
+            if (isRejecting) {
+                machines.values().stream().filter(other -> other.side != side).forEach(other -> {
+                    live.remove(other.name);
+                    gone.add(other.name);
+                });
+            }
             member.look(live, gone);
         }
     }
@@ -213,7 +222,23 @@ final class World {
         machines.values().forEach(machine -> machine.side = apart.contains(machine) ? 1 : 0);
     }
 
+    /** A partition that refuses connections, so that each side takes the other for gone. */
+    void cutAndReject(List<Machine> apart) {
+        cut(apart);
+        isRejecting = true;
+    }
+
+    /** A one-way partition: the machine still receives. */
+    void dropMessagesFrom(Machine machine) {
+        machine.isMuted = true;
+    }
+
+    void delayMessagesTo(Machine machine, long millis) {
+        machine.inboundDelayNanos = TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
     void heal() {
+        isRejecting = false;
         isCut = false;
         machines.values().forEach(machine -> machine.side = 0);
     }

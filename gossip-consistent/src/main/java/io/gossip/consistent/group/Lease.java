@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.group;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A member's own view of how long its locks are safe. Confined.
+ *
+ * <p>The leader counts a lease from when it received a request, or from its election ({@link SignsOfLife}). The holder counts
+ * from when it sent the request, which is earlier, and stops a tenth of the lease early. That margin covers timer delays, clock
+ * drift and the application's handler.
+ *
+ * <p><b>Source:</b> Burrows, <i>The Chubby lock service for loosely-coupled distributed systems</i>, 2006, §2.8.
+ */
+final class Lease {
+    private final long marginMillis;
+    private final long validNanos;
+    private long endNanos;
+
+    /** Starts expired. {@code leaseMillis} is the length of the lease at the leader. */
+    Lease(long leaseMillis, long nowNanos) {
+        this.marginMillis = leaseMillis / 10;
+        this.validNanos = TimeUnit.MILLISECONDS.toNanos(leaseMillis - marginMillis);
+        this.endNanos = nowNanos;
+    }
+
+    /** Extends the lease, because the leader confirmed the session in response to a request sent at {@code sentNanos}. */
+    void renew(long sentNanos) {
+        if (sentNanos + validNanos - endNanos > 0) {
+            endNanos = sentNanos + validNanos;
+        }
+    }
+
+    boolean isExpired(long nowNanos) {
+        return nowNanos - endNanos >= 0;
+    }
+
+    /** {@return whether more than half of the lease is left, so that a lock is worth handing to the application} */
+    boolean isFresh(long nowNanos) {
+        return endNanos - nowNanos > validNanos / 2;
+    }
+
+    /** {@return how much earlier the lease ends here than at the leader} */
+    long marginMillis() {
+        return marginMillis;
+    }
+}
