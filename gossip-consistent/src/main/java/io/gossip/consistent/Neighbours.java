@@ -167,6 +167,14 @@ final class Neighbours {
                         member.lives && member.identity.gossipAddress().equals(address));
     }
 
+    /** {@return the gossip addresses of the live members, including this one} */
+    List<GossipAddress> liveAddresses() {
+        return members.values().stream()
+                .filter(member -> member.lives)
+                .map(member -> member.identity.gossipAddress())
+                .toList();
+    }
+
     /** {@return the node id of a member; its whole name if gossip has forgotten it} */
     String nodeId(String name) {
         Member member = members.get(name);

@@ -37,6 +37,7 @@ final class NodeEnvironment implements Environment {
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
     private final TroubleLog troubles = new TroubleLog(System.nanoTime());
     private final @Nullable LoneFounder founder;
+    private final SilentSeeds seeds;
     private final boolean requiresSignatures;
     private @Nullable Mail mail;
     private boolean isLeaving;
@@ -47,6 +48,7 @@ final class NodeEnvironment implements Environment {
         this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
         this.neighbours = new Neighbours(node.self());
         this.founder = settings.expectedMembers() == 1 ? new LoneFounder(node, neighbours) : null;
+        this.seeds = new SilentSeeds(node, context, neighbours);
         this.member = new GroupMember(node.self().toString(), settings, this);
     }
 
@@ -71,6 +73,7 @@ final class NodeEnvironment implements Environment {
                                 }))
                         .compose(observed -> node.withState(access -> {
                             made.publish("");
+                            made.checkSeeds();
                             made.member.start();
                             made.watch();
                             return made;
@@ -128,9 +131,31 @@ final class NodeEnvironment implements Environment {
                 if (founder != null) {
                     founder.step(status.isVoter());
                 }
+                if (status.group() == null) {
+                    checkSeeds();
+                }
                 watch();
             }
         });
+    }
+
+    private void checkSeeds() {
+        if (founder == null) {
+            seeds.step();
+        }
+    }
+
+    @Override
+    public @Nullable String bootstrapObstacle() {
+        if (founder != null) {
+            return null; // the member that bootstraps alone has no seeds, and a shorter wait of its own
+        }
+        return neighbours.tellOfGroup() ? "gossip knows of a group whose members do not answer" : seeds.describe();
+    }
+
+    @Override
+    public void warn(String message) {
+        LOG.log(Level.WARNING, message);
     }
 
     @Override

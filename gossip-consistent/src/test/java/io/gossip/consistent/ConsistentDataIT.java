@@ -18,6 +18,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -141,6 +143,22 @@ class ConsistentDataIT {
                 .isEqualTo(group);
         await(until(again, GroupStatus::isVoter));
         assertThat(await(again.counter("c").incrementAndGet())).isEqualTo(2);
+    }
+
+    @Test
+    void bootstrapsOnlyWhenTheSilentLoopbackSeedHasClosedItsPort() throws IOException {
+        ConsistentData first;
+        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            String seed = "127.0.0.1:" + silent.getLocalPort();
+            first = join(options().addSeedNode(seed).setExpectedMembers(3));
+            join(options().addSeedNode(seed).setExpectedMembers(3));
+
+            assertThatThrownBy(() -> await(first.counter("c").get())).hasMessageContaining("no group yet");
+            assertThat(await(first.status()).trouble()).contains(seed);
+        }
+
+        await(until(first, status -> status.trouble() == null).timeout(30, TimeUnit.SECONDS));
+        assertThat(await(first.counter("c").incrementAndGet())).isOne();
     }
 
     @Test

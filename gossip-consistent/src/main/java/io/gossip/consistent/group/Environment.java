@@ -3,6 +3,7 @@ package io.gossip.consistent.group;
 
 import io.gossip.transport.context.Timers;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** What a member of a group needs from outside. All on one thread. */
 public interface Environment extends Timers {
@@ -16,6 +17,14 @@ public interface Environment extends Timers {
     default boolean awaitsGroup() {
         return false;
     }
+
+    /** {@return a clause that says why a group may exist out of reach, such as a silent seed; null if nothing suggests one} */
+    default @Nullable String bootstrapObstacle() {
+        return null;
+    }
+
+    /** Logs a warning for the operator. */
+    default void warn(String message) {}
 
     /** {@return monotonic time} */
     long nanoTime();

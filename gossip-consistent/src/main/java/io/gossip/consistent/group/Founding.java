@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Has more than half of the members that the first start has agree on the founders of one group. Two such majorities share
- * a member, so there is never a second group, wherever the network is cut and whoever dies meanwhile.
+ * a member, so those members never bootstrap two groups. {@link BootstrapGate} guards against members that replace them.
  *
  * <p><b>Source:</b> Lamport, <i>Paxos Made Simple</i>, 2001, §2: each member is proposer and acceptor of a single value. Confined.
  */

@@ -40,6 +40,7 @@ public final class GroupMember {
     private final GroupSettings settings;
     private final Environment environment;
     private final Founding founding;
+    private final BootstrapGate gate;
     private final Calls calls;
     private final Claims claims;
     private Census others = new Census(Map.of(), Set.of());
@@ -62,6 +63,7 @@ public final class GroupMember {
         this.settings = settings;
         this.environment = environment;
         this.founding = new Founding(self, settings.expectedMembers(), settings.voters(), this::send);
+        this.gate = new BootstrapGate(environment);
         Lease lease = new Lease(settings.sessionMillis(), environment.nanoTime());
         this.calls = new Calls(self, environment, this::send, lease, this::sessionEnded);
         this.claims = new Claims(calls, lease, environment);
@@ -92,6 +94,11 @@ public final class GroupMember {
         others = new Census(members, departed);
         others.groups().forEach(this::belong);
         otherGroup = group == null ? null : others.rivalOf(group);
+        if (group != null && otherGroup != null) {
+            // The other group may have granted the same locks.
+            claims.sessionEnded(Reasons.twoGroups(group, otherGroup));
+            calls.endSession(calls.session());
+        }
         tellCalls();
         String leader = calls.leader();
         if (leader != null && !leader.equals(self) && !members.containsKey(leader)) {
@@ -153,7 +160,14 @@ public final class GroupMember {
             if (message instanceof Message.Prepare || message instanceof Message.Propose) {
                 send(from, new Message.Belong(known));
             }
-        } else if (message instanceof Message.Prepare prepare) {
+        } else if (gate.obstacle() == null) {
+            gate.warnIfOverridden();
+            bootstrap(from, message);
+        }
+    }
+
+    private void bootstrap(String from, Message message) {
+        if (message instanceof Message.Prepare prepare) {
             founding.prepare(from, prepare);
         } else if (message instanceof Message.Promise promise) {
             founding.promise(from, promise);
@@ -244,6 +258,7 @@ public final class GroupMember {
         }
         timer = environment.setTimer(TICK_MILLIS, this::tick);
         claims.checkLease();
+        gate.tick();
         boolean isTurn = ticks++ % TICKS == 0;
         TreeSet<String> members = new TreeSet<>(others.live().keySet());
         members.add(self);
@@ -257,6 +272,7 @@ public final class GroupMember {
                 && settings.mayFound()
                 && isFirst
                 && !isEarly
+                && gate.obstacle() == null
                 && !environment.awaitsGroup()) {
             founding.attempt(members, GroupName.create(0, environment.random()));
         }
@@ -349,10 +365,15 @@ public final class GroupMember {
         String leader = node == null ? others.leader(group) : node.leader();
         String trouble = refusal();
         if (trouble == null && (leader == null || calls.isSilentFor(PATIENCE_NANOS))) {
-            trouble = group == null ? Reasons.NO_GROUP : Reasons.NO_MAJORITY;
+            trouble = group == null ? whyNoGroup() : Reasons.NO_MAJORITY;
         }
         List<String> voters = node == null ? others.voters(group) : node.voters();
         return new GroupView(group, leader, voters, node != null, otherGroup, refused, trouble);
+    }
+
+    private String whyNoGroup() {
+        String obstacle = gate.obstacle();
+        return obstacle == null ? Reasons.NO_GROUP : Reasons.bootstrapDelayed(obstacle);
     }
 
     /** Frees its locks, hands over to others if it votes, and stops; {@return completes when it has} */

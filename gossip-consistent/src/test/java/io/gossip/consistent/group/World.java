@@ -43,6 +43,7 @@ final class World {
     private final Map<String, Integer> killedSides = new TreeMap<>();
     private final Map<String, Long> lastDelivery = new HashMap<>();
     final List<Throwable> bugs = new ArrayList<>();
+    final List<String> warnings = new ArrayList<>();
     private @Nullable BiConsumer<Machine, Message> sendObserver;
     private boolean isCut;
     private boolean isRejecting;
@@ -67,6 +68,7 @@ final class World {
         private final Map<String, Long> heardNanos = new TreeMap<>();
         private final TreeSet<Long> timers = new TreeSet<>();
         private String published = "";
+        private @Nullable Machine seed;
         private int side;
         private boolean isMuted;
         private long inboundDelayNanos;
@@ -163,6 +165,20 @@ final class World {
         @Override
         public void failed(Throwable bug) {
             bugs.add(bug);
+        }
+
+        void seed(Machine machine) {
+            seed = machine;
+        }
+
+        @Override
+        public @Nullable String bootstrapObstacle() {
+            return seed == null || heardNanos.containsKey(seed.name) ? null : "seed " + seed.name + " is silent";
+        }
+
+        @Override
+        public void warn(String message) {
+            warnings.add(message);
         }
 
         private void listen() {
