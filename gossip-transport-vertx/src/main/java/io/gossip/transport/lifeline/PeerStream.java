@@ -51,7 +51,7 @@ public final class PeerStream {
         this.context = context;
     }
 
-    /** Starts reading. Whoever is given a stream calls either this method or {@link #close} at once. */
+    /** Starts reading. The acceptor of a stream calls either this method or {@link #close} at once. */
     public void listen(Listener listener) {
         channel.pipeline()
                 .addLast(new FlushConsolidationHandler(MAX_MESSAGES_PER_FLUSH, true))
