@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# docker build -t gossip .        docs/packaging.md tells how to run it.
+# docker build -t gossip .        docs/operations/installation.md tells how to run it.
 ARG BUILD_IMAGE=maven:3.9-eclipse-temurin-17
 ARG BASE_IMAGE=debian:bookworm-slim
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-//! The usual question of protocol version 2: brief buckets, as docs/protocol.md has them.
+//! The usual question of protocol version 2: brief buckets, as docs/reference/protocol.md has them.
 
 use chitwire::{Entry, MAGIC, SYN};
 

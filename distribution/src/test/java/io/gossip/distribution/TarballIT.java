@@ -44,7 +44,7 @@ class TarballIT {
                         "conf/gossip.yaml",
                         "deploy/helm/gossip/Chart.yaml",
                         "deploy/kubernetes/base/kustomization.yaml",
-                        "docs/packaging.md",
+                        "docs/operations/installation.md",
                         "lib/gossip.jar",
                         "lib/launch.sh",
                         "systemd/gossip.service",

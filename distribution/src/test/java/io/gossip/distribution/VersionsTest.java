@@ -41,13 +41,13 @@ class VersionsTest {
     void thePageOnEmbeddingNamesThisVersion() {
         assertThat(found(
                         "gossip-bom</artifactId>\\s*<version>([^<]+)<",
-                        SourceTree.read(SourceTree.path("docs/embedding.md"))))
+                        SourceTree.read(SourceTree.path("docs/getting-started/embedding.md"))))
                 .containsExactly(SourceTree.version());
     }
 
     @Test
     void theDependenciesInTheDocsNameThisVersion() {
-        assertThat(List.of("docs/cluster-manager.md", "docs/consistent-data.md"))
+        assertThat(List.of("docs/guides/clustered-event-bus.md", "docs/guides/locks-and-consistent-data.md"))
                 .allSatisfy(page -> assertThat(found(
                                 "gossip-[a-z-]+</artifactId>\\s*<version>([^<]+)<",
                                 SourceTree.read(SourceTree.path(page))))

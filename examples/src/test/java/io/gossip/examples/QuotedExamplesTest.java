@@ -23,7 +23,13 @@ class QuotedExamplesTest {
             Pattern.compile("<!-- example:(?<name>\\w+) -->\\s+```java\\n(?<code>.*?)\\n```", Pattern.DOTALL);
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/embedding.md", "docs/singletons.md", "docs/discovery.md"})
+    @ValueSource(
+            strings = {
+                "README.md",
+                "docs/getting-started/embedding.md",
+                "docs/guides/singletons.md",
+                "docs/operations/cluster-formation.md"
+            })
     void quotesAnExampleAsItIsCompiled(String page) throws IOException {
         Matcher quote = QUOTE.matcher(Files.readString(ROOT.resolve(page)));
 

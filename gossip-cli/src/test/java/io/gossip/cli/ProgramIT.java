@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The packaged program from outside: arguments, exit status, what goes where. */
 final class ProgramIT {
-    /** The SYN that docs/protocol.md takes apart. */
+    /** The SYN that docs/reference/protocol.md takes apart. */
     private static final String SYN = "53b00000" + "0100" + "02006e31" + "0100000000000000" + "047f000001701c"
             + "0200000000000000" + "0000000000000000" + "0000000000000000" + "0900636c75737465722d61";
 

@@ -315,7 +315,7 @@ public class GossipClusterManager implements ClusterManager {
     public <K, V> Map<K, V> getSyncMap(String name) {
         throw new UnsupportedOperationException(
                 "high availability (setHAEnabled) is not offered. To run a verticle on one member with failover,"
-                        + " deploy it in an io.gossip.consistent.ClusterSingleton, see docs/singletons.md");
+                        + " deploy it in an io.gossip.consistent.ClusterSingleton, see docs/guides/singletons.md");
     }
 
     @Override

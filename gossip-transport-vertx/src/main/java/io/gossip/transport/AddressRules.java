@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses a node's own address from its seeds and the routes of the machine. The rules are listed in {@code docs/discovery.md}.
+ * Chooses a node's own address from its seeds and the routes of the machine. The rules are listed in {@code docs/operations/cluster-formation.md}.
  *
  * <p>The route to a seed is better evidence than the kind of an address, which memberlist and JGroups go by: a machine with a
  * Docker bridge or a VPN has several private addresses, and only the routing table knows which one faces the cluster.

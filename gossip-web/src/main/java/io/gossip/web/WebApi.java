@@ -68,7 +68,7 @@ import org.jspecify.annotations.Nullable;
 final class WebApi implements ClusterFollower {
     private static final long KEEP_ALIVE_MILLIS = 15_000; // proxies close what is silent for 30 s or more
     private static final long WATCH_MILLIS = 1_000;
-    private static final Duration STATUS_KEPT = Duration.ofMillis(100); // documented in docs/http-api.md
+    private static final Duration STATUS_KEPT = Duration.ofMillis(100); // documented in docs/reference/http-api.md
     private static final String STOPPING = "the web interface is stopping";
 
     private final Vertx vertx;

@@ -35,7 +35,7 @@ import picocli.CommandLine;
 /** What is written about the configuration, held against the program. */
 final class ConfigDocumentsTest {
     private static final Path SCHEMA = Path.of("../docs/gossip.schema.json");
-    private static final Path PAGE = Path.of("../docs/configuration.md");
+    private static final Path PAGE = Path.of("../docs/reference/configuration.md");
     private static final Path EXAMPLE = Path.of("src/main/dist/conf/gossip.yaml");
 
     @TempDir
@@ -51,7 +51,7 @@ final class ConfigDocumentsTest {
     @Test
     void theTableIsCurrent() throws IOException {
         assertThat(Files.readString(PAGE))
-                .as("gossip config --table, the end of docs/configuration.md")
+                .as("gossip config --table, the end of docs/reference/configuration.md")
                 .endsWith(Run.of("config", "--table").out());
     }
 

@@ -15,7 +15,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
-/** The bytes that a signature is made of, as docs/signed-state.md lays them out. */
+/** The bytes that a signature is made of, as docs/operations/signed-state.md lays them out. */
 final class SignedText {
     /** In no UTF-8: so nothing signed in our own form is a text of the compatible one. */
     private static final int MARK = 0xff;

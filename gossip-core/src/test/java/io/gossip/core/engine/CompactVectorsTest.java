@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The bytes of version 2, computed from docs/protocol.md without this code. Member n2 asks, n1 answers. */
+/** The bytes of version 2, computed from docs/reference/protocol.md without this code. Member n2 asks, n1 answers. */
 class CompactVectorsTest {
     private static final String WHOLE =
             "53b00200 00 01 02006e320100000000000000047f0000010200 ffff03 00 00 040074657374";

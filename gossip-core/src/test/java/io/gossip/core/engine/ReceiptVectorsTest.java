@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Questions and receipts byte by byte, computed from docs/protocol.md without this code. Member n1 is ours, n2 is played. */
+/** Questions and receipts byte by byte, computed from docs/reference/protocol.md without this code. Member n1 is ours, n2 is played. */
 class ReceiptVectorsTest {
     private static final String N1 = "02006e31 0100000000000000 047f0000010100";
     private static final String N2 = "02006e32 0100000000000000 047f0000010200";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the owner's writes do, line by line of the table in docs/algorithm.md. */
+/** What the owner's writes do, line by line of the table in docs/reference/algorithm.md. */
 class OwnWritesTest {
     private final NodeState node = new NodeState(identity("n1"));
 

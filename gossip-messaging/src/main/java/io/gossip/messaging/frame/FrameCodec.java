@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frames and their bytes, as docs/messaging.md lays them out. All numbers are big-endian.
+ * Frames and their bytes, as docs/guides/direct-messages.md lays them out. All numbers are big-endian.
  *
  * <p>{@link #decode} is total: it gives a frame or a {@link FrameException}, and allocates no more than the bytes it was
  * given.

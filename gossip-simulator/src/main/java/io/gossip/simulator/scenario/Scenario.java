@@ -111,7 +111,7 @@ public record Scenario(
     /**
      * Reads a scenario from its text.
      *
-     * @param text see docs/simulator.md
+     * @param text see docs/reference/simulator.md
      * @throws ScenarioException naming the line and what was expected
      */
     public static Scenario parse(String text) {

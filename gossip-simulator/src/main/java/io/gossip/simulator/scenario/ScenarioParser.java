@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the text of a scenario: one thing per line, {@code #} begins a comment. The grammar is in docs/simulator.md. */
+/** Reads the text of a scenario: one thing per line, {@code #} begins a comment. The grammar is in docs/reference/simulator.md. */
 final class ScenarioParser {
     private static final Set<String> REPEATABLE = Set.of("at", "expect", "excuse");
 

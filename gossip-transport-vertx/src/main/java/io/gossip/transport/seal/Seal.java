@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first message of a start that is not known may be an old one, and one that comes from elsewhere than before may have been
  * said to somebody else. It waits while its sender is asked for a number there, and counts when that was answered; both know each
- * other then. The layout stands in {@code docs/protocol.md}.
+ * other then. The layout stands in {@code docs/reference/protocol.md}.
  *
  * <p><b>Threads:</b> confined; {@link #open} to the same thread for life.
  */

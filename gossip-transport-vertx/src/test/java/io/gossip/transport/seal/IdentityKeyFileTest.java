@@ -29,7 +29,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The vectors were made with openssl from the layout in docs/signed-state.md. The key is for tests only. */
+/** The vectors were made with openssl from the layout in docs/operations/signed-state.md. The key is for tests only. */
 final class IdentityKeyFileTest {
     private static final String PRIVATE = "cd23f99e5f5127e08aee8be068e31cf6dcf9f87bf3df68c5c53b775cb25be9f1";
     private static final String PUBLIC = "bc44cbbd6d2e5db0db5d7b7852e7deb8338c208e345489cb88394ac4bb7a91d5";

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each pair of members shares one connection, which either of them may open. A working connection outranks the
  * failure detector: a peer that gossip declares dead keeps receiving writes until its connection ends as well. The
- * design follows Pekko's Distributed Data; {@code docs/protocol.md} describes the protocol.
+ * design follows Pekko's Distributed Data; {@code docs/reference/protocol.md} describes the protocol.
  *
  * <p>Deadlines count only time in which this member was running, so its own pause is not blamed on its peers.
  *
