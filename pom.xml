@@ -41,8 +41,8 @@
     <module>distribution</module>
     <module>examples</module>
     <module>benchmarks</module>
-    <module>interop</module>
-    <module>browser-tests</module>
+    <module>testing/interop</module>
+    <module>testing/browser-tests</module>
   </modules>
 
   <!-- Every version of the build stands here; module poms name none. -->

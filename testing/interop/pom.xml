@@ -8,6 +8,7 @@
     <groupId>io.gossip</groupId>
     <artifactId>gossip-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>gossip-interop</artifactId>
