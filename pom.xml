@@ -28,6 +28,7 @@
   <!-- Each module may use those above it in this list, never one below: see the module-layers execution of each pom. -->
   <modules>
     <module>gossip-bom</module>
+    <module>testing/test-kit</module>
     <module>gossip-core</module>
     <module>gossip-transport-vertx</module>
     <module>gossip-persistence</module>
@@ -156,6 +157,11 @@
       </dependency>
 
       <!-- Modules of this build -->
+      <dependency>
+        <groupId>io.gossip</groupId>
+        <artifactId>gossip-test-kit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.gossip</groupId>
         <artifactId>gossip-core</artifactId>

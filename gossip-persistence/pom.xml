@@ -25,6 +25,11 @@
       <artifactId>gossip-transport-vertx</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -71,6 +76,7 @@
                     <exclude>io.gossip:*</exclude>
                   </excludes>
                   <includes>
+                    <include>io.gossip:gossip-test-kit:*:*:test</include>
                     <include>io.gossip:gossip-core</include>
                     <include>io.gossip:gossip-transport-vertx</include>
                   </includes>

@@ -47,6 +47,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -112,6 +117,7 @@
                     <exclude>io.gossip:*</exclude>
                   </excludes>
                   <includes>
+                    <include>io.gossip:gossip-test-kit:*:*:test</include>
                     <include>io.gossip:gossip-core</include>
                     <include>io.gossip:gossip-transport-vertx</include>
                     <include>io.gossip:gossip-cluster-manager:*:jar:test</include>

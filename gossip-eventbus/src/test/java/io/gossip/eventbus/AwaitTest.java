@@ -6,6 +6,7 @@ import static io.gossip.eventbus.Samples.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class AwaitTest {
-    private static final Duration LONG = Duration.ofSeconds(Waiting.SECONDS);
+    private static final Duration LONG = Duration.ofSeconds(Waiting.TIMEOUT_SECONDS);
     private final ScriptedNode node = new ScriptedNode();
 
     @AfterEach

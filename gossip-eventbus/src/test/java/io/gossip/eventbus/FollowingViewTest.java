@@ -6,6 +6,7 @@ import static io.gossip.eventbus.Samples.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.ClusterSnapshot;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -107,7 +108,7 @@ class FollowingViewTest {
         long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
         ClusterView view = node.follow();
         node.publishAtRandom(new Random(randomSeed), 500);
-        Waiting.until(view, picture -> picture.sequence() == node.truth.sequence());
+        Views.until(view, picture -> picture.sequence() == node.truth.sequence());
         assertThat(Samples.told(view.current()))
                 .as("random seed %d", randomSeed)
                 .isEqualTo(Samples.told(node.truth));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
@@ -50,7 +51,7 @@ class GivenNodeTest {
         neighbourhood.deploy(Neighbourhood.options("b", 7_002));
         deploy(new GossipVerticle(options(), node));
 
-        ClusterPicture seen = Waiting.until(
+        ClusterPicture seen = Views.until(
                 neighbourhood.view("b"),
                 picture -> picture.member("a")
                         .filter(member -> member.service().isPresent())
@@ -63,7 +64,7 @@ class GivenNodeTest {
         assertThat(Waiting.result(service.get("color")).value()).isEqualTo("red");
         ClusterView view = neighbourhood.view("gossip");
         Waiting.result(neighbourhood.service("b").set("news", "1"));
-        Waiting.until(
+        Views.until(
                 view,
                 picture -> picture.member("b")
                         .filter(member -> member.value("news").isPresent())

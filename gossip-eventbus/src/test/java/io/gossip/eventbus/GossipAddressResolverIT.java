@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.eventbus.resolver.GossipAddressResolver;
 import io.gossip.eventbus.resolver.ServiceAddress;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -46,7 +47,7 @@ class GossipAddressResolverIT {
             deployed.put(name, neighbourhood.deploy(options));
         }
         services = ServiceRegistry.create(neighbourhood.view("a"), neighbourhood.service("a"));
-        Waiting.result(services.awaitProviders("storage", 3, Duration.ofSeconds(Waiting.SECONDS - 1)));
+        Waiting.result(services.awaitProviders("storage", 3, Duration.ofSeconds(Waiting.TIMEOUT_SECONDS - 1)));
         client = neighbourhood
                 .vertx
                 .httpClientBuilder()
@@ -117,7 +118,7 @@ class GossipAddressResolverIT {
         neighbourhood.acquaint("a", "b", "c");
         answers(3);
         Waiting.result(neighbourhood.vertx.undeploy(deployed.get("b")));
-        Waiting.until(
+        Views.until(
                 neighbourhood.view("a"), picture -> picture.providers("storage").size() == 2);
         kill("b");
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.engine.WriteResult;
 import io.gossip.eventbus.json.JsonTextCodec;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -7,6 +7,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.address.ManagerPresence;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.ReplyException;
@@ -65,7 +66,7 @@ class GossipVerticleTest {
         neighbourhood.deploy(Neighbourhood.options("a", 7_001));
         neighbourhood.deploy(Neighbourhood.options("b", 7_002));
         ClusterView other = neighbourhood.view("b");
-        Waiting.until(other, picture -> isLive(picture, "a"));
+        Views.until(other, picture -> isLive(picture, "a"));
         Promise<KeysPublication> heard = Promise.promise();
         neighbourhood.vertx.eventBus().<KeysPublication>localConsumer("b.keys", message -> {
             if (message.body().changes().stream()
@@ -97,7 +98,7 @@ class GossipVerticleTest {
 
         Waiting.result(service.set("k", "v"));
         Waiting.result(service.delete("k"));
-        Waiting.until(view, picture -> self(picture).entry("k").isEmpty() && kinds.size() >= 3);
+        Views.until(view, picture -> self(picture).entry("k").isEmpty() && kinds.size() >= 3);
 
         assertThat(kinds).containsExactly(KeyChange.Kind.SET, KeyChange.Kind.DELETED, KeyChange.Kind.EXPIRED);
         assertThat(self(view.current()).lastGcVersion()).isEqualTo(4);
@@ -118,7 +119,7 @@ class GossipVerticleTest {
 
         Waiting.result(neighbourhood.vertx.undeploy(other));
 
-        NodeIdentity left = Waiting.until(view, picture -> isIn(picture, "b", MemberState.LEFT))
+        NodeIdentity left = Views.until(view, picture -> isIn(picture, "b", MemberState.LEFT))
                 .member("b")
                 .orElseThrow()
                 .identity();
@@ -126,7 +127,7 @@ class GossipVerticleTest {
             assertThat(publication.left()).containsExactly(left);
             assertThat(publication.liveNodes()).extracting(NodeIdentity::nodeId).containsExactly("a");
         });
-        Waiting.until(view, picture -> picture.member("b").isEmpty());
+        Views.until(view, picture -> picture.member("b").isEmpty());
         assertThat(heard)
                 .anySatisfy(publication -> assertThat(publication.removed()).containsExactly(left));
     }
@@ -136,10 +137,10 @@ class GossipVerticleTest {
         neighbourhood.deploy(Neighbourhood.hastyOptions("a", 7_001));
         neighbourhood.deploy(Neighbourhood.options("b", 7_002));
         ClusterView view = neighbourhood.view("a");
-        Waiting.until(view, picture -> isLive(picture, "b"));
+        Views.until(view, picture -> isLive(picture, "b"));
         neighbourhood.network.cut(Neighbourhood.address(7_001), Neighbourhood.address(7_002));
-        Waiting.until(view, picture -> isIn(picture, "b", MemberState.DEAD));
-        Waiting.until(view, picture -> picture.member("b").isEmpty());
+        Views.until(view, picture -> isIn(picture, "b", MemberState.DEAD));
+        Views.until(view, picture -> picture.member("b").isEmpty());
     }
 
     @Test
@@ -192,7 +193,7 @@ class GossipVerticleTest {
         Waiting.result(neighbourhood.vertx.undeploy(first));
         neighbourhood.deploy(Neighbourhood.options("anew", 7_003).setAddressPrefix("a"));
 
-        ClusterPicture after = Waiting.until(view, picture -> !picture.self().equals(before));
+        ClusterPicture after = Views.until(view, picture -> !picture.self().equals(before));
         assertThat(after.self().nodeId()).isEqualTo("anew");
     }
 

@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +41,7 @@ class JsonPublicationsTest {
         Waiting.result(neighbourhood.vertx.undeploy(other));
         Waiting.result(neighbourhood.service("a").set("last", ""));
         long last = Waiting.result(neighbourhood.service("a").snapshot()).sequence();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Waiting.SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Waiting.TIMEOUT_SECONDS);
         while (!haveCome(read, last) || !haveCome(records, last)) {
             assertThat(System.nanoTime()).isLessThan(deadline);
             Thread.onSpinWait();
@@ -63,7 +64,7 @@ class JsonPublicationsTest {
         neighbourhood.deploy(Neighbourhood.options("a", 7_001));
         ClusterView view = neighbourhood.view("a");
         Waiting.result(neighbourhood.service("a").set("k", "v"));
-        Waiting.until(view, picture -> picture.members().get(0).value("k").isPresent());
+        Views.until(view, picture -> picture.members().get(0).value("k").isPresent());
         assertThat(heard).isEmpty();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.json.JsonParts;
 import io.gossip.eventbus.service.HeldPictures;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -42,7 +43,7 @@ class JsonRequestsTest {
         neighbourhood.deploy(Neighbourhood.options("b", 7_002));
         ClusterView view = neighbourhood.view("a");
         neighbourhood.acquaint("a", "b");
-        Waiting.until(view, picture -> picture.liveMembers().size() == 2);
+        Views.until(view, picture -> picture.liveMembers().size() == 2);
 
         JsonObject created = new JsonObject().put("version", 503).put("outcome", "created");
         assertThat(ask(action("set").put("key", "x").put("value", "1"))).isEqualTo(created);
@@ -69,7 +70,7 @@ class JsonRequestsTest {
         JsonObject other =
                 JsonParts.identity(view.current().member("b").orElseThrow().identity());
         Waiting.result(neighbourhood.service("b").leave());
-        Waiting.until(view, picture -> picture.liveMembers().size() == 1);
+        Views.until(view, picture -> picture.liveMembers().size() == 1);
         assertThat(ask(action("remove").put("node", other))).isEqualTo(done);
         assertThat(ask(action("leave"))).isEqualTo(done);
     }

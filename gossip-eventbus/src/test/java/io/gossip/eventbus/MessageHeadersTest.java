@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -52,7 +53,7 @@ class MessageHeadersTest {
                     new JsonObject().put("action", "set").put("key", "k").put("value", "" + i);
             Waiting.result(neighbourhood.vertx.eventBus().request("a.service", set));
         }
-        Waiting.until(
+        Views.until(
                 view,
                 picture -> picture.member("a")
                         .orElseThrow()

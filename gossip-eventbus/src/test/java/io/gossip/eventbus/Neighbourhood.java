@@ -2,6 +2,7 @@
 package io.gossip.eventbus;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
 import io.vertx.core.Future;
@@ -73,7 +74,7 @@ final class Neighbourhood implements AutoCloseable {
     /** Waits until each of these sees all of them live: who says goodbye earlier may not be heard. */
     void acquaint(String... names) {
         for (String name : names) {
-            Waiting.until(
+            Views.until(
                     view(name),
                     picture -> Stream.of(names)
                             .allMatch(other -> picture.member(other)

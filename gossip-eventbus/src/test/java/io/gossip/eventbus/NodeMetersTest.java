@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -40,7 +41,7 @@ class NodeMetersTest {
             "gossip.publications",
             "gossip.replies.limited",
             "gossip.send.failures");
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(Waiting.SECONDS);
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(Waiting.TIMEOUT_SECONDS);
 
     private final Neighbourhood neighbourhood = new Neighbourhood();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -85,7 +86,7 @@ class NodeMetersTest {
         foreign.getNode().setClusterId("other");
         neighbourhood.deploy(foreign);
         ClusterView view = neighbourhood.view("a");
-        Waiting.until(
+        Views.until(
                 view,
                 picture -> picture.member("b")
                         .map(member -> member.isLive() && member.entry("theirs").isPresent())

@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

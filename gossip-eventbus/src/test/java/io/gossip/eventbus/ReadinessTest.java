@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.InMemoryNetwork;
 import io.gossip.transport.Transport;
 import io.vertx.core.Future;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadinessTest {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(Waiting.SECONDS);
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(Waiting.TIMEOUT_SECONDS);
 
     private final Neighbourhood neighbourhood = new Neighbourhood();
 

@@ -4,6 +4,7 @@ package io.gossip.eventbus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -94,7 +95,7 @@ class RestartsTest {
 
         private ClusterPicture at(ClusterPicture truth, long seed) {
             At at = at(truth);
-            Waiting.until(view, picture -> at(picture).compareTo(at) >= 0);
+            Views.until(view, picture -> at(picture).compareTo(at) >= 0);
             ClusterPicture then = pictures.get(at);
             if (then == null) {
                 throw new AssertionError("random seed " + seed + ": the view never was at " + at + ", but at "

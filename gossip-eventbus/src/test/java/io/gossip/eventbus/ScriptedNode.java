@@ -4,6 +4,7 @@ package io.gossip.eventbus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.local.LocalMember;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.util.Random;
 
@@ -69,7 +70,7 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     void assertReachesTheTruth(ClusterView view) {
-        ClusterPicture reached = Waiting.until(view, picture -> picture.sequence() == truth.sequence());
+        ClusterPicture reached = Views.until(view, picture -> picture.sequence() == truth.sequence());
         assertThat(Samples.told(reached)).isEqualTo(Samples.told(truth));
     }
 }

@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.HostPort;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;

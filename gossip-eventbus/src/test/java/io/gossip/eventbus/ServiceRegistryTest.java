@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.vertx.core.eventbus.ReplyException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ServiceRegistryTest {
-    private static final Duration LONG = Duration.ofSeconds(Waiting.SECONDS - 1);
+    private static final Duration LONG = Duration.ofSeconds(Waiting.TIMEOUT_SECONDS - 1);
 
     private final Neighbourhood neighbourhood = new Neighbourhood();
 
@@ -47,7 +48,7 @@ class ServiceRegistryTest {
         neighbourhood.acquaint("a", "b");
         Waiting.result(neighbourhood.vertx.undeploy(second));
         ClusterView view = neighbourhood.view("a");
-        Waiting.until(view, picture -> picture.providers("storage").size() == 1);
+        Views.until(view, picture -> picture.providers("storage").size() == 1);
         assertThat(view.current().services().keySet()).containsExactly("api_gateway", "storage");
     }
 
@@ -79,7 +80,7 @@ class ServiceRegistryTest {
         ClusterView view = neighbourhood.view("a");
         assertThat(view.current().owners("storage", "key", 3)).hasSize(3);
         Waiting.result(second.withdraw());
-        Waiting.until(view, picture -> picture.providers("storage").size() == 2);
+        Views.until(view, picture -> picture.providers("storage").size() == 2);
         assertThat(names(view.current().owners("storage", "key", 3))).containsExactlyInAnyOrder("a", "c");
     }
 
@@ -118,7 +119,7 @@ class ServiceRegistryTest {
         Waiting.result(registry.register("billing", 2, null));
         Waiting.result(registry.withdraw());
         ClusterView view = neighbourhood.view("a");
-        Waiting.until(view, picture -> picture.providers("billing").isEmpty());
+        Views.until(view, picture -> picture.providers("billing").isEmpty());
         assertThat(Waiting.failure(registry.register("cook", 0, null)))
                 .isInstanceOfSatisfying(
                         ReplyException.class,
@@ -140,7 +141,7 @@ class ServiceRegistryTest {
                         Map.of("service", "{\"type\":\"cook\",\"sharded\":true,\"shard\":7,\"host\":\"h\"}")));
         neighbourhood.deploy(Neighbourhood.options("c", 7_003).setInitialKeyValues(Map.of("service", "[{\"type\":")));
         ClusterView view = neighbourhood.view("a");
-        Waiting.until(
+        Views.until(
                 view,
                 picture -> picture.providers("cook", 7).size() == 1
                         && picture.member("c")
@@ -157,7 +158,7 @@ class ServiceRegistryTest {
         neighbourhood.deploy(Neighbourhood.options("a", 7_001).setRequiredKeys(List.of("service", "warm")));
         neighbourhood.deploy(offering("b", 7_002, "storage", 0));
         ClusterView view = neighbourhood.view("a");
-        Waiting.until(
+        Views.until(
                 view,
                 picture -> picture.member("b")
                         .filter(member -> member.isLive() && member.service().isPresent())
@@ -167,11 +168,11 @@ class ServiceRegistryTest {
         assertThat(view.current().providers("storage")).isEmpty();
 
         Waiting.result(neighbourhood.service("b").set("warm", ""));
-        Waiting.until(view, picture -> picture.providers("storage").size() == 1);
+        Views.until(view, picture -> picture.providers("storage").size() == 1);
         assertThat(view.current().readyMembers()).hasSize(1);
 
         Waiting.result(neighbourhood.service("b").delete("warm"));
-        Waiting.until(view, picture -> picture.providers("storage").isEmpty());
+        Views.until(view, picture -> picture.providers("storage").isEmpty());
         assertThat(view.current().liveMembers()).hasSize(2);
     }
 

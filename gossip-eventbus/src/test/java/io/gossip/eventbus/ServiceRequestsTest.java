@@ -8,6 +8,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
@@ -251,17 +252,17 @@ class ServiceRequestsTest {
         String other = neighbourhood.deploy(Neighbourhood.options("b", 7_002));
         ClusterView view = neighbourhood.view("a");
         neighbourhood.acquaint("a", "b");
-        Waiting.until(
+        Views.until(
                 view,
                 picture -> picture.member("b").filter(MemberPicture::isLive).isPresent());
         NodeIdentity member = view.current().member("b").orElseThrow().identity();
         assertFails(422, "is live", service.remove(member));
         Waiting.result(neighbourhood.vertx.undeploy(other));
-        Waiting.until(
+        Views.until(
                 view,
                 picture -> picture.member("b").filter(found -> !found.isLive()).isPresent());
         Waiting.result(service.remove(member));
-        Waiting.until(view, picture -> picture.member("b").isEmpty());
+        Views.until(view, picture -> picture.member("b").isEmpty());
     }
 
     @Test
@@ -286,7 +287,7 @@ class ServiceRequestsTest {
         options.getNode().setGeneration(generation);
         deployed = neighbourhood.deploy(options.setInitialKeyValues(Map.of("run", run)));
         NodeIdentity started = new NodeIdentity("b", generation, GossipAddress.parse("127.0.0.1:7002"));
-        Waiting.until(
+        Views.until(
                 neighbourhood.view("a"),
                 picture -> picture.member(started)
                         .filter(MemberPicture::isLive)

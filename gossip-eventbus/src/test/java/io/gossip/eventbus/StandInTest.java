@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.engine.WriteResult;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.json.JsonParts;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
@@ -75,7 +76,7 @@ class StandInTest {
         assertThat(view.current()).isEqualTo(truth);
         publish(Samples.joined(8, Samples.B));
         publish(Samples.keys(9, Samples.B, Samples.set("k", "new", 1)));
-        assertThat(Samples.told(Waiting.until(view, picture -> picture.sequence() == 9)))
+        assertThat(Samples.told(Views.until(view, picture -> picture.sequence() == 9)))
                 .isEqualTo(Samples.told(truth));
     }
 
@@ -84,7 +85,7 @@ class StandInTest {
         ClusterView view = Waiting.result(ClusterView.follow(vertx, "gossip"));
         truth = truth.after(Samples.joined(8, Samples.B));
         publish(Samples.keys(9, Samples.B, Samples.set("k", "new", 1)));
-        assertThat(Samples.told(Waiting.until(view, picture -> picture.sequence() == 9)))
+        assertThat(Samples.told(Views.until(view, picture -> picture.sequence() == 9)))
                 .isEqualTo(Samples.told(truth));
     }
 

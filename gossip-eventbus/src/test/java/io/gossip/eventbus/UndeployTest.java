@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.InMemoryNetwork;
 import io.gossip.transport.Transport;
@@ -51,7 +52,7 @@ class UndeployTest {
             deployments.add(deploy("b", 7_002));
             deployments.add(Waiting.result(vertx.deployVerticle(new Viewer("a"))));
             ClusterView view = Waiting.result(ClusterView.follow(vertx, "b"));
-            Waiting.until(view, picture -> picture.liveMembers().size() == 2);
+            Views.until(view, picture -> picture.liveMembers().size() == 2);
             Future<ClusterPicture> never = view.await(picture -> false, Duration.ofHours(1));
             JsonObject request = new JsonObject().put("action", "snapshot").put("page_bytes", 1_024);
             Waiting.result(vertx.eventBus().request("b.service", request));

@@ -9,6 +9,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -167,9 +168,9 @@ class ViewHandlersTest {
                         picture -> {
                             throw new IllegalStateException("condition");
                         },
-                        Duration.ofSeconds(Waiting.SECONDS))
+                        Duration.ofSeconds(Waiting.TIMEOUT_SECONDS))
                 .onFailure(told::add);
-        view.await(picture -> picture.sequence() == 1, Duration.ofSeconds(Waiting.SECONDS))
+        view.await(picture -> picture.sequence() == 1, Duration.ofSeconds(Waiting.TIMEOUT_SECONDS))
                 .onSuccess(picture -> {
                     throw new IllegalStateException("waiter");
                 });
@@ -178,7 +179,7 @@ class ViewHandlersTest {
 
         List<String> messages = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            messages.add(String.valueOf(thrown.poll(Waiting.SECONDS, TimeUnit.SECONDS)));
+            messages.add(String.valueOf(thrown.poll(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS)));
         }
         assertThat(messages)
                 .containsExactlyInAnyOrder(
@@ -234,7 +235,7 @@ class ViewHandlersTest {
         Waiting.result(deployed);
 
         node.publish(Samples.joined(1, B));
-        assertThat(entered.await(Waiting.SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(entered.await(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         node.publish(Samples.removed(2, B));
         node.publish(Samples.joined(3, B));
         node.assertReachesTheTruth(quick);
@@ -270,7 +271,8 @@ class ViewHandlersTest {
             seen.add(picture.sequence());
             entered.countDown();
             try {
-                assertThat(blocked.await(Waiting.SECONDS, TimeUnit.SECONDS)).isTrue();
+                assertThat(blocked.await(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                        .isTrue();
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }
@@ -287,7 +289,7 @@ class ViewHandlersTest {
         Promise<Thread> waiter = Promise.promise();
         Promise<Thread> expected = Promise.promise();
         view.onKeys("x", event -> handler.complete(Thread.currentThread()));
-        view.await(picture -> picture.sequence() == 1, Duration.ofSeconds(Waiting.SECONDS))
+        view.await(picture -> picture.sequence() == 1, Duration.ofSeconds(Waiting.TIMEOUT_SECONDS))
                 .onSuccess(picture -> waiter.complete(Thread.currentThread()));
         context.runOnContext(nothing -> expected.complete(Thread.currentThread()));
         node.publish(Samples.keys(1, A, Samples.set("x", "1", 1)));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.messaging.connection.Connection;
 import io.gossip.messaging.connection.EventLoop;
 import io.gossip.messaging.frame.Frame;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -3,6 +3,7 @@ package io.gossip.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.outgoing.OutgoingMessage;
 import io.gossip.messaging.outgoing.PendingReplies;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

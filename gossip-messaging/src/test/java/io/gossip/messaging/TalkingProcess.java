@@ -2,6 +2,7 @@
 package io.gossip.messaging;
 
 import io.gossip.eventbus.GossipOptions;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.io.BufferedReader;
 import java.io.File;

@@ -11,6 +11,7 @@ import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.incoming.Receiver;
 import io.gossip.messaging.meter.Count;
 import io.gossip.messaging.meter.Counters;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -8,6 +8,7 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
@@ -48,7 +49,7 @@ final class Members implements AutoCloseable {
     /** Starts a member, for the first time or again at the same port. */
     GossipNode start(GossipNodeOptions options) {
         String name = Objects.requireNonNull(options.getNodeId());
-        GossipNode node = Waiting.get(GossipNode.start(
+        GossipNode node = Waiting.result(GossipNode.start(
                 vertx, options, self -> Map.of(), new UdpTransport(), new FileMemberStore(directory.resolve(name))));
         running.put(name, node);
         addresses.put(name, node.listenAddress().toString());
@@ -60,20 +61,21 @@ final class Members implements AutoCloseable {
     }
 
     void set(String name, String key, String value) {
-        Waiting.get(node(name).withState(state -> state.set(key, value)));
+        Waiting.result(node(name).withState(state -> state.set(key, value)));
     }
 
     void close(String name) {
-        Waiting.get(Objects.requireNonNull(running.remove(name)).close());
+        Waiting.result(Objects.requireNonNull(running.remove(name)).close());
     }
 
     void kill(String name) {
-        Waiting.get(Objects.requireNonNull(running.remove(name)).abort());
+        Waiting.result(Objects.requireNonNull(running.remove(name)).abort());
     }
 
     /** Says goodbye everywhere at once. */
     void closeAll() {
-        Waiting.get(Future.all(running.values().stream().map(GossipNode::close).toList()));
+        Waiting.result(
+                Future.all(running.values().stream().map(GossipNode::close).toList()));
         running.clear();
     }
 
@@ -109,19 +111,19 @@ final class Members implements AutoCloseable {
     }
 
     private static boolean isLive(GossipNode observer, NodeIdentity member) {
-        ClusterSnapshot snapshot = Waiting.get(observer.snapshot());
+        ClusterSnapshot snapshot = Waiting.result(observer.snapshot());
         return snapshot.members().stream()
                 .anyMatch(listed -> listed.identity().equals(member) && listed.state() == MemberState.LIVE);
     }
 
     private static List<NodeIdentity> entries(GossipNode observer) {
-        return Waiting.get(observer.snapshot()).members().stream()
+        return Waiting.result(observer.snapshot()).members().stream()
                 .map(MemberSnapshot::identity)
                 .toList();
     }
 
     private static Optional<String> read(GossipNode observer, NodeIdentity member, String key) {
-        return Waiting.get(observer.withState(state -> state.keys(member, key).stream()
+        return Waiting.result(observer.withState(state -> state.keys(member, key).stream()
                 .filter(entry -> entry.key().equals(key))
                 .map(KeyMutation::value)
                 .findFirst()));
@@ -129,6 +131,6 @@ final class Members implements AutoCloseable {
 
     @Override
     public void close() {
-        Waiting.get(vertx.close());
+        Waiting.result(vertx.close());
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.signature.TrustedSigner;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.seal.IdentityKeyFile;
@@ -91,14 +92,14 @@ class RestartIT {
 
         members.start(signing);
         members.untilAllRead("owner", "colour", Optional.of("green"));
-        Waiting.get(reader.reconfigure(reader.options().setTrustedSigners(List.of(signer + "@another"))));
-        assertThat(Waiting.get(reader.<List<KeyMutation>>withState(
+        Waiting.result(reader.reconfigure(reader.options().setTrustedSigners(List.of(signer + "@another"))));
+        assertThat(Waiting.result(reader.<List<KeyMutation>>withState(
                         state -> state.keys(members.node("owner").self(), ""))))
                 .isEmpty();
         members.close("owner");
 
         GossipNode unsigned = members.start(members.options("owner"));
-        assertThat(Waiting.get(unsigned.<Optional<String>>withState(state -> state.get(form.key()))))
+        assertThat(Waiting.result(unsigned.<Optional<String>>withState(state -> state.get(form.key()))))
                 .isEmpty();
     }
 
@@ -108,7 +109,7 @@ class RestartIT {
         for (String name : FIVE) {
             members.set(name, "owner", name);
             members.set(name, "deleted", "x");
-            Waiting.get(members.node(name).withState(state -> state.delete("deleted")));
+            Waiting.result(members.node(name).withState(state -> state.delete("deleted")));
         }
         for (String name : FIVE) {
             members.close(name);
@@ -139,7 +140,7 @@ class RestartIT {
         for (String name : FIVE) {
             assertThat(members.node(name).self().generation()).isEqualTo(clockAhead + 1);
             members.untilAllRead(name, "owner", Optional.of(name));
-            assertThat(Waiting.get(members.node(name).snapshot()).seedAddresses())
+            assertThat(Waiting.result(members.node(name).snapshot()).seedAddresses())
                     .isEmpty();
         }
         members.untilAtRest();

@@ -4,6 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.context.NodeContext;
 import io.gossip.transport.internal.address.Embedding;
 import io.gossip.transport.internal.address.StartReport;
@@ -53,7 +54,7 @@ class AddressSelectionTest {
 
     @AfterEach
     void close() {
-        Waiting.get(vertx.close());
+        Waiting.result(vertx.close());
     }
 
     @ParameterizedTest
@@ -77,7 +78,7 @@ class AddressSelectionTest {
             unknown:7280                  | me           | 10.1.0.7:7280
             """)
     void choosesItsAddressFromTheSeeds(@Nullable String seeds, @Nullable String clusterHost, String chosen) {
-        GossipNode node = Waiting.get(start(seeded(seeds), new Embedding(true, clusterHost)));
+        GossipNode node = Waiting.result(start(seeded(seeds), new Embedding(true, clusterHost)));
 
         assertThat(node.listenAddress()).hasToString(chosen);
         assertThat(node.self().gossipAddress()).hasToString(chosen);
@@ -98,7 +99,7 @@ class AddressSelectionTest {
             """)
     void aWildcardFindsItsAdvertisedAddress(@Nullable String seeds, @Nullable String clusterHost, String advertised) {
         GossipNode node =
-                Waiting.get(start(seeded(seeds).setListenAddress("0.0.0.0:9"), new Embedding(true, clusterHost)));
+                Waiting.result(start(seeded(seeds).setListenAddress("0.0.0.0:9"), new Embedding(true, clusterHost)));
 
         assertThat(node.listenAddress()).hasToString("0.0.0.0:9");
         assertThat(node.self().gossipAddress()).hasToString(advertised);
@@ -118,7 +119,7 @@ class AddressSelectionTest {
     @Test
     void anUnsetAddressSurvivesJsonAndReconfiguration() {
         GossipNodeOptions options = new GossipNodeOptions(seeded("members:7280").toJson());
-        GossipNode node = Waiting.get(start(options, Embedding.NONE));
+        GossipNode node = Waiting.result(start(options, Embedding.NONE));
 
         assertThat(node.listenAddress()).hasToString("10.1.0.7:7280");
         assertThat(node.preview(seeded("members:7280").setLifeLine(false), Map.of()))
@@ -176,7 +177,7 @@ class AddressSelectionTest {
     @Test
     void clusterManagersWithoutSettingsShareARangeOfPortsThatAreNoSeeds() {
         List<GossipNode> nodes = IntStream.range(0, 10)
-                .mapToObj(i -> Waiting.get(start(seeded(null), MANAGER)))
+                .mapToObj(i -> Waiting.result(start(seeded(null), MANAGER)))
                 .toList();
 
         assertThat(nodes)
@@ -184,13 +185,13 @@ class AddressSelectionTest {
                 .isEqualTo(report(nodes.get(0)).localRange());
         assertThat(nodes.get(9).listenAddress()).hasToString("127.0.0.1:10009");
         assertThat(nodes.get(9).options().hasSeeds()).isFalse();
-        assertThat(Waiting.get(nodes.get(9).snapshot()).seedAddresses()).isEmpty();
+        assertThat(Waiting.result(nodes.get(9).snapshot()).seedAddresses()).isEmpty();
         assertThat(Waiting.failure(start(seeded(null), MANAGER))).isInstanceOf(BindException.class);
     }
 
     @Test
     void withoutLocalDiscoveryThereIsOnlyTheDefaultPort() {
-        GossipNode first = Waiting.get(start(seeded(null).setLocalDiscovery(false), MANAGER));
+        GossipNode first = Waiting.result(start(seeded(null).setLocalDiscovery(false), MANAGER));
 
         assertThat(report(first).localRange()).isEmpty();
         assertThat(Waiting.failure(start(seeded(null).setLocalDiscovery(false), MANAGER)))
@@ -201,14 +202,14 @@ class AddressSelectionTest {
     @ParameterizedTest
     @CsvSource({"127.0.0.1:10000", "10.1.0.7:7280"})
     void aMemberThatIsItsOnlySeedHasNoSeeds(String seed) {
-        assertThat(Waiting.get(start(seeded(seed), MANAGER)).options().hasSeeds())
+        assertThat(Waiting.result(start(seeded(seed), MANAGER)).options().hasSeeds())
                 .isFalse();
     }
 
     @Test
     void aMemberThatMovedToTheNextPortHasTheFirstAsItsSeed() {
-        Waiting.get(start(seeded("127.0.0.1:10000"), MANAGER));
-        GossipNode second = Waiting.get(start(seeded("127.0.0.1:10000"), MANAGER));
+        Waiting.result(start(seeded("127.0.0.1:10000"), MANAGER));
+        GossipNode second = Waiting.result(start(seeded("127.0.0.1:10000"), MANAGER));
 
         assertThat(second.options().hasSeeds()).isTrue();
     }
@@ -216,8 +217,8 @@ class AddressSelectionTest {
     @ParameterizedTest
     @CsvSource({"localhost:7280, 127.0.0.1:10000", "127.0.0.1:7280, 127.0.0.1:10000", "[::1]:7280, [::1]:10000"})
     void clusterManagersWithALoopbackSeedProbeTheRangeThatTheyUse(String seed, String firstAddress) {
-        GossipNode first = Waiting.get(start(seeded(seed), MANAGER));
-        GossipNode second = Waiting.get(start(seeded(seed), MANAGER));
+        GossipNode first = Waiting.result(start(seeded(seed), MANAGER));
+        GossipNode second = Waiting.result(start(seeded(seed), MANAGER));
 
         assertThat(first.listenAddress()).hasToString(firstAddress);
         assertThat(report(first).localRange()).contains(second.listenAddress());
@@ -226,8 +227,8 @@ class AddressSelectionTest {
 
     @Test
     void aClusterManagerOnTheDefaultPortJoinsThroughALoopbackSeed() {
-        GossipNode seed = Waiting.get(start(seeded(null).setListenAddress("127.0.0.1:7280"), MANAGER));
-        GossipNode member = Waiting.get(start(seeded("127.0.0.1:7280"), MANAGER));
+        GossipNode seed = Waiting.result(start(seeded(null).setListenAddress("127.0.0.1:7280"), MANAGER));
+        GossipNode member = Waiting.result(start(seeded("127.0.0.1:7280"), MANAGER));
 
         assertThat(member.listenAddress()).hasToString("127.0.0.1:10000");
         Waiting.until(vertx, () -> seed.liveNodes().map(live -> live.contains(member.self())));
@@ -235,8 +236,8 @@ class AddressSelectionTest {
 
     @Test
     void aRemoteSeedOrTheOptOutDisablesLocalDiscovery() {
-        GossipNode remote = Waiting.get(start(seeded("members:7280"), MANAGER));
-        GossipNode optedOut = Waiting.get(start(seeded("localhost:7280").setLocalDiscovery(false), MANAGER));
+        GossipNode remote = Waiting.result(start(seeded("members:7280"), MANAGER));
+        GossipNode optedOut = Waiting.result(start(seeded("localhost:7280").setLocalDiscovery(false), MANAGER));
 
         assertThat(report(remote).localRange()).isEmpty();
         assertThat(report(optedOut).localRange()).isEmpty();
@@ -266,7 +267,7 @@ class AddressSelectionTest {
         logger.setLevel(Level.WARNING);
         logger.addHandler(recorder);
         try {
-            Waiting.get(start(seeded(seed), MANAGER));
+            Waiting.result(start(seeded(seed), MANAGER));
         } finally {
             logger.removeHandler(recorder);
             logger.setLevel(before);
@@ -279,8 +280,8 @@ class AddressSelectionTest {
 
     @Test
     void choosesItsAddressFromASeedSourceAndJoinsThroughIt() {
-        GossipNode first = Waiting.get(start(seeded(null).setListenAddress("10.1.0.8:7280"), Embedding.NONE));
-        GossipNode second = Waiting.get(
+        GossipNode first = Waiting.result(start(seeded(null).setListenAddress("10.1.0.8:7280"), Embedding.NONE));
+        GossipNode second = Waiting.result(
                 start(seeded(null).setSeedSource(v -> Future.succeededFuture(List.of("members:7280"))), MANAGER));
 
         assertThat(second.listenAddress()).hasToString("10.1.0.7:7280");
@@ -292,7 +293,7 @@ class AddressSelectionTest {
         AtomicReference<SeedSource> source = new AtomicReference<>(v -> {
             throw new IllegalStateException("the registry is down");
         });
-        GossipNode node = Waiting.get(start(
+        GossipNode node = Waiting.result(start(
                 seeded(null)
                         .setSeedRefreshMillis(10)
                         .setSeedSource(v -> Objects.requireNonNull(source.get()).seeds(v)),
@@ -307,7 +308,7 @@ class AddressSelectionTest {
 
     @Test
     void describesItsStartInOneLine() {
-        GossipNode node = Waiting.get(start(seeded("members:7280").setNodeId("a"), MANAGER));
+        GossipNode node = Waiting.result(start(seeded("members:7280").setNodeId("a"), MANAGER));
 
         assertThat(report(node).line("10.1.0.7:7290", 3))
                 .isEqualTo("Member a of cluster 'default-cluster' started: gossip 10.1.0.7:7280/udp (the route to seed"
@@ -327,7 +328,7 @@ class AddressSelectionTest {
     }
 
     private String started(GossipNodeOptions options, Embedding embedding) {
-        GossipNode node = Waiting.get(start(options, embedding));
+        GossipNode node = Waiting.result(start(options, embedding));
         return node.listenAddress() + " " + node.self().gossipAddress();
     }
 

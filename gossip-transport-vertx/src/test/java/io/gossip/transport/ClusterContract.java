@@ -8,6 +8,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +42,8 @@ abstract class ClusterContract {
         GossipNode b = fixture.start("b", a);
         GossipNode c = fixture.start("c", a);
         fixture.untilAllSeeAll(a, b, c);
-        assertThat(Waiting.get(c.liveNodes())).containsExactly(a.self(), b.self(), c.self());
-        assertThat(Waiting.get(c.deadNodes())).isEmpty();
+        assertThat(Waiting.result(c.liveNodes())).containsExactly(a.self(), b.self(), c.self());
+        assertThat(Waiting.result(c.deadNodes())).isEmpty();
         fixture.untilReads(c, b.self(), "name", Optional.of("b"));
     }
 
@@ -50,9 +51,9 @@ abstract class ClusterContract {
     void writesAndDeletionsSpread() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
-        Waiting.get(b.withState(state -> state.set("color", "red")));
+        Waiting.result(b.withState(state -> state.set("color", "red")));
         fixture.untilReads(a, b.self(), "color", Optional.of("red"));
-        Waiting.get(b.withState(state -> state.delete("color")));
+        Waiting.result(b.withState(state -> state.delete("color")));
         fixture.untilReads(a, b.self(), "color", Optional.empty());
     }
 
@@ -62,7 +63,7 @@ abstract class ClusterContract {
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
         List<ClusterEvent> events = NodeFixture.events(a);
-        Waiting.get(b.close());
+        Waiting.result(b.close());
         fixture.untilSees(a, b.self(), MemberState.LEFT);
         assertThat(events).contains(new ClusterEvent.MemberLeft(b.self()));
         assertThat(b.termination().succeeded()).isTrue();
@@ -73,7 +74,7 @@ abstract class ClusterContract {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
-        Waiting.get(b.leave());
+        Waiting.result(b.leave());
         fixture.untilSees(a, b.self(), MemberState.LEFT);
         assertThat(b.termination().isComplete()).isFalse();
     }
@@ -84,7 +85,7 @@ abstract class ClusterContract {
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
         List<ClusterEvent> events = NodeFixture.events(a);
-        Waiting.get(b.abort());
+        Waiting.result(b.abort());
         fixture.untilSees(a, b.self(), MemberState.DEAD);
         assertThat(events)
                 .contains(new ClusterEvent.MemberDead(b.self()))
@@ -101,8 +102,8 @@ abstract class ClusterContract {
         fixture.untilAllSeeAll(a, b);
         Waiting.until(fixture.vertx, () -> Future.succeededFuture(noticed.getCount() == 0));
         Waiting.until(fixture.vertx, () -> stranger.stats().map(stats -> stats.badClusters() > 2));
-        assertThat(Waiting.get(stranger.liveNodes())).containsExactly(stranger.self());
-        assertThat(Waiting.get(a.snapshot()).members()).hasSize(2);
+        assertThat(Waiting.result(stranger.liveNodes())).containsExactly(stranger.self());
+        assertThat(Waiting.result(a.snapshot()).members()).hasSize(2);
     }
 
     @Test
@@ -110,7 +111,7 @@ abstract class ClusterContract {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
-        Waiting.get(b.close());
+        Waiting.result(b.close());
         GossipNode again = fixture.start(
                 fixture.options("b", a).setListenAddress(b.listenAddress().toString()));
         assertThat(again.self().generation()).isGreaterThanOrEqualTo(b.self().generation());
@@ -121,7 +122,7 @@ abstract class ClusterContract {
     void aHandshakeCanBeAskedFor() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b");
-        Waiting.get(b.gossip(a.listenAddress()));
+        Waiting.result(b.gossip(a.listenAddress()));
         fixture.untilAllSeeAll(a, b);
     }
 
@@ -138,7 +139,7 @@ abstract class ClusterContract {
                 writes.add(a.observe(first::add, later::addAll));
             }
         }
-        writes.forEach(Waiting::get);
+        writes.forEach(Waiting::result);
         assertThat(first).hasSize(1);
         List<String> before = first.get(0).members().get(0).node().entries().stream()
                 .map(entry -> entry.key())
@@ -158,15 +159,15 @@ abstract class ClusterContract {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
         List<String> heard = new CopyOnWriteArrayList<>();
-        Subscription subscription = Waiting.get(
+        Subscription subscription = Waiting.result(
                 a.subscribe("x:", (key, value, owner) -> heard.add(owner.nodeId() + " " + key + "=" + value)));
-        Waiting.get(a.withState(state -> state.set("x:1", "mine")));
-        Waiting.get(b.withState(state -> state.set("x:2", "yours")));
-        Waiting.get(b.withState(state -> state.set("y:2", "unheard")));
+        Waiting.result(a.withState(state -> state.set("x:1", "mine")));
+        Waiting.result(b.withState(state -> state.set("x:2", "yours")));
+        Waiting.result(b.withState(state -> state.set("y:2", "unheard")));
         fixture.untilReads(a, b.self(), "y:2", Optional.of("unheard"));
         assertThat(heard).containsExactly("a 1=mine", "b 2=yours");
-        Waiting.get(subscription.cancel());
-        Waiting.get(a.withState(state -> state.set("x:3", "late")));
+        Waiting.result(subscription.cancel());
+        Waiting.result(a.withState(state -> state.set("x:3", "late")));
         assertThat(heard).hasSize(2);
     }
 

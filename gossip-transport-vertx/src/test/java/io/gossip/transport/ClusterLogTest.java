@@ -10,6 +10,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.event.ClusterLog;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -126,8 +127,8 @@ class ClusterLogTest {
             GossipNode a = fixture.start("a");
             GossipNode b = fixture.start("b", a);
             fixture.untilAllSeeAll(a, b);
-            Waiting.get(b.withState(state -> state.set("color", "secret")));
-            Waiting.get(b.close());
+            Waiting.result(b.withState(state -> state.set("color", "secret")));
+            Waiting.result(b.close());
             fixture.untilSees(a, b.self(), MemberState.LEFT);
 
             assertThat(lines)

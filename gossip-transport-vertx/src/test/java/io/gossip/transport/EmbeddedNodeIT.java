@@ -3,6 +3,7 @@ package io.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.security.Security;
 import java.util.concurrent.TimeUnit;
@@ -16,29 +17,29 @@ class EmbeddedNodeIT {
 
     @AfterEach
     void close() {
-        Waiting.get(application.close());
-        Waiting.get(elsewhere.close());
+        Waiting.result(application.close());
+        Waiting.result(elsewhere.close());
     }
 
     @Test
     void keepsTheFirstTimerOfTheApplicationWhenMembersJoinAndLeave() {
         long timer = application.setPeriodic(TimeUnit.HOURS.toMillis(1), id -> {});
         assertThat(timer).as("the id that an unassigned field holds").isZero();
-        GossipNode node = Waiting.get(GossipNode.start(application, options()));
-        GossipNode neighbour = Waiting.get(GossipNode.start(
+        GossipNode node = Waiting.result(GossipNode.start(application, options()));
+        GossipNode neighbour = Waiting.result(GossipNode.start(
                 elsewhere, options().addSeedNode(node.listenAddress().toString())));
         awaitLiveMembers(node, 2);
 
-        Waiting.get(neighbour.close());
+        Waiting.result(neighbour.close());
         awaitLiveMembers(node, 1);
-        Waiting.get(node.close());
+        Waiting.result(node.close());
 
         assertThat(application.cancelTimer(timer)).as("the timer still exists").isTrue();
     }
 
     @Test
     void keepsTheDnsCacheSettingsOfTheJvm() {
-        Waiting.get(GossipNode.start(application, options()));
+        Waiting.result(GossipNode.start(application, options()));
 
         // These are the JDK's defaults. Comparing with earlier values would miss a change by the node of another test.
         assertThat(Security.getProperty("networkaddress.cache.ttl")).isNull();

@@ -2,6 +2,7 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -43,7 +44,7 @@ final class Endpoint {
     }
 
     static Endpoint open(Vertx vertx, Transport transport, GossipAddress address) {
-        return Waiting.get(tryOpen(vertx, transport, address));
+        return Waiting.result(tryOpen(vertx, transport, address));
     }
 
     GossipAddress address() {
@@ -60,7 +61,7 @@ final class Endpoint {
 
     Datagram next() {
         try {
-            Datagram datagram = received.poll(Waiting.BOUND_SECONDS, TimeUnit.SECONDS);
+            Datagram datagram = received.poll(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (datagram == null) {
                 throw new AssertionError("nothing arrived at " + address());
             }

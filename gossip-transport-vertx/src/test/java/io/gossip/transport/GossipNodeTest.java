@@ -8,6 +8,7 @@ import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.TransportHealth.State;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -79,7 +80,7 @@ class GossipNodeTest {
         Transport jammable = (vertx, address) -> jammed.get()
                 ? Future.failedFuture(new BindException("jammed"))
                 : network.transport().open(vertx, address);
-        return Waiting.get(GossipNode.start(fixture.vertx, fixture.options(nodeId), Map.of(), jammable));
+        return Waiting.result(GossipNode.start(fixture.vertx, fixture.options(nodeId), Map.of(), jammable));
     }
 
     @Test
@@ -131,13 +132,13 @@ class GossipNodeTest {
     @Test
     void afterItsEndTheStateCanBeReadButNotWritten() {
         GossipNode node = fixture.start("a");
-        Waiting.get(node.withState(state -> state.set("k", "v")));
-        Waiting.get(node.close());
+        Waiting.result(node.withState(state -> state.set("k", "v")));
+        Waiting.result(node.close());
 
         assertThat(Waiting.failure(node.withState(state -> state.set("k", "late"))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("the node is closed");
-        Optional<String> value = Waiting.get(node.withState(state -> state.get("k")));
+        Optional<String> value = Waiting.result(node.withState(state -> state.get("k")));
         assertThat(value).hasValue("v");
     }
 
@@ -163,7 +164,7 @@ class GossipNodeTest {
     @Test
     void freesTheAddressWhenALaterStepOfTheStartFails() {
         GossipNode first = udp.start("a");
-        Waiting.get(first.close());
+        Waiting.result(first.close());
         GossipNodeOptions options =
                 udp.options("b").setListenAddress(first.listenAddress().toString());
         assertThat(Waiting.failure(
@@ -177,8 +178,9 @@ class GossipNodeTest {
         Map<String, String> keys = new java.util.LinkedHashMap<>();
         keys.put("z", "1");
         keys.put("a", "2");
-        GossipNode node = Waiting.get(GossipNode.start(fixture.vertx, fixture.options("n"), keys, network.transport()));
-        assertThat(Waiting.get(node.withState(state -> state.getVersioned(state.self(), "a")))
+        GossipNode node =
+                Waiting.result(GossipNode.start(fixture.vertx, fixture.options("n"), keys, network.transport()));
+        assertThat(Waiting.result(node.withState(state -> state.getVersioned(state.self(), "a")))
                         .orElseThrow()
                         .version())
                 .isEqualTo(2);
@@ -198,7 +200,7 @@ class GossipNodeTest {
                     })))
                     .toList();
             for (java.util.concurrent.Future<Future<Integer>> call : calls) {
-                Waiting.get(call.get());
+                Waiting.result(call.get());
             }
         } catch (Exception e) {
             throw new AssertionError(e);
@@ -222,7 +224,7 @@ class GossipNodeTest {
                     throw error;
                 })))
                 .isSameAs(error);
-        assertThat(Waiting.get(node.liveNodes())).containsExactly(node.self());
+        assertThat(Waiting.result(node.liveNodes())).containsExactly(node.self());
     }
 
     @Test
@@ -234,11 +236,11 @@ class GossipNodeTest {
         a.liveNodesHandler(nodes -> {
             throw new AssertionError("live nodes handler");
         });
-        Waiting.get(a.subscribe("", (key, value, owner) -> {
+        Waiting.result(a.subscribe("", (key, value, owner) -> {
             throw new AssertionError("key listener");
         }));
         List<ClusterEvent> observed = new CopyOnWriteArrayList<>();
-        Waiting.get(a.observe(first -> {}, observed::addAll));
+        Waiting.result(a.observe(first -> {}, observed::addAll));
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
         assertThat(observed).contains(new ClusterEvent.MemberAlive(b.self()));
@@ -259,7 +261,7 @@ class GossipNodeTest {
         jammed.set(false);
         Waiting.until(fixture.vertx, () -> Future.succeededFuture(a.health().reopens() == 1));
         assertThat(a.health().state()).isEqualTo(State.OPEN);
-        Waiting.get(a.withState(state -> state.set("after", "repair")));
+        Waiting.result(a.withState(state -> state.set("after", "repair")));
         fixture.untilReads(b, a.self(), "after", Optional.of("repair"));
         assertThat(a.termination().isComplete()).isFalse();
     }
@@ -271,11 +273,11 @@ class GossipNodeTest {
         Transport killable =
                 (vertx, address) -> udpTransport.open(vertx, address).onSuccess(opened::add);
         GossipNode b = udp.start("b");
-        GossipNode a = Waiting.get(GossipNode.start(udp.vertx, udp.options("a", b), Map.of(), killable));
+        GossipNode a = Waiting.result(GossipNode.start(udp.vertx, udp.options("a", b), Map.of(), killable));
         udp.untilAllSeeAll(a, b);
         ((UdpSocket) opened.get(0)).breakChannel();
         Waiting.until(udp.vertx, () -> Future.succeededFuture(a.health().reopens() == 1));
-        Waiting.get(a.withState(state -> state.set("after", "repair")));
+        Waiting.result(a.withState(state -> state.set("after", "repair")));
         udp.untilReads(b, a.self(), "after", Optional.of("repair"));
         assertThat(opened).hasSize(2);
     }
@@ -291,7 +293,7 @@ class GossipNodeTest {
                         },
                         later::addAll)))
                 .isSameAs(thrown);
-        Waiting.get(node.withState(state -> state.set("k", "v")));
+        Waiting.result(node.withState(state -> state.set("k", "v")));
         assertThat(later).isEmpty();
     }
 
@@ -299,11 +301,11 @@ class GossipNodeTest {
     void observersHearNothingAfterTheyCancelled() {
         GossipNode node = fixture.start("n");
         List<ClusterEvent> later = new CopyOnWriteArrayList<>();
-        Subscription subscription = Waiting.get(node.observe(snapshot -> {}, later::addAll));
-        Waiting.get(node.withState(state -> state.set("k", "1")));
-        Waiting.get(subscription.cancel());
-        Waiting.get(subscription.cancel());
-        Waiting.get(node.withState(state -> state.set("k", "2")));
+        Subscription subscription = Waiting.result(node.observe(snapshot -> {}, later::addAll));
+        Waiting.result(node.withState(state -> state.set("k", "1")));
+        Waiting.result(subscription.cancel());
+        Waiting.result(subscription.cancel());
+        Waiting.result(node.withState(state -> state.set("k", "2")));
         assertThat(later).hasSize(1);
     }
 
@@ -329,14 +331,15 @@ class GossipNodeTest {
                 fixture.options("b").setSeedNodes(List.of(a.listenAddress().toString())));
         Waiting.until(fixture.vertx, () -> a.liveNodes().map(live -> live.size() == 2));
 
-        long version = Waiting.get(a.withState(access -> access.set("k", "v"))).version();
-        assertThat(Waiting.get(a.awaitKnown(version, Set.of(), Duration.ofMinutes(10))))
+        long version =
+                Waiting.result(a.withState(access -> access.set("k", "v"))).version();
+        assertThat(Waiting.result(a.awaitKnown(version, Set.of(), Duration.ofMinutes(10))))
                 .isEmpty();
-        assertThat(Waiting.get(b.snapshot()).members())
+        assertThat(Waiting.result(b.snapshot()).members())
                 .anyMatch(member -> member.node().identity().equals(a.self())
                         && member.node().maxVersion() == version);
 
-        Waiting.get(a.close());
+        Waiting.result(a.close());
         assertThat(Waiting.failure(a.awaitKnown(version, Set.of(), Duration.ofMinutes(10))))
                 .isInstanceOf(IllegalStateException.class);
     }
@@ -352,10 +355,10 @@ class GossipNodeTest {
                 fixture.vertx,
                 () -> Future.succeededFuture(a.health().lastError().orElse("").contains("in use")));
         assertThat(a.health().state()).isEqualTo(State.REOPENING);
-        Waiting.get(squatter.close());
+        Waiting.result(squatter.close());
         Waiting.until(fixture.vertx, () -> Future.succeededFuture(a.health().reopens() == 1));
         network.breakSocket(a.listenAddress(), new IOException("again"));
-        Waiting.get(a.close());
+        Waiting.result(a.close());
         assertThat(a.health().state()).isEqualTo(State.CLOSED);
     }
 
@@ -380,16 +383,16 @@ class GossipNodeTest {
         fixture.untilAllSeeAll(a, b);
         Future<Void> first = a.close();
         Future<Void> second = a.close();
-        Waiting.get(first);
-        Waiting.get(second);
-        Waiting.get(a.abort());
-        Waiting.get(a.termination());
+        Waiting.result(first);
+        Waiting.result(second);
+        Waiting.result(a.abort());
+        Waiting.result(a.termination());
         assertThat(a.health().state()).isEqualTo(State.CLOSED);
         assertThat(Waiting.failure(a.gossip(b.listenAddress()))).hasMessage("the node is closed");
         assertThat(Waiting.failure(a.leave())).hasMessage("the node is closed");
-        long rounds = Waiting.get(a.stats()).rounds();
+        long rounds = Waiting.result(a.stats()).rounds();
         fixture.untilSees(b, a.self(), MemberState.LEFT);
-        assertThat(Waiting.get(a.stats()).rounds()).isEqualTo(rounds);
+        assertThat(Waiting.result(a.stats()).rounds()).isEqualTo(rounds);
     }
 
     @Test
@@ -399,7 +402,7 @@ class GossipNodeTest {
         fixture.untilAllSeeAll(a, b);
         network.cut(a.listenAddress(), b.listenAddress());
         long start = System.nanoTime();
-        Waiting.get(b.close());
+        Waiting.result(b.close());
         assertThat(System.nanoTime() - start).isGreaterThan(1_900_000_000L);
     }
 
@@ -411,8 +414,8 @@ class GossipNodeTest {
         udp.untilAllSeeAll(a, b);
         leaving.close();
         udp.untilSees(a, b.self(), MemberState.LEFT);
-        Waiting.get(b.termination());
-        Waiting.get(b.close());
+        Waiting.result(b.termination());
+        Waiting.result(b.close());
         assertThat(Waiting.failure(b.liveNodes())).hasMessage("Vert.x is closed");
     }
 
@@ -431,7 +434,7 @@ class GossipNodeTest {
         NodeFixture leaving = new NodeFixture(new UdpTransport(), LOOPBACK);
         GossipNodeOptions options = leaving.options("b", a);
         List<GossipNode> started = new CopyOnWriteArrayList<>();
-        String deployment = Waiting.get(leaving.vertx.deployVerticle(new VerticleBase() {
+        String deployment = Waiting.result(leaving.vertx.deployVerticle(new VerticleBase() {
             @Override
             public Future<?> start() {
                 return GossipNode.start(vertx, options, Map.of(), new UdpTransport())
@@ -443,7 +446,7 @@ class GossipNodeTest {
         if (closeAll) {
             leaving.close();
         } else {
-            Waiting.get(leaving.vertx.undeploy(deployment));
+            Waiting.result(leaving.vertx.undeploy(deployment));
         }
         assertThat(b.termination().isComplete()).isTrue();
         udp.untilSees(a, b.self(), MemberState.LEFT);
@@ -453,7 +456,7 @@ class GossipNodeTest {
     @Test
     void refusesToStartUnderAClosedVertx() {
         Vertx closed = Vertx.vertx();
-        Waiting.get(closed.close());
+        Waiting.result(closed.close());
         assertThat(Waiting.failure(GossipNode.start(closed, fixture.options("n"), Map.of(), network.transport())))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("closed");
@@ -469,7 +472,7 @@ class GossipNodeTest {
         while (refused(a) < 50) {
             byte[] noise = new byte[random.nextInt(1, 2_000)];
             random.nextBytes(noise);
-            Waiting.get(noisy.send(noise, a.listenAddress()));
+            Waiting.result(noisy.send(noise, a.listenAddress()));
         }
         GossipNode b = udp.start("b", a);
         udp.untilAllSeeAll(a, b);
@@ -477,7 +480,7 @@ class GossipNodeTest {
     }
 
     private static long refused(GossipNode node) {
-        return Waiting.get(node.stats()).refused().values().stream()
+        return Waiting.result(node.stats()).refused().values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }
@@ -488,7 +491,7 @@ class GossipNodeTest {
         GossipNode b = udp.start(udp.options("b")
                 .setSeedNodes(List.of("localhost:" + a.listenAddress().port())));
         udp.untilAllSeeAll(a, b);
-        assertThat(Waiting.get(b.snapshot()).seedAddresses()).contains(a.listenAddress());
+        assertThat(Waiting.result(b.snapshot()).seedAddresses()).contains(a.listenAddress());
     }
 
     @Test

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import io.gossip.transport.store.MemberStore;
@@ -49,7 +50,7 @@ final class HeldStore implements MemberStore {
 
     private static void pass(Semaphore gate) throws IOException {
         try {
-            if (!gate.tryAcquire(2L * Waiting.BOUND_SECONDS, TimeUnit.SECONDS)) {
+            if (!gate.tryAcquire(2L * Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new IOException("held for too long");
             }
             gate.release();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class InMemoryNetworkTest {
 
     @AfterEach
     void close() {
-        Waiting.get(vertx.close());
+        Waiting.result(vertx.close());
     }
 
     @Test
@@ -135,13 +136,13 @@ class InMemoryNetworkTest {
 
     private static void send(Endpoint from, Endpoint to, int datagrams) {
         for (int i = 0; i < datagrams; i++) {
-            Waiting.get(from.send(new byte[] {(byte) (i >>> 8), (byte) i}, to.address()));
+            Waiting.result(from.send(new byte[] {(byte) (i >>> 8), (byte) i}, to.address()));
         }
     }
 
     /** A last datagram, behind all that were sent before it. */
     private int stopper() {
-        Waiting.get(one.send(new byte[] {-1, -1}, other.address()));
+        Waiting.result(one.send(new byte[] {-1, -1}, other.address()));
         return 0xffff;
     }
 

@@ -7,6 +7,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.testkit.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -38,9 +39,9 @@ class LifeLineIT {
                     assertThat(successor.address).isEqualTo(killed.address);
                     untilAllSee(nodes, observers, "successor");
                     for (GossipNode observer : observers) {
-                        assertThat(NodeFixture.state(Waiting.get(observer.snapshot()), dead))
+                        assertThat(NodeFixture.state(Waiting.result(observer.snapshot()), dead))
                                 .contains(MemberState.DEAD);
-                        assertThat(NodeFixture.state(Waiting.get(observer.snapshot()), still))
+                        assertThat(NodeFixture.state(Waiting.result(observer.snapshot()), still))
                                 .contains(MemberState.LIVE);
                     }
                 }
@@ -78,7 +79,7 @@ class LifeLineIT {
                             .flatMap(member -> member.node().entries().stream())
                             .anyMatch(entry -> entry.key().equals(ReservedKeys.LIFE_LINE)));
         }
-        return Waiting.get(observers[0].liveNodes()).stream()
+        return Waiting.result(observers[0].liveNodes()).stream()
                 .filter(member -> member.nodeId().equals(nodeId))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(nodeId + " is not live at " + Arrays.toString(observers)));

@@ -3,6 +3,7 @@ package io.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.net.URL;
@@ -49,7 +50,7 @@ class MissingZstdTest {
                 return Waiting.failure(
                         GossipNode.start(vertx, new GossipNodeOptions().setListenAddress("127.0.0.1:0")));
             } finally {
-                Waiting.get(vertx.close());
+                Waiting.result(vertx.close());
             }
         }
     }

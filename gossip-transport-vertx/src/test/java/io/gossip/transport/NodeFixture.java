@@ -8,6 +8,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.VersionedValue;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -51,7 +52,7 @@ final class NodeFixture implements AutoCloseable {
     }
 
     GossipNode start(GossipNodeOptions options) {
-        return Waiting.get(tryStart(options));
+        return Waiting.result(tryStart(options));
     }
 
     Future<GossipNode> tryStart(GossipNodeOptions options) {
@@ -99,6 +100,6 @@ final class NodeFixture implements AutoCloseable {
 
     @Override
     public void close() {
-        Waiting.get(vertx.close());
+        Waiting.result(vertx.close());
     }
 }

@@ -4,6 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.context.NodeContext;
 import io.gossip.transport.internal.address.Embedding;
 import io.gossip.transport.memory.StoreWriter;
@@ -39,7 +40,7 @@ class NodeStartTest {
         GossipNodeOptions options =
                 fixture.options("a").setAdvertiseAddress("late:0").addSeedNode("twofold:7");
 
-        GossipNode node = Waiting.get(start(options, registersLate));
+        GossipNode node = Waiting.result(start(options, registersLate));
 
         assertThat(node.self().gossipAddress()).isEqualTo(node.listenAddress());
         Waiting.until(

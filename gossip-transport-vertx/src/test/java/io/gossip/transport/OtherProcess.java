@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -55,7 +56,7 @@ final class OtherProcess implements AutoCloseable {
                 .setListenAddress(args[1])
                 .setSeedNodes(List.of(args[2]))
                 .setSecretFile(args[3].isEmpty() ? null : args[3]);
-        GossipNode node = Waiting.get(GossipNode.start(Vertx.vertx(), options));
+        GossipNode node = Waiting.result(GossipNode.start(Vertx.vertx(), options));
         System.out.println(node.listenAddress());
     }
 
@@ -76,7 +77,7 @@ final class OtherProcess implements AutoCloseable {
     void kill() {
         process.destroyForcibly();
         try {
-            if (!process.waitFor(Waiting.BOUND_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError("still running: " + process);
             }
         } catch (InterruptedException e) {

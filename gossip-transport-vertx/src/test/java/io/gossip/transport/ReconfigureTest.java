@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -70,12 +71,12 @@ class ReconfigureTest {
             Object value = new GossipNodeOptions(new JsonObject(LIVE)).toJson().getValue(name);
             GossipNodeOptions wanted =
                     new GossipNodeOptions(node.options().toJson().put(name, value));
-            Reconfiguration outcome = Waiting.get(node.reconfigure(wanted));
+            Reconfiguration outcome = Waiting.result(node.reconfigure(wanted));
             assertThat(outcome).as(name).isEqualTo(new Reconfiguration(List.of(name), List.of()));
             assertThat(node.options().toJson().getValue(name)).as(name).isEqualTo(value);
-            assertThat(Waiting.get(node.reconfigure(wanted))).as(name).isEqualTo(Reconfiguration.NOTHING);
+            assertThat(Waiting.result(node.reconfigure(wanted))).as(name).isEqualTo(Reconfiguration.NOTHING);
         }
-        assertThat(Waiting.get(node.liveNodes())).containsExactly(node.self());
+        assertThat(Waiting.result(node.liveNodes())).containsExactly(node.self());
     }
 
     @Test
@@ -85,7 +86,7 @@ class ReconfigureTest {
         for (String name : new JsonObject(FOR_LIFE).fieldNames()) {
             Object value = new JsonObject(FOR_LIFE).getValue(name);
             GossipNodeOptions wanted = new GossipNodeOptions(before.copy().put(name, value));
-            Reconfiguration outcome = Waiting.get(node.reconfigure(wanted));
+            Reconfiguration outcome = Waiting.result(node.reconfigure(wanted));
             assertThat(outcome).as(name).isEqualTo(new Reconfiguration(List.of(), List.of(name)));
         }
         assertThat(node.options().toJson()).isEqualTo(before);
@@ -108,17 +109,17 @@ class ReconfigureTest {
     @Test
     void plainDatagramsStayAsTheyAreUntilTheRestartThatBeginsOrEndsToSeal() throws IOException {
         GossipNode sealed = startSealed();
-        Waiting.get(sealed.reconfigure(sealed.options().setPlain(PlainDatagrams.SEND)));
+        Waiting.result(sealed.reconfigure(sealed.options().setPlain(PlainDatagrams.SEND)));
         GossipNode open = fixture.start("open");
 
         Reconfiguration restart = new Reconfiguration(List.of(), List.of("secretFile", "plain"));
         GossipNodeOptions without = sealed.options().setSecretFile(null).setPlain(null);
-        assertThat(Waiting.get(sealed.reconfigure(without))).isEqualTo(restart);
+        assertThat(Waiting.result(sealed.reconfigure(without))).isEqualTo(restart);
         assertThat(sealed.options().getPlain()).isEqualTo(PlainDatagrams.SEND);
 
         GossipNodeOptions with = open.options().setSecretFile("secrets").setPlain(PlainDatagrams.SEND);
-        assertThat(Waiting.get(open.reconfigure(with))).isEqualTo(restart);
-        assertThat(Waiting.get(open.reconfigure(open.options()))).isEqualTo(Reconfiguration.NOTHING);
+        assertThat(Waiting.result(open.reconfigure(with))).isEqualTo(restart);
+        assertThat(Waiting.result(open.reconfigure(open.options()))).isEqualTo(Reconfiguration.NOTHING);
     }
 
     @Test
@@ -134,14 +135,14 @@ class ReconfigureTest {
     void aNodeIdOrGenerationLeftOpenIsTheOneInUse() {
         GossipNode node = fixture.start("n");
         GossipNodeOptions wanted = node.options().setNodeId(null).setGeneration(null);
-        assertThat(Waiting.get(node.reconfigure(wanted))).isEqualTo(Reconfiguration.NOTHING);
+        assertThat(Waiting.result(node.reconfigure(wanted))).isEqualTo(Reconfiguration.NOTHING);
         assertThat(node.options().getNodeId()).isEqualTo("n");
     }
 
     @Test
     void limitsThatAreNoLongerSetFollowTheHeapAgain() {
         GossipNode node = fixture.start(fixture.options("n").setMaxStateBytes(2_000_000L));
-        assertThat(Waiting.get(node.reconfigure(node.options().setMaxStateBytes(null)))
+        assertThat(Waiting.result(node.reconfigure(node.options().setMaxStateBytes(null)))
                         .applied())
                 .containsExactly("maxStateBytes");
         assertThat(node.options().getMaxStateBytes()).isNull();
@@ -160,7 +161,7 @@ class ReconfigureTest {
     @Test
     void aClosedNodeIsNotReconfigured() {
         GossipNode node = fixture.start("n");
-        Waiting.get(node.close());
+        Waiting.result(node.close());
         assertThat(Waiting.failure(node.reconfigure(node.options().setFanout(9))))
                 .isInstanceOf(IllegalStateException.class);
     }
@@ -169,11 +170,11 @@ class ReconfigureTest {
     void newSeedNodesAreGossipedWithAtOnce() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b");
-        Waiting.get(b.reconfigure(b.options().addSeedNode(a.listenAddress().toString())));
+        Waiting.result(b.reconfigure(b.options().addSeedNode(a.listenAddress().toString())));
         fixture.untilAllSeeAll(a, b);
-        assertThat(Waiting.get(b.snapshot()).seedAddresses()).containsExactly(a.listenAddress());
-        Waiting.get(b.reconfigure(b.options().setSeedNodes(List.of())));
-        assertThat(Waiting.get(b.snapshot()).seedAddresses()).isEmpty();
+        assertThat(Waiting.result(b.snapshot()).seedAddresses()).containsExactly(a.listenAddress());
+        Waiting.result(b.reconfigure(b.options().setSeedNodes(List.of())));
+        assertThat(Waiting.result(b.snapshot()).seedAddresses()).isEmpty();
         fixture.untilSees(b, a.self(), MemberState.LIVE);
     }
 
@@ -182,8 +183,8 @@ class ReconfigureTest {
     void roundsGoOnAtTheNewInterval(long before, long after) {
         GossipNode node = fixture.start(fixture.options("n").setGossipIntervalMillis(before));
         Waiting.until(fixture.vertx, () -> node.stats().map(stats -> stats.rounds() >= 1));
-        Waiting.get(node.reconfigure(node.options().setGossipIntervalMillis(after)));
-        long rounds = Waiting.get(node.stats()).rounds();
+        Waiting.result(node.reconfigure(node.options().setGossipIntervalMillis(after)));
+        long rounds = Waiting.result(node.stats()).rounds();
         Waiting.until(fixture.vertx, () -> node.stats().map(stats -> stats.rounds() >= rounds + 5));
     }
 

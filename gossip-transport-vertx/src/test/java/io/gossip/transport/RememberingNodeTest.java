@@ -8,6 +8,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.WriteResult;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.context.NodeContext;
 import io.gossip.transport.internal.address.Embedding;
 import io.gossip.transport.memory.StoreWriter;
@@ -51,7 +52,7 @@ class RememberingNodeTest {
         await(first.withState(state -> state.set("deleted", "x")));
         await(first.withState(state -> state.delete("deleted")));
         await(first.withState(state -> state.setWithTtl("passing", "t")));
-        Waiting.get(first.close());
+        Waiting.result(first.close());
 
         GossipNode second = start(NOW.minusSeconds(86_400), Map.of("configured", "1"));
 
@@ -59,7 +60,7 @@ class RememberingNodeTest {
         assertThat(second.self().generation())
                 .isEqualTo(first.self().generation() + 1)
                 .isEqualTo(NOW.toEpochMilli() + 1);
-        List<KeyMutation> keys = Waiting.get(second.withState(state -> state.keys(second.self(), "")));
+        List<KeyMutation> keys = Waiting.result(second.withState(state -> state.keys(second.self(), "")));
         assertThat(keys)
                 .filteredOn(entry -> !ReservedKeys.isReserved(entry.key()))
                 .extracting(entry -> entry.key() + "=" + entry.value() + " " + entry.status())
@@ -81,22 +82,22 @@ class RememberingNodeTest {
         GossipNode node = start(NOW, Map.of());
         store.hold();
         Future<WriteResult> first = node.withState(state -> state.set("first", "1"));
-        Optional<String> read = Waiting.get(node.withState(state -> state.get("first")));
+        Optional<String> read = Waiting.result(node.withState(state -> state.get("first")));
         assertThat(read).as("a read does not wait").contains("1");
         int before = store.appends;
         List<Future<WriteResult>> others = IntStream.range(0, 100)
                 .mapToObj(i -> node.withState(state -> state.set("k" + i, "v")))
                 .toList();
         Future<WriteResult> again = node.withState(state -> state.set("first", "1"));
-        Waiting.get(node.withState(ClusterAccess::stats));
+        Waiting.result(node.withState(ClusterAccess::stats));
         assertThat(first.isComplete() || again.isComplete()).isFalse();
         assertThat(others).noneMatch(Future::isComplete);
 
         store.letGo();
-        others.forEach(Waiting::get);
+        others.forEach(Waiting::result);
 
         assertThat(first.isComplete()).isTrue();
-        assertThat(Waiting.get(again).outcome()).isEqualTo(WriteResult.Outcome.UNCHANGED);
+        assertThat(Waiting.result(again).outcome()).isEqualTo(WriteResult.Outcome.UNCHANGED);
         assertThat(store.memory().keys()).hasSize(101);
         assertThat(store.appends - before).isLessThanOrEqualTo(4);
     }
@@ -129,19 +130,19 @@ class RememberingNodeTest {
     void findsAMemberOfItsFormerRunWithoutASeedNode() {
         GossipNode other = fixture.start("other");
         GossipNode first =
-                Waiting.get(start(options().addSeedNode(other.listenAddress().toString()), NOW, Map.of()));
+                Waiting.result(start(options().addSeedNode(other.listenAddress().toString()), NOW, Map.of()));
         fixture.untilAllSeeAll(first, other);
-        Waiting.get(first.abort());
+        Waiting.result(first.abort());
 
         GossipNode second = start(NOW, Map.of());
 
         fixture.untilAllSeeAll(second, other);
-        assertThat(Waiting.get(second.snapshot()).seedAddresses()).isEmpty();
+        assertThat(Waiting.result(second.snapshot()).seedAddresses()).isEmpty();
     }
 
     @Test
     void refusesAStoreOfAnotherNodeAndAUsedGeneration() {
-        Waiting.get(start(NOW, Map.of()).close());
+        Waiting.result(start(NOW, Map.of()).close());
 
         assertThat(Waiting.failure(start(options().setNodeId("someone"), NOW, Map.of())))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -156,8 +157,8 @@ class RememberingNodeTest {
 
     @Test
     void refusesToStartWhenNoGreaterGenerationIsLeft() {
-        Waiting.get(
-                Waiting.get(start(options().setGeneration(-1L), NOW, Map.of())).close());
+        Waiting.result(Waiting.result(start(options().setGeneration(-1L), NOW, Map.of()))
+                .close());
 
         assertThat(Waiting.failure(start(options(), NOW, Map.of())))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -182,7 +183,7 @@ class RememberingNodeTest {
 
         await(first.withState(state -> state.set("k", "v")));
         assertThat(store.isOpen()).isTrue();
-        Waiting.get(first.close());
+        Waiting.result(first.close());
         assertThat(store.isOpen()).isFalse();
         assertThat(first.storeHealth().state()).isEqualTo(StoreHealth.State.CLOSED);
     }
@@ -194,24 +195,24 @@ class RememberingNodeTest {
             String key = "k" + i;
             await(first.withState(state -> state.set(key, "x".repeat(30_000))));
         }
-        Waiting.get(first.close());
+        Waiting.result(first.close());
 
-        GossipNode second = Waiting.get(start(options().setMaxStateBytes(1L << 20), NOW, Map.of()));
+        GossipNode second = Waiting.result(start(options().setMaxStateBytes(1L << 20), NOW, Map.of()));
 
-        List<KeyMutation> keys = Waiting.get(second.withState(state -> state.keys(second.self(), "k")));
+        List<KeyMutation> keys = Waiting.result(second.withState(state -> state.keys(second.self(), "k")));
         assertThat(keys.size()).isEqualTo(40);
     }
 
     @Test
     void doesNotRestoreAZoneThatIsNoLongerSet() {
-        GossipNode first = Waiting.get(start(options().setZone("rack-1"), NOW, Map.of()));
-        assertThat(Waiting.get(first.snapshot()).members().get(0).zone()).contains("rack-1");
+        GossipNode first = Waiting.result(start(options().setZone("rack-1"), NOW, Map.of()));
+        assertThat(Waiting.result(first.snapshot()).members().get(0).zone()).contains("rack-1");
         await(first.withState(state -> state.set("kept", "x")));
-        Waiting.get(first.close());
+        Waiting.result(first.close());
 
         GossipNode second = start(NOW, Map.of());
 
-        List<KeyMutation> keys = Waiting.get(second.withState(state -> state.keys(second.self(), "")));
+        List<KeyMutation> keys = Waiting.result(second.withState(state -> state.keys(second.self(), "")));
         assertThat(keys).extracting(KeyMutation::key).contains("kept").doesNotContain(ReservedKeys.ZONE);
     }
 
@@ -220,11 +221,11 @@ class RememberingNodeTest {
         GossipNode first = start(NOW, Map.of());
         await(first.withState(state -> state.set("large", "x".repeat(100))));
         await(first.withState(state -> state.set("small", "x")));
-        Waiting.get(first.close());
+        Waiting.result(first.close());
 
-        GossipNode second = Waiting.get(start(options().setMaxEntryBytes(50), NOW, Map.of()));
+        GossipNode second = Waiting.result(start(options().setMaxEntryBytes(50), NOW, Map.of()));
 
-        List<KeyMutation> keys = Waiting.get(second.withState(state -> state.keys(second.self(), "")));
+        List<KeyMutation> keys = Waiting.result(second.withState(state -> state.keys(second.self(), "")));
         assertThat(keys).extracting(KeyMutation::key).containsExactly(ReservedKeys.CAN, ReservedKeys.PROTOCOL, "small");
     }
 
@@ -242,11 +243,11 @@ class RememberingNodeTest {
         await(first.configure(Map.of("k", changed), state -> state.set("k", changed)));
         assertThat(store.memory().configured()).isEqualTo(Map.of("k", changed, "other", "o"));
         await(first.withState(state -> state.set("k", written)));
-        Waiting.get(first.close());
+        Waiting.result(first.close());
 
         GossipNode second = start(NOW.plusSeconds(1), Map.of("k", atRestart, "other", "o"));
 
-        Optional<String> value = Waiting.get(second.withState(state -> state.get("k")));
+        Optional<String> value = Waiting.result(second.withState(state -> state.get("k")));
         assertThat(value).contains(expected);
     }
 
@@ -307,7 +308,7 @@ class RememberingNodeTest {
             String key = "k" + i;
             node.withState(state -> state.set(key, "v"));
             node.withState(state -> state.delete(key));
-            Waiting.get(node.withState(ClusterAccess::stats));
+            Waiting.result(node.withState(ClusterAccess::stats));
         }
         assertThat(Waiting.failure(node.withState(state -> state.delete("deleted later"))))
                 .isInstanceOf(NotStoredException.class);
@@ -330,7 +331,7 @@ class RememberingNodeTest {
     }
 
     private GossipNode start(Instant now, Map<String, String> configured) {
-        return Waiting.get(start(options(), now, configured));
+        return Waiting.result(start(options(), now, configured));
     }
 
     private Future<GossipNode> start(GossipNodeOptions options, Instant now, Map<String, String> configured) {
@@ -354,6 +355,6 @@ class RememberingNodeTest {
     }
 
     private static void await(Future<WriteResult> write) {
-        Waiting.get(write);
+        Waiting.result(write);
     }
 }

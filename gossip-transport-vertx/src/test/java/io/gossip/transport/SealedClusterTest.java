@@ -8,6 +8,7 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.seal.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ class SealedClusterTest {
     void whoListensSeesNoName() {
         GossipNode one = fixture.start(sealed("member-one", OLD));
         GossipNode two = fixture.start(sealed("member-two", OLD, one));
-        Waiting.get(one.withState(access -> access.set("the-color", "blue-as-the-sky")));
+        Waiting.result(one.withState(access -> access.set("the-color", "blue-as-the-sky")));
         fixture.untilReads(two, one.self(), "the-color", Optional.of("blue-as-the-sky"));
         fixture.untilAllSeeAll(one, two);
 
@@ -82,7 +83,7 @@ class SealedClusterTest {
         fixture.untilAllSeeAll(one, two);
         List<Listener.Sent> recorded = listener.recorded();
         // The same address again: what was recorded is for its former run.
-        Waiting.get(two.abort());
+        Waiting.result(two.abort());
         GossipNode again = fixture.start(
                 sealed("two", OLD, one).setListenAddress(two.listenAddress().toString()));
         fixture.untilAllSeeAll(one, again);
@@ -91,7 +92,7 @@ class SealedClusterTest {
         GossipNode elsewhere =
                 fixture.start(sealed("elsewhere", OLD, one, again).setClusterId("another"));
         Endpoint stranger = Endpoint.open(fixture.vertx, listener, GossipAddress.parse("10.9.0.9:0"));
-        Waiting.get(again.withState(access -> access.set("now", "all is said")));
+        Waiting.result(again.withState(access -> access.set("now", "all is said")));
         fixture.untilReads(one, again.self(), "now", Optional.of("all is said"));
         Map<NodeIdentity, Long> before = versions(one);
 
@@ -103,14 +104,14 @@ class SealedClusterTest {
                 case 1 -> datagram[random.nextInt(datagram.length)] ^= (byte) (1 << random.nextInt(8));
                 default -> {} // as it was
             }
-            Waiting.get(stranger.send(datagram, (random.nextBoolean() ? one : again).listenAddress()));
+            Waiting.result(stranger.send(datagram, (random.nextBoolean() ? one : again).listenAddress()));
         }
         Waiting.until(fixture.vertx, () -> plain.stats().map(stats -> stats.rounds() > 20));
         Waiting.until(fixture.vertx, () -> former.stats().map(stats -> stats.rounds() > 20));
         Waiting.until(fixture.vertx, () -> elsewhere.stats().map(stats -> stats.rounds() > 20));
 
         assertThat(versions(one)).isEqualTo(before);
-        Waiting.get(one.withState(access -> access.set("still", "here")));
+        Waiting.result(one.withState(access -> access.set("still", "here")));
         fixture.untilReads(again, one.self(), "still", Optional.of("here"));
         assertThat(versions(one).keySet()).containsExactlyInAnyOrder(one.self(), two.self(), again.self());
         // A member does not list a replaced run of which it has only heard the name.
@@ -128,7 +129,7 @@ class SealedClusterTest {
     }
 
     private static Map<NodeIdentity, Long> versions(GossipNode node) {
-        return Waiting.get(node.snapshot()).members().stream()
+        return Waiting.result(node.snapshot()).members().stream()
                 .map(MemberSnapshot::node)
                 .collect(Collectors.toMap(state -> state.identity(), state -> state.maxVersion()));
     }
@@ -137,7 +138,7 @@ class SealedClusterTest {
     @ValueSource(ints = {65_507, 1_232})
     void muchStateReachesANewcomer(int datagramBytes) {
         GossipNode one = fixture.start(sealed("one", OLD).setMaxDatagramBytes(datagramBytes));
-        Waiting.get(one.withState(access -> {
+        Waiting.result(one.withState(access -> {
             for (int i = 0; i < 2_000; i++) {
                 byte[] value = new byte[750]; // random, or compression would leave no datagram full
                 random.nextBytes(value);
@@ -191,7 +192,7 @@ class SealedClusterTest {
                 ReservedKeys.SECRETS,
                 Optional.of(Secret.of(NEW).name()));
         long atRemoval = heartbeat(former, former);
-        Waiting.get(one.reconfigure(one.options().setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD)));
+        Waiting.result(one.reconfigure(one.options().setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD)));
 
         fixture.untilSees(one, former.self(), MemberState.DEAD);
         Waiting.until(
@@ -201,7 +202,7 @@ class SealedClusterTest {
     }
 
     private static long heartbeat(GossipNode viewer, GossipNode of) {
-        return Waiting.get(viewer.snapshot()).members().stream()
+        return Waiting.result(viewer.snapshot()).members().stream()
                 .filter(member -> member.identity().equals(of.self()))
                 .findFirst()
                 .orElseThrow()

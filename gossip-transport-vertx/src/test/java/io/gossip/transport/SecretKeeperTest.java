@@ -4,6 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.context.NodeContext;
 import io.gossip.transport.seal.Secret;
 import io.vertx.core.Future;
@@ -32,16 +33,16 @@ class SecretKeeperTest {
 
     @AfterEach
     void close() {
-        Waiting.get(vertx.close());
+        Waiting.result(vertx.close());
     }
 
     @Test
     void followsItsFileButNotWhenThatIsBroken() throws Exception {
         Path file = Files.writeString(directory.resolve("secrets"), ONE);
         GossipNodeOptions options = new GossipNodeOptions().setSecretFile(file.toString());
-        SecretKeeper keeper = Waiting.get(context.call(() -> SecretKeeper.open(
+        SecretKeeper keeper = Waiting.result(context.call(() -> SecretKeeper.open(
                 context, options, file.toString(), new InMemoryNetwork(TestRandom.create()).transport(), log, 10)));
-        Waiting.get(context.call(() -> {
+        Waiting.result(context.call(() -> {
             keeper.begin((key, value) -> told.add(key + "=" + value));
             return Future.succeededFuture();
         }));
@@ -65,7 +66,7 @@ class SecretKeeperTest {
         untilLogged("sealed: " + two + " seals, " + one + " opens, too");
         write(file, ONE, "sealed: " + one + " seals");
         write(file, TWO, "who has only those is cut off");
-        Waiting.get(context.call(() -> {
+        Waiting.result(context.call(() -> {
             keeper.plain(PlainDatagrams.ACCEPT);
             keeper.stop();
             return Future.succeededFuture();
@@ -92,7 +93,7 @@ class SecretKeeperTest {
                 vertx,
                 () -> context.call(
                         () -> Future.succeededFuture(log.lines.stream().anyMatch(line -> line.contains(text)))));
-        Waiting.get(context.call(() -> {
+        Waiting.result(context.call(() -> {
             logged.addAll(log.lines);
             log.lines.clear();
             return Future.succeededFuture();

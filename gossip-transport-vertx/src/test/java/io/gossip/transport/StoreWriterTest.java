@@ -3,6 +3,7 @@ package io.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.context.NodeContext;
 import io.gossip.transport.memory.StoreWriter;
 import io.gossip.transport.memory.WaitingRecords;
@@ -36,7 +37,7 @@ class StoreWriterTest {
     @AfterEach
     void close() {
         store.letGo();
-        Waiting.get(vertx.close());
+        Waiting.result(vertx.close());
     }
 
     @Test
@@ -68,7 +69,7 @@ class StoreWriterTest {
         StoreWriter writer = new StoreWriter(context, store, logger, PATIENT);
         store.hold();
         List<Future<Void>> all = new ArrayList<>();
-        Waiting.get(context.call(() -> {
+        Waiting.result(context.call(() -> {
             for (int i = 0; i < 100; i++) {
                 writer.add(set("k", "" + i));
                 all.add(writer.durable());
@@ -78,7 +79,7 @@ class StoreWriterTest {
         assertThat(all).noneMatch(Future::isComplete);
 
         store.letGo();
-        all.forEach(Waiting::get);
+        all.forEach(Waiting::result);
 
         assertThat(store.memory().keys()).containsExactly(new MemberMemory.Key("k", "99", Optional.empty()));
     }
@@ -96,7 +97,7 @@ class StoreWriterTest {
         assertThat(writer.health().lastError()).get().asString().startsWith("the store has not answered for ");
 
         store.letGo();
-        Waiting.get(stored);
+        Waiting.result(stored);
 
         assertThat(writer.health()).isEqualTo(new StoreHealth(StoreHealth.State.STORING, 0, Optional.empty()));
         assertThat(logger.lines)
@@ -110,7 +111,7 @@ class StoreWriterTest {
         store.open();
         StoreWriter writer = new StoreWriter(context, store, logger, patience(LONG_MILLIS, 1));
         store.hold();
-        Waiting.get(context.call(() -> {
+        Waiting.result(context.call(() -> {
             writer.add(set("k", "v"));
             writer.durable();
             writer.add(set("behind", "v"));
@@ -139,7 +140,7 @@ class StoreWriterTest {
         assertThat(writer.health().waitingBytes()).isBetween(10_000L, 11_000L);
 
         store.letGo();
-        Waiting.get(stored);
+        Waiting.result(stored);
 
         assertThat(writer.health().waitingBytes()).isZero();
     }
@@ -155,12 +156,12 @@ class StoreWriterTest {
         });
         Waiting.until(vertx, () -> Future.succeededFuture(writer.health().state() == StoreHealth.State.FAILING));
         Future<Void> given = context.call(writer::giveUp);
-        Waiting.get(context.call(Future::succeededFuture));
+        Waiting.result(context.call(Future::succeededFuture));
         assertThat(writer.health().state()).isEqualTo(StoreHealth.State.CLOSED);
 
         store.letGo();
-        Waiting.get(given);
-        Waiting.get(begun);
+        Waiting.result(given);
+        Waiting.result(begun);
 
         assertThat(writer.health().state()).isEqualTo(StoreHealth.State.CLOSED);
         assertThat(logger.lines)
@@ -215,10 +216,10 @@ class StoreWriterTest {
                 .hasSize(1);
 
         store.letGo();
-        Waiting.get(waited);
+        Waiting.result(waited);
         Waiting.until(vertx, () -> Future.succeededFuture(store.memory().keys().size() == 202));
 
-        Waiting.get(write(writer, keys, "after"));
+        Waiting.result(write(writer, keys, "after"));
         assertThat(writer.health().waitingBytes()).isZero();
         assertThat(writer.health().refusedWrites()).isPositive();
     }

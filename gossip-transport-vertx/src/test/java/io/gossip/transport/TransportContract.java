@@ -4,6 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.net.BindException;
 import java.util.Arrays;
@@ -42,7 +43,7 @@ abstract class TransportContract {
 
     @AfterEach
     void closeAll() {
-        Waiting.get(vertx.close());
+        Waiting.result(vertx.close());
     }
 
     Endpoint open(Transport transport, GossipAddress address) {
@@ -51,7 +52,7 @@ abstract class TransportContract {
 
     @Test
     void callsHandlersOnTheContextOfTheSocket_1() {
-        Waiting.get(one.send(new byte[] {1}, other.address()));
+        Waiting.result(one.send(new byte[] {1}, other.address()));
         other.next();
         assertThat(other.contexts).containsOnly(other.context);
     }
@@ -73,7 +74,7 @@ abstract class TransportContract {
 
     @Test
     void deliversADatagramUnchanged_4() {
-        Waiting.get(one.send(new byte[] {83, -80, 0, 0, 42}, other.address()));
+        Waiting.result(one.send(new byte[] {83, -80, 0, 0, 42}, other.address()));
         assertThat(other.next().bytes()).containsExactly(83, -80, 0, 0, 42);
     }
 
@@ -99,7 +100,7 @@ abstract class TransportContract {
     void deliversTheLargestDatagramWhole_4() {
         byte[] datagram = new byte[transport().payloadBytes(65_507)];
         new Random(4).nextBytes(datagram);
-        Waiting.get(one.send(datagram.clone(), other.address()));
+        Waiting.result(one.send(datagram.clone(), other.address()));
         assertThat(other.next().bytes()).isEqualTo(datagram);
     }
 
@@ -108,23 +109,23 @@ abstract class TransportContract {
         assertThat(Waiting.failure(one.send(new byte[transport().payloadBytes(65_507) + 1], other.address())))
                 .hasMessageContaining("65507")
                 .hasMessageContaining("65508");
-        Waiting.get(one.send(new byte[] {2}, other.address()));
+        Waiting.result(one.send(new byte[] {2}, other.address()));
         assertThat(other.next().bytes()).containsExactly(2);
     }
 
     @Test
     void tellsTheSourceSoThatAnAnswerFindsIt_5() {
-        Waiting.get(one.send(new byte[] {1}, other.address()));
+        Waiting.result(one.send(new byte[] {1}, other.address()));
         GossipAddress source = other.next().source();
         assertThat(source).isEqualTo(one.address());
-        Waiting.get(other.send(new byte[] {7}, source));
+        Waiting.result(other.send(new byte[] {7}, source));
         assertThat(one.next().bytes()).containsExactly(7);
     }
 
     @Test
     void survivesAnEmptyDatagram_6() {
-        Waiting.get(one.send(new byte[0], other.address()));
-        Waiting.get(one.send(new byte[] {3}, other.address()));
+        Waiting.result(one.send(new byte[0], other.address()));
+        Waiting.result(one.send(new byte[] {3}, other.address()));
         Datagram next = other.next();
         assertThat((next.bytes().length == 0 ? other.next() : next).bytes()).containsExactly(3);
     }
@@ -132,19 +133,19 @@ abstract class TransportContract {
     @Test
     void keepsWorkingAfterASendToNobody_7() {
         GossipAddress nobody = other.address();
-        Waiting.get(other.close());
-        Waiting.get(one.send(new byte[] {1}, nobody));
-        Waiting.get(one.send(new byte[] {2}, nobody));
+        Waiting.result(other.close());
+        Waiting.result(one.send(new byte[] {1}, nobody));
+        Waiting.result(one.send(new byte[] {2}, nobody));
         Endpoint third = open(transport(), anyPort());
-        Waiting.get(third.send(new byte[] {5}, one.address()));
+        Waiting.result(third.send(new byte[] {5}, one.address()));
         assertThat(one.next().bytes()).containsExactly(5);
         assertThat(one.broken).isEmpty();
     }
 
     @Test
     void closesAnyNumberOfTimesAndFreesTheAddress_8() {
-        Waiting.get(one.close());
-        Waiting.get(one.close());
+        Waiting.result(one.close());
+        Waiting.result(one.close());
         Endpoint again = open(transport(), one.address());
         assertThat(again.address()).isEqualTo(one.address());
     }
@@ -152,13 +153,13 @@ abstract class TransportContract {
     @Test
     void neitherSendsNorReceivesAfterItWasClosed_8() {
         GossipAddress address = other.address();
-        Waiting.get(one.send(new byte[] {1}, address));
+        Waiting.result(one.send(new byte[] {1}, address));
         other.next();
-        Waiting.get(other.close());
-        Waiting.get(one.send(new byte[] {2}, address));
+        Waiting.result(other.close());
+        Waiting.result(one.send(new byte[] {2}, address));
         assertThat(Waiting.failure(other.send(new byte[] {3}, one.address()))).isNotNull();
         Endpoint again = open(transport(), address);
-        Waiting.get(one.send(new byte[] {4}, address));
+        Waiting.result(one.send(new byte[] {4}, address));
         while (again.next().bytes()[0] != 4) {
             // the network may have kept the one before; what matters is that the closed socket hears nothing
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.udp.LoopBuffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -37,14 +38,14 @@ class UdpSocketTest {
 
         @AfterEach
         void close() {
-            Waiting.get(vertx.close());
+            Waiting.result(vertx.close());
         }
 
         @Test
         void sendsAndReceivesThroughTheMemoryOfTheEventLoop() {
             Endpoint one = open();
             Endpoint other = open();
-            Waiting.get(one.send(DATAGRAM.clone(), other.address()));
+            Waiting.result(one.send(DATAGRAM.clone(), other.address()));
             other.next();
             assertThat(startOf(onLoop(OnOneEventLoop::outgoing))).isEqualTo(DATAGRAM);
             assertThat(startOf(onLoop(OnOneEventLoop::incoming))).isEqualTo(DATAGRAM);
@@ -58,10 +59,10 @@ class UdpSocketTest {
             ByteBuf outgoing = onLoop(OnOneEventLoop::outgoing);
             assertThat(Waiting.failure(Endpoint.tryOpen(vertx, new UdpTransport(), one.address())))
                     .isInstanceOf(BindException.class);
-            Waiting.get(other.close());
+            Waiting.result(other.close());
             assertThat(incoming.refCnt()).isOne();
             assertThat(outgoing.refCnt()).isOne();
-            Waiting.get(one.close());
+            Waiting.result(one.close());
             assertThat(incoming.refCnt()).isZero();
             assertThat(outgoing.refCnt()).isZero();
         }
@@ -81,7 +82,7 @@ class UdpSocketTest {
         }
 
         private <T> T onLoop(Supplier<T> task) {
-            return Waiting.get(Waiting.onContext(vertx, () -> Future.succeededFuture(task.get())));
+            return Waiting.result(Waiting.onContext(vertx, () -> Future.succeededFuture(task.get())));
         }
 
         // What a datagram would be sent from now, with the bytes of the last one, and no longer held.
@@ -129,7 +130,7 @@ class UdpSocketTest {
             assertThat(Waiting.failure(opening)).isInstanceOf(OutOfMemoryError.class);
             assertThat(channel.isOpen()).isFalse();
         } finally {
-            Waiting.get(vertx.close());
+            Waiting.result(vertx.close());
         }
     }
 }

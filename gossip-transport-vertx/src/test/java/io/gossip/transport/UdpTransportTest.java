@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.ContextInternal;
@@ -65,7 +66,7 @@ class UdpTransportTest {
             try {
                 assumeTrue(vertx.isNativeTransportEnabled());
             } finally {
-                Waiting.get(vertx.close());
+                Waiting.result(vertx.close());
             }
         }
 
@@ -107,7 +108,7 @@ class UdpTransportTest {
         Vertx vertx = Vertx.vertx();
         try (java.net.DatagramSocket plain =
                 new java.net.DatagramSocket(0, java.net.InetAddress.getLoopbackAddress())) {
-            plain.setSoTimeout(1_000 * Waiting.BOUND_SECONDS);
+            plain.setSoTimeout(1_000 * Waiting.TIMEOUT_SECONDS);
             Endpoint ours = Endpoint.open(vertx, new UdpTransport(), GossipAddress.parse("127.0.0.1:0"));
             plain.send(new DatagramPacket(
                     new byte[] {1, 2, 3},
@@ -116,13 +117,13 @@ class UdpTransportTest {
                     ours.address().port()));
             Datagram datagram = ours.next();
             assertThat(datagram.bytes()).containsExactly(1, 2, 3);
-            Waiting.get(ours.send(new byte[] {9}, datagram.source()));
+            Waiting.result(ours.send(new byte[] {9}, datagram.source()));
             DatagramPacket answer = new DatagramPacket(new byte[10], 10);
             plain.receive(answer);
             assertThat(answer.getLength()).isOne();
             assertThat(answer.getPort()).isEqualTo(ours.address().port());
         } finally {
-            Waiting.get(vertx.close());
+            Waiting.result(vertx.close());
         }
     }
 
@@ -135,7 +136,7 @@ class UdpTransportTest {
                     .isInstanceOf(BindException.class)
                     .hasMessageStartingWith("cannot listen on UDP 192.0.2.1:0: ");
         } finally {
-            Waiting.get(vertx.close());
+            Waiting.result(vertx.close());
         }
     }
 
@@ -144,7 +145,7 @@ class UdpTransportTest {
         Vertx vertx = Vertx.vertx();
         List<Throwable> broken = new CopyOnWriteArrayList<>();
         try {
-            Waiting.get(Waiting.onContext(vertx, () -> {
+            Waiting.result(Waiting.onContext(vertx, () -> {
                 return new UdpTransport()
                         .open(vertx, GossipAddress.parse("127.0.0.1:0"))
                         .compose(socket -> {
@@ -157,7 +158,7 @@ class UdpTransportTest {
             }));
             assertThat(broken).hasSize(1);
         } finally {
-            Waiting.get(vertx.close());
+            Waiting.result(vertx.close());
         }
     }
 
@@ -165,11 +166,11 @@ class UdpTransportTest {
     void takesThePublicSocketOfAVertxWhoseInternalsTurnOutToBeOthers() {
         Vertx vertx = Vertx.vertx();
         try {
-            GossipSocket socket = Waiting.get(Waiting.onContext(
+            GossipSocket socket = Waiting.result(Waiting.onContext(
                     vertx, () -> new UdpTransport().open(ofAnotherVersion(vertx), GossipAddress.parse("127.0.0.1:0"))));
             assertThat(socket).isInstanceOf(PlainUdpSocket.class);
         } finally {
-            Waiting.get(vertx.close());
+            Waiting.result(vertx.close());
         }
     }
 

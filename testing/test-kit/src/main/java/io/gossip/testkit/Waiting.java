@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.testkit;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Blocks a test's thread until a future completes or a condition holds. A timeout is an {@link AssertionError}. */
+public final class Waiting {
+    /** The longest wait. It is generous because only a failing test waits that long. */
+    public static final int TIMEOUT_SECONDS = 180;
+
+    private static final long POLL_MILLIS = 5;
+
+    private Waiting() {}
+
+    /** Returns the result of a future that must succeed. */
+    public static <T> T result(Future<T> future) {
+        try {
+            return await(future);
+        } catch (ExecutionException e) {
+            throw new AssertionError("Expected success, but got " + e.getCause(), e.getCause());
+        }
+    }
+
+    /** Returns the cause of a future that must fail. */
+    public static Throwable failure(Future<?> future) {
+        try {
+            throw new AssertionError("Expected a failure, but got " + await(future));
+        } catch (ExecutionException e) {
+            return Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    /** Starts an asynchronous task on a Vert.x context, and returns its future. */
+    public static <T> Future<T> onContext(Vertx vertx, Supplier<Future<T>> task) {
+        Promise<T> promise = Promise.promise();
+        vertx.runOnContext(ignored -> task.get().onComplete(promise));
+        return promise.future();
+    }
+
+    /** Polls a condition until it holds. {@code details} describes the state after a timeout. */
+    public static void until(BooleanSupplier condition, Supplier<?> details) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new AssertionError("Timed out after " + TIMEOUT_SECONDS + " s: " + details.get());
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+        }
+    }
+
+    /** Polls an asynchronous condition on a Vert.x context until it holds. */
+    public static void until(Vertx vertx, Supplier<Future<Boolean>> condition) {
+        Promise<Void> done = Promise.promise();
+        long timer = vertx.setPeriodic(
+                1,
+                POLL_MILLIS,
+                id -> condition.get().onComplete(poll -> {
+                    if (poll.failed()) {
+                        done.tryFail(poll.cause());
+                    } else if (poll.result()) {
+                        done.tryComplete();
+                    }
+                }));
+        try {
+            result(done.future());
+        } finally {
+            vertx.cancelTimer(timer);
+        }
+    }
+
+    private static <T> T await(Future<T> future) throws ExecutionException {
+        try {
+            return future.toCompletionStage().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException | InterruptedException e) {
+            throw new AssertionError("The future did not complete within " + TIMEOUT_SECONDS + " s", e);
+        }
+    }
+}
