@@ -90,10 +90,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
-        <configuration>
-          <!-- For this module only. -->
-          <excludePackageNames>io.gossip.messaging.connection,io.gossip.messaging.incoming,io.gossip.messaging.meter,io.gossip.messaging.outgoing,io.gossip.messaging.peers</excludePackageNames>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

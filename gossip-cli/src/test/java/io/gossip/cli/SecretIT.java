@@ -4,7 +4,7 @@ package io.gossip.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.transport.PlainDatagrams;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.SharedSecret;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,8 +54,8 @@ final class SecretIT {
         two.start();
         one.awaitLive("two");
         two.awaitLive("one");
-        String oldName = Secret.of(old).name();
-        String nextName = Secret.of(next).name();
+        String oldName = SharedSecret.of(old).name();
+        String nextName = SharedSecret.of(next).name();
         LocalNode.await("its secrets are known", () -> status(one).contains(nextName));
 
         String status = status(one);
@@ -101,11 +101,12 @@ final class SecretIT {
         LocalNode other = node("other", wrong).seedNodes(seed.gossipAddress()).start();
         Path both = Files.writeString(directory.resolve("both"), wrong + "\n" + right);
 
-        awaitFinding(without, both, "the secret " + Secret.of(right).name() + ", but this node has no secret");
+        awaitFinding(without, both, "the secret " + SharedSecret.of(right).name() + ", but this node has no secret");
         awaitFinding(
                 other,
                 both,
-                ", but this node encrypts with the secret " + Secret.of(wrong).name());
+                ", but this node encrypts with the secret "
+                        + SharedSecret.of(wrong).name());
     }
 
     @Test

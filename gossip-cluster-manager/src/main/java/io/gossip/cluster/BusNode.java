@@ -11,8 +11,8 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.bus.BusKeys;
 import io.gossip.transport.bus.ClusterManagerMonitor;
 import io.gossip.transport.bus.ClusterManagerStatus.Operation;
-import io.gossip.transport.context.DedicatedLoop;
-import io.gossip.transport.internal.address.Embedding;
+import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.vertx.DedicatedLoop;
 import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -105,7 +105,7 @@ final class BusNode {
      */
     static Future<BusNode> start(Vertx vertx, GossipNodeOptions options, Consumer<BusMembers> begun) {
         BusAddress.usePort(vertx, options.getBusPort());
-        Embedding embedding = new Embedding(true, BusAddress.clusterHost(vertx));
+        HostEnvironment embedding = new HostEnvironment(true, BusAddress.clusterHost(vertx));
         DedicatedLoop loop = new DedicatedLoop(vertx);
         // A node has a peer port only if some option asks for one.
         GossipNodeOptions withPeerPort = options.isLifeLine()

@@ -3,9 +3,9 @@ package io.gossip.cluster;
 
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.PlainDatagrams;
-import io.gossip.transport.log.Failures;
-import io.gossip.transport.log.LimitedLog;
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.logging.Failures;
+import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -36,7 +36,7 @@ import javax.net.ssl.SSLException;
 final class BusSecurity {
     private static final Logger LOG = Loggers.of(GossipClusterManager.class);
 
-    private final LimitedLog warnings = new LimitedLog(LOG, System::nanoTime, TimeUnit.MINUTES.toNanos(1));
+    private final RateLimitedLog warnings = new RateLimitedLog(LOG, System::nanoTime, TimeUnit.MINUTES.toNanos(1));
     private final Vertx vertx;
     private final EventBus bus;
     private final ConnectionSecurity security;

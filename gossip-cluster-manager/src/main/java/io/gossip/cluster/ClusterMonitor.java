@@ -6,8 +6,8 @@ import io.gossip.transport.bus.ClusterManagerStatus;
 import io.gossip.transport.bus.ClusterManagerStatus.Kind;
 import io.gossip.transport.bus.ClusterManagerStatus.Operation;
 import io.gossip.transport.bus.ClusterManagerStatus.Problem;
-import io.gossip.transport.log.LimitedLog;
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.logging.RateLimitedLog;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.EnumMap;
@@ -41,7 +41,7 @@ final class ClusterMonitor implements ClusterManagerMonitor {
             0,
             Map.of());
 
-    private final LimitedLog log = new LimitedLog(LOG, System::nanoTime, LOG_PERIOD_NANOS);
+    private final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime, LOG_PERIOD_NANOS);
     private final Map<Operation, Long> timeouts = new EnumMap<>(Operation.class);
     private Supplier<ClusterManagerStatus> source = () -> JOINING;
     private Set<Kind> loggedKinds = EnumSet.noneOf(Kind.class);
@@ -107,7 +107,7 @@ final class ClusterMonitor implements ClusterManagerMonitor {
         return timeouts;
     }
 
-    LimitedLog log() {
+    RateLimitedLog log() {
         return log;
     }
 }

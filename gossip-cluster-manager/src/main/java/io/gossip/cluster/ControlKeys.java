@@ -6,7 +6,7 @@ import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.bus.ClusterManagerStatus.Kind;
 import io.gossip.transport.bus.ClusterManagerStatus.Problem;
-import io.gossip.transport.context.VertxTimers;
+import io.gossip.transport.internal.timer.VertxTimers;
 import io.vertx.core.Context;
 import java.util.LinkedHashMap;
 import java.util.Map;

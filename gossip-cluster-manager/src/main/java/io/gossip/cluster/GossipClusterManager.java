@@ -8,11 +8,11 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.bus.BusKeys;
-import io.gossip.transport.context.Callbacks;
-import io.gossip.transport.context.VertxVersion;
 import io.gossip.transport.internal.address.ManagerPresence;
-import io.gossip.transport.internal.address.StartReport;
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.address.StartupAddresses;
+import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.vertx.CallbackDispatcher;
+import io.gossip.transport.internal.vertx.VertxVersion;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -236,7 +236,8 @@ public class GossipClusterManager implements ClusterManager {
 
     private Future<Void> announce(BusNode running, NodeInfo own) {
         if (info == null) { // the last step of the start, and the first one that knows the port of the bus
-            StartReport report = running.node().extension(StartReport.class).orElseThrow();
+            StartupAddresses report =
+                    running.node().extension(StartupAddresses.class).orElseThrow();
             LOG.log(Level.INFO, report.line(BusAddress.text(own), getNodes().size()));
         }
         info = own;
@@ -296,7 +297,7 @@ public class GossipClusterManager implements ClusterManager {
             return Future.succeededFuture(eventual);
         }
         MapKinds kinds = running.mapKinds();
-        Callbacks callbacks = running.node().callbacks();
+        CallbackDispatcher callbacks = running.node().callbacks();
         AgreedData data = agreed;
         if (data != null) {
             return Future.succeededFuture(

@@ -10,7 +10,7 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.bus.ClusterManagerStatus.Kind;
 import io.gossip.transport.bus.ClusterManagerStatus.Operation;
 import io.gossip.transport.bus.ClusterManagerStatus.Problem;
-import io.gossip.transport.context.VertxTimers;
+import io.gossip.transport.internal.timer.VertxTimers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

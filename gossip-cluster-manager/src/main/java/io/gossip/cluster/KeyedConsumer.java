@@ -4,7 +4,7 @@ package io.gossip.cluster;
 import io.gossip.cluster.internal.keyed.KeyedMember;
 import io.gossip.cluster.internal.keyed.KeyedRoutes;
 import io.gossip.cluster.internal.keyed.Target;
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.logging.Loggers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

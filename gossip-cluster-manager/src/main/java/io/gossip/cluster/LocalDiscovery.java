@@ -4,8 +4,8 @@ package io.gossip.cluster;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.context.VertxTimers;
-import io.gossip.transport.internal.address.StartReport;
+import io.gossip.transport.internal.address.StartupAddresses;
+import io.gossip.transport.internal.timer.VertxTimers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -38,7 +38,7 @@ final class LocalDiscovery {
     LocalDiscovery(Context context, GossipNode node) {
         this.context = context;
         this.node = node;
-        silent = node.extension(StartReport.class).orElseThrow().localRange().stream()
+        silent = node.extension(StartupAddresses.class).orElseThrow().localRange().stream()
                 .filter(address -> !address.equals(node.listenAddress()))
                 .toList();
     }

@@ -7,11 +7,11 @@ import io.gossip.cluster.internal.replication.Message;
 import io.gossip.cluster.internal.replication.MessageCodec;
 import io.gossip.cluster.internal.replication.Replica;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.context.TimerHandle;
-import io.gossip.transport.context.VertxTimers;
+import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.VertxTimers;
 import io.gossip.transport.lifeline.PeerStream;
 import io.gossip.transport.lifeline.PeerStreams;
-import io.gossip.transport.log.LimitedLog;
 import io.vertx.core.Context;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -33,7 +33,7 @@ final class MapConnections implements PeerStreams.Acceptor {
     private final Function<NodeIdentity, @Nullable MapMember> members;
     private final @Nullable KeyPair keys;
     private final LongSupplier nowMillis;
-    private final LimitedLog log;
+    private final RateLimitedLog log;
     private @Nullable PeerStreams streams;
 
     /** {@code keys} is null unless this member signs or verifies state. */
@@ -43,7 +43,7 @@ final class MapConnections implements PeerStreams.Acceptor {
             Function<NodeIdentity, @Nullable MapMember> members,
             @Nullable KeyPair keys,
             LongSupplier nowMillis,
-            LimitedLog log) {
+            RateLimitedLog log) {
         this.context = context;
         this.replica = replica;
         this.members = members;

@@ -8,7 +8,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.PlainDatagrams;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.SharedSecret;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -62,7 +62,7 @@ class BusSecurityIT {
                     .await()
                     .orElseThrow()
                     .value()
-                    .equals(Secret.of(secret).name());
+                    .equals(SharedSecret.of(secret).name());
         }
 
         Future<?> ask(Member other, long timeoutMillis) {

@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.group.GroupMember;
-import io.gossip.consistent.group.GroupSettings;
+import io.gossip.consistent.internal.group.GroupMember;
+import io.gossip.consistent.internal.group.GroupSettings;
 import io.gossip.consistent.internal.singleton.Instance;
 import io.gossip.consistent.internal.singleton.StopLimits;
-import io.gossip.consistent.state.Answer;
-import io.gossip.consistent.state.Command;
+import io.gossip.consistent.internal.state.Answer;
+import io.gossip.consistent.internal.state.Command;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.QuorumRecovery;
 import io.gossip.transport.SingletonDirectory;
-import io.gossip.transport.context.Callbacks;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.vertx.CallbackDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.AsyncMap;
@@ -64,7 +64,7 @@ public final class ConsistentData implements GroupPart {
     private final NodeEnvironment environment;
     private final OperationQueue operations;
     private final GroupMember member;
-    private final Callbacks callbacks;
+    private final CallbackDispatcher callbacks;
     private final NodeSingletons singletons;
     private final SingletonDirectory directory;
     private final long leaseMillis;

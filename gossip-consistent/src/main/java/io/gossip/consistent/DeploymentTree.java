@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.logging.Loggers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.internal.CloseFuture;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.state.Answer;
-import io.gossip.consistent.state.Command;
+import io.gossip.consistent.internal.state.Answer;
+import io.gossip.consistent.internal.state.Command;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.group.HeldLock;
-import io.gossip.transport.context.Callbacks;
+import io.gossip.consistent.internal.group.HeldLock;
+import io.gossip.transport.internal.vertx.CallbackDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.CompletableFuture;
 
 /** A lock, released on the context of the node. */
-record GroupLock(OperationQueue operations, Callbacks callbacks, HeldLock held) implements GossipLock {
+record GroupLock(OperationQueue operations, CallbackDispatcher callbacks, HeldLock held) implements GossipLock {
     @Override
     public long token() {
         return held.token();

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.state.Answer;
-import io.gossip.consistent.state.Command;
-import io.gossip.consistent.state.Command.Verb;
+import io.gossip.consistent.internal.state.Answer;
+import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.state.Command.Verb;
 import io.gossip.transport.bus.EncodedMap;
 import io.gossip.transport.bus.SharedObjects;
 import io.gossip.transport.bus.ValueFormat;

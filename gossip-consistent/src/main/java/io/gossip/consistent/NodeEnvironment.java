@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.group.Environment;
-import io.gossip.consistent.group.GroupMember;
-import io.gossip.consistent.group.GroupSettings;
-import io.gossip.consistent.group.GroupView;
-import io.gossip.consistent.group.MemberInfo;
+import io.gossip.consistent.internal.group.Environment;
+import io.gossip.consistent.internal.group.GroupMember;
+import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.group.GroupView;
+import io.gossip.consistent.internal.group.MemberInfo;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.bus.GroupKey;
-import io.gossip.transport.context.TimerHandle;
-import io.gossip.transport.context.VertxTimers;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.VertxTimers;
 import io.gossip.transport.lifeline.Mail;
-import io.gossip.transport.log.Loggers;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.System.Logger;

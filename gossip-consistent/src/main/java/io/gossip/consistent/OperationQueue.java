@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.group.Rejection;
-import io.gossip.transport.context.Callbacks;
+import io.gossip.consistent.internal.group.Rejection;
+import io.gossip.transport.internal.vertx.CallbackDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
@@ -33,14 +33,14 @@ final class OperationQueue {
     private record Task(Runnable action, Promise<?> result) {}
 
     private final ContextInternal context;
-    private final Callbacks callbacks;
+    private final CallbackDispatcher callbacks;
     private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final AtomicInteger operations = new AtomicInteger();
     private final AtomicLong characters = new AtomicLong();
     private final AtomicLong rejected = new AtomicLong();
 
-    OperationQueue(ContextInternal context, Callbacks callbacks) {
+    OperationQueue(ContextInternal context, CallbackDispatcher callbacks) {
         this.context = context;
         this.callbacks = callbacks;
     }

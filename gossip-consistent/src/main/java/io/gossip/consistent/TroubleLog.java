@@ -2,7 +2,7 @@
 package io.gossip.consistent;
 
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.logging.Loggers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Objects;

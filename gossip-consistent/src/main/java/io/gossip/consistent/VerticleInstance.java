@@ -2,7 +2,7 @@
 package io.gossip.consistent;
 
 import io.gossip.consistent.internal.singleton.Instance;
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.logging.Loggers;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.gossip.consistent.state.Command;
-import io.gossip.consistent.state.Command.Verb;
+import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.state.Command.Verb;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;

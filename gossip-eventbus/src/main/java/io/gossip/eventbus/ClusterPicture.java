@@ -6,9 +6,9 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.ownership.Rendezvous;
-import io.gossip.eventbus.json.JsonParts;
-import io.gossip.eventbus.json.PictureJson;
-import io.gossip.eventbus.table.MemberTable;
+import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.PictureJson;
+import io.gossip.eventbus.internal.table.MemberTable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -303,14 +303,14 @@ public final class ClusterPicture {
      */
     public static ClusterPicture fromJson(JsonObject json) {
         return new ClusterPicture(
-                JsonParts.unsigned(json, "sequence"),
-                JsonParts.text(json, "cluster_id"),
-                JsonParts.identity(JsonParts.object(json, "self")),
-                MemberTable.of(JsonParts.array(json, "members", MemberPicture::fromJson)),
-                JsonParts.texts(json, "seed_addrs").stream()
+                JsonFields.unsigned(json, "sequence"),
+                JsonFields.text(json, "cluster_id"),
+                JsonFields.identity(JsonFields.object(json, "self")),
+                MemberTable.of(JsonFields.array(json, "members", MemberPicture::fromJson)),
+                JsonFields.texts(json, "seed_addrs").stream()
                         .map(GossipAddress::parse)
                         .toList(),
-                JsonParts.texts(json, "required_keys"));
+                JsonFields.texts(json, "required_keys"));
     }
 
     @Override

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.json.JsonTextCodec;
-import io.gossip.eventbus.local.Shown;
+import io.gossip.eventbus.internal.json.JsonTextCodec;
+import io.gossip.eventbus.internal.local.Shown;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.json.JsonObject;

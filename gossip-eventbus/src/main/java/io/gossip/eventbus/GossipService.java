@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.eventbus.service.CallingService;
+import io.gossip.eventbus.internal.service.CallingService;
 import io.gossip.transport.bus.ClusterManagerStatus;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;

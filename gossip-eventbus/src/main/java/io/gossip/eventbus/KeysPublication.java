@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
-import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.internal.json.JsonFields;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -35,15 +35,15 @@ public record KeysPublication(
     @Override
     public JsonObject toJson() {
         return new JsonObject()
-                .put("sequence", JsonParts.unsigned(sequence))
+                .put("sequence", JsonFields.unsigned(sequence))
                 .put("cluster_id", clusterId)
-                .put("node", JsonParts.identity(node))
+                .put("node", JsonFields.identity(node))
                 .put("reset", reset)
-                .put("max_version", JsonParts.unsigned(maxVersion))
-                .put("last_gc_version", JsonParts.unsigned(lastGcVersion))
+                .put("max_version", JsonFields.unsigned(maxVersion))
+                .put("last_gc_version", JsonFields.unsigned(lastGcVersion))
                 .put(
                         "changes",
-                        new JsonArray(changes.stream().map(JsonParts::change).toList()));
+                        new JsonArray(changes.stream().map(JsonFields::change).toList()));
     }
 
     /**
@@ -54,12 +54,12 @@ public record KeysPublication(
      */
     public static KeysPublication fromJson(JsonObject json) {
         return new KeysPublication(
-                JsonParts.unsigned(json, "sequence"),
-                JsonParts.text(json, "cluster_id"),
-                JsonParts.identity(JsonParts.object(json, "node")),
-                JsonParts.bool(json, "reset"),
-                JsonParts.unsigned(json, "max_version"),
-                JsonParts.unsigned(json, "last_gc_version"),
-                JsonParts.array(json, "changes", JsonParts::change));
+                JsonFields.unsigned(json, "sequence"),
+                JsonFields.text(json, "cluster_id"),
+                JsonFields.identity(JsonFields.object(json, "node")),
+                JsonFields.bool(json, "reset"),
+                JsonFields.unsigned(json, "max_version"),
+                JsonFields.unsigned(json, "last_gc_version"),
+                JsonFields.array(json, "changes", JsonFields::change));
     }
 }

@@ -9,8 +9,8 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
-import io.gossip.eventbus.json.JsonParts;
-import io.gossip.eventbus.table.KeyTable;
+import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.table.KeyTable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -200,12 +200,12 @@ public final class MemberPicture {
 
     static MemberPicture fromJson(JsonObject json) {
         return new MemberPicture(
-                JsonParts.identity(JsonParts.object(json, "id")),
-                MemberState.valueOf(JsonParts.text(json, "state").toUpperCase(Locale.ROOT)),
+                JsonFields.identity(JsonFields.object(json, "id")),
+                MemberState.valueOf(JsonFields.text(json, "state").toUpperCase(Locale.ROOT)),
                 json.getValue("since_ms") instanceof Number millis ? Instant.ofEpochMilli(millis.longValue()) : null,
-                JsonParts.unsigned(json, "heartbeat"),
-                JsonParts.unsigned(json, "max_version"),
-                JsonParts.unsigned(json, "last_gc_version"),
-                KeyTable.of(List.copyOf(JsonParts.array(json, "entries", JsonParts::entry))));
+                JsonFields.unsigned(json, "heartbeat"),
+                JsonFields.unsigned(json, "max_version"),
+                JsonFields.unsigned(json, "last_gc_version"),
+                KeyTable.of(List.copyOf(JsonFields.array(json, "entries", JsonFields::entry))));
     }
 }

@@ -2,7 +2,7 @@
 package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.internal.json.JsonFields;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -41,14 +41,14 @@ public record MembersPublication(
     @Override
     public JsonObject toJson() {
         return new JsonObject()
-                .put("sequence", JsonParts.unsigned(sequence))
+                .put("sequence", JsonFields.unsigned(sequence))
                 .put("cluster_id", clusterId)
-                .put("joined", JsonParts.identities(joined))
-                .put("alive", JsonParts.identities(alive))
-                .put("dead", JsonParts.identities(dead))
-                .put("left", JsonParts.identities(left))
-                .put("removed", JsonParts.identities(removed))
-                .put("live_nodes", JsonParts.identities(liveNodes));
+                .put("joined", JsonFields.identities(joined))
+                .put("alive", JsonFields.identities(alive))
+                .put("dead", JsonFields.identities(dead))
+                .put("left", JsonFields.identities(left))
+                .put("removed", JsonFields.identities(removed))
+                .put("live_nodes", JsonFields.identities(liveNodes));
     }
 
     /**
@@ -59,13 +59,13 @@ public record MembersPublication(
      */
     public static MembersPublication fromJson(JsonObject json) {
         return new MembersPublication(
-                JsonParts.unsigned(json, "sequence"),
-                JsonParts.text(json, "cluster_id"),
-                JsonParts.array(json, "joined", JsonParts::identity),
-                JsonParts.array(json, "alive", JsonParts::identity),
-                JsonParts.array(json, "dead", JsonParts::identity),
-                JsonParts.array(json, "left", JsonParts::identity),
-                JsonParts.array(json, "removed", JsonParts::identity),
-                JsonParts.array(json, "live_nodes", JsonParts::identity));
+                JsonFields.unsigned(json, "sequence"),
+                JsonFields.text(json, "cluster_id"),
+                JsonFields.array(json, "joined", JsonFields::identity),
+                JsonFields.array(json, "alive", JsonFields::identity),
+                JsonFields.array(json, "dead", JsonFields::identity),
+                JsonFields.array(json, "left", JsonFields::identity),
+                JsonFields.array(json, "removed", JsonFields::identity),
+                JsonFields.array(json, "live_nodes", JsonFields::identity));
     }
 }

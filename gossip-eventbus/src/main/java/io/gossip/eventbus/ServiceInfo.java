@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.internal.json.JsonFields;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public record ServiceInfo(String type, boolean sharded, long shard, String host)
         return new JsonObject()
                 .put("type", type)
                 .put("sharded", sharded)
-                .put("shard", JsonParts.unsigned(shard))
+                .put("shard", JsonFields.unsigned(shard))
                 .put("host", host);
     }
 
@@ -48,9 +48,9 @@ public record ServiceInfo(String type, boolean sharded, long shard, String host)
      */
     public static ServiceInfo fromJson(JsonObject json) {
         return new ServiceInfo(
-                JsonParts.text(json, "type"),
-                JsonParts.bool(json, "sharded"),
-                JsonParts.unsigned(json, "shard"),
-                JsonParts.text(json, "host"));
+                JsonFields.text(json, "type"),
+                JsonFields.bool(json, "sharded"),
+                JsonFields.unsigned(json, "shard"),
+                JsonFields.text(json, "host"));
     }
 }

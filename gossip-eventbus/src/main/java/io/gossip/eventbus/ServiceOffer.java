@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.internal.json.JsonFields;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +27,8 @@ public record ServiceOffer(
      */
     public static ServiceOffer fromJson(JsonObject json) {
         return new ServiceOffer(
-                JsonParts.text(json, "type"),
-                json.getValue("shard") == null ? 0 : JsonParts.unsigned(json, "shard"),
-                json.getValue("host") == null ? null : JsonParts.text(json, "host"));
+                JsonFields.text(json, "type"),
+                json.getValue("shard") == null ? 0 : JsonFields.unsigned(json, "shard"),
+                json.getValue("host") == null ? null : JsonFields.text(json, "host"));
     }
 }

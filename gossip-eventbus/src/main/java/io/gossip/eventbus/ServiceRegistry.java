@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.view.ProviderWatch;
+import io.gossip.eventbus.internal.view.ProviderWatch;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.time.Duration;

@@ -2,7 +2,7 @@
 package io.gossip.eventbus;
 
 import io.gossip.core.engine.WriteResult;
-import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.internal.json.JsonFields;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 
@@ -15,7 +15,7 @@ import java.util.Locale;
 public record WriteReply(long version, WriteResult.Outcome outcome) {
     /** {@return the reply as JSON} */
     public JsonObject toJson() {
-        return new JsonObject().put("version", JsonParts.unsigned(version)).put("outcome", JsonParts.word(outcome));
+        return new JsonObject().put("version", JsonFields.unsigned(version)).put("outcome", JsonFields.word(outcome));
     }
 
     /**
@@ -24,7 +24,7 @@ public record WriteReply(long version, WriteResult.Outcome outcome) {
      * @throws IllegalArgumentException if a field is missing or malformed
      */
     public static WriteReply fromJson(JsonObject json) {
-        String outcome = JsonParts.text(json, "outcome").toUpperCase(Locale.ROOT);
-        return new WriteReply(JsonParts.unsigned(json, "version"), WriteResult.Outcome.valueOf(outcome));
+        String outcome = JsonFields.text(json, "outcome").toUpperCase(Locale.ROOT);
+        return new WriteReply(JsonFields.unsigned(json, "version"), WriteResult.Outcome.valueOf(outcome));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.engine.WriteResult;
-import io.gossip.eventbus.json.JsonTextCodec;
+import io.gossip.eventbus.internal.json.JsonTextCodec;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

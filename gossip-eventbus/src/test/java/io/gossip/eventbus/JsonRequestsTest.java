@@ -3,8 +3,8 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.json.JsonParts;
-import io.gossip.eventbus.service.HeldPictures;
+import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.service.HeldPictures;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
@@ -68,7 +68,7 @@ class JsonRequestsTest {
         JsonObject done = new JsonObject().put("status", true);
         assertThat(ask(action("gossip").put("address", "127.0.0.1:7002"))).isEqualTo(done);
         JsonObject other =
-                JsonParts.identity(view.current().member("b").orElseThrow().identity());
+                JsonFields.identity(view.current().member("b").orElseThrow().identity());
         Waiting.result(neighbourhood.service("b").leave());
         Views.until(view, picture -> picture.liveMembers().size() == 1);
         assertThat(ask(action("remove").put("node", other))).isEqualTo(done);

@@ -17,7 +17,7 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeSnapshot;
-import io.gossip.eventbus.member.Publisher;
+import io.gossip.eventbus.internal.member.Publisher;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.local.LocalMember;
+import io.gossip.eventbus.internal.local.LocalMember;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.util.Random;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
-import io.gossip.eventbus.json.JsonParts;
+import io.gossip.eventbus.internal.json.JsonFields;
 import org.junit.jupiter.api.Test;
 
 class StatusNameTest {
@@ -21,16 +21,16 @@ class StatusNameTest {
     @Test
     void everyNameIsReadBack() {
         for (EntryStatus status : EntryStatus.values()) {
-            assertThat(JsonParts.status(StatusName.of(status))).isEqualTo(status);
+            assertThat(JsonFields.status(StatusName.of(status))).isEqualTo(status);
         }
         for (KeyChange.Kind kind : KeyChange.Kind.values()) {
-            assertThat(JsonParts.kind(StatusName.of(kind))).isEqualTo(kind);
+            assertThat(JsonFields.kind(StatusName.of(kind))).isEqualTo(kind);
         }
     }
 
     @Test
     void anUnknownNameIsRefused() {
-        assertThatThrownBy(() -> JsonParts.status("Expired")).hasMessage("unknown status of a key: Expired");
-        assertThatThrownBy(() -> JsonParts.kind("set")).hasMessage("unknown status of a key change: set");
+        assertThatThrownBy(() -> JsonFields.status("Expired")).hasMessage("unknown status of a key: Expired");
+        assertThatThrownBy(() -> JsonFields.kind("set")).hasMessage("unknown status of a key change: set");
     }
 }

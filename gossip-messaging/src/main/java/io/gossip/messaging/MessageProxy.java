@@ -3,7 +3,7 @@ package io.gossip.messaging;
 
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.Transport;
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.logging.Loggers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

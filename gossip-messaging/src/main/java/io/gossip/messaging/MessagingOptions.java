@@ -3,7 +3,7 @@ package io.gossip.messaging;
 
 import static io.gossip.messaging.MessagingOptionTable.*;
 
-import io.gossip.messaging.connection.Limits;
+import io.gossip.messaging.internal.connection.Limits;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonObject;

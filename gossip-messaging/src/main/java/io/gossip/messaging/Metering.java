@@ -3,9 +3,9 @@ package io.gossip.messaging;
 
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.messaging.meter.Count;
-import io.gossip.messaging.meter.Counters;
-import io.gossip.messaging.meter.Meters;
+import io.gossip.messaging.internal.metrics.Count;
+import io.gossip.messaging.internal.metrics.Counters;
+import io.gossip.messaging.internal.metrics.Meters;
 import io.gossip.transport.Transport;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Set;

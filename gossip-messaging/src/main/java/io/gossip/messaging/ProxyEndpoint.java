@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import io.gossip.messaging.connection.Connection;
-import io.gossip.messaging.connection.Link;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.frame.Role;
-import io.gossip.messaging.meter.Count;
-import io.gossip.messaging.meter.Meters;
-import io.gossip.messaging.peers.Contact;
-import io.gossip.messaging.peers.ProxySwitch;
-import io.gossip.messaging.peers.Routes;
+import io.gossip.messaging.internal.connection.Connection;
+import io.gossip.messaging.internal.connection.Link;
+import io.gossip.messaging.internal.metrics.Count;
+import io.gossip.messaging.internal.metrics.Meters;
+import io.gossip.messaging.internal.peers.Contact;
+import io.gossip.messaging.internal.peers.ProxySwitch;
+import io.gossip.messaging.internal.peers.Routes;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.option.Option;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

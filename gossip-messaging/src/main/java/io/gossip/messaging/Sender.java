@@ -2,17 +2,17 @@
 package io.gossip.messaging;
 
 import io.gossip.messaging.DeliveryException.Reason;
-import io.gossip.messaging.connection.Link;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.meter.Count;
-import io.gossip.messaging.meter.Counters;
-import io.gossip.messaging.outgoing.OutgoingMessage;
-import io.gossip.messaging.outgoing.Path;
-import io.gossip.messaging.outgoing.PeerLedger;
-import io.gossip.messaging.peers.PeerDirectory;
-import io.gossip.messaging.peers.Routes;
+import io.gossip.messaging.internal.connection.Link;
+import io.gossip.messaging.internal.metrics.Count;
+import io.gossip.messaging.internal.metrics.Counters;
+import io.gossip.messaging.internal.outgoing.OutgoingMessage;
+import io.gossip.messaging.internal.outgoing.Path;
+import io.gossip.messaging.internal.outgoing.PeerLedger;
+import io.gossip.messaging.internal.peers.PeerDirectory;
+import io.gossip.messaging.internal.peers.Routes;
 import io.gossip.transport.HostPort;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

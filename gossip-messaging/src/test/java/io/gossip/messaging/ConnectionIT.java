@@ -3,9 +3,9 @@ package io.gossip.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.connection.Connection;
-import io.gossip.messaging.connection.EventLoop;
 import io.gossip.messaging.frame.Frame;
+import io.gossip.messaging.internal.connection.Connection;
+import io.gossip.messaging.internal.connection.EventLoop;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import io.gossip.messaging.connection.Connection;
 import io.gossip.messaging.frame.Frame;
-import io.gossip.messaging.incoming.Receiver;
+import io.gossip.messaging.internal.connection.Connection;
+import io.gossip.messaging.internal.incoming.Receiver;
 
 /** Gives what comes to a receiver. */
 record Handing(Receiver<?> receiver) implements Connection.Owner {

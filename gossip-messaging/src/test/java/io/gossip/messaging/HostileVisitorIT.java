@@ -3,11 +3,11 @@ package io.gossip.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.connection.Connection;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.frame.Role;
+import io.gossip.messaging.internal.connection.Connection;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.outgoing.OutgoingMessage;
-import io.gossip.messaging.outgoing.PendingReplies;
+import io.gossip.messaging.internal.outgoing.OutgoingMessage;
+import io.gossip.messaging.internal.outgoing.PendingReplies;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

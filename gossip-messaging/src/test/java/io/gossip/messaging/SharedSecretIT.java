@@ -7,7 +7,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.PlainDatagrams;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.SharedSecret;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +71,7 @@ class SharedSecretIT {
                                     member.withState(state -> state.getVersioned(member.self(), ReservedKeys.SECRETS)))
                             .orElseThrow()
                             .value()
-                            .equals(Secret.of(NEW).name()),
+                            .equals(SharedSecret.of(NEW).name()),
                     () -> "the old secret is gone");
         }
         send(sender, "for members, on the same connection");

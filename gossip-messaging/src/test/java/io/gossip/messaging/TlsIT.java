@@ -4,7 +4,7 @@ package io.gossip.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.GossipOptions;
-import io.gossip.messaging.connection.PeerCertificate;
+import io.gossip.messaging.internal.connection.PeerCertificate;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

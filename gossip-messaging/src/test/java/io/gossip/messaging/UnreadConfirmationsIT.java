@@ -3,14 +3,14 @@ package io.gossip.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.connection.Connection;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameException;
 import io.gossip.messaging.frame.FrameReader;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.incoming.Receiver;
-import io.gossip.messaging.meter.Count;
-import io.gossip.messaging.meter.Counters;
+import io.gossip.messaging.internal.connection.Connection;
+import io.gossip.messaging.internal.incoming.Receiver;
+import io.gossip.messaging.internal.metrics.Count;
+import io.gossip.messaging.internal.metrics.Counters;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -8,7 +8,7 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceOffer;
-import io.gossip.messaging.peers.Advertisement;
+import io.gossip.messaging.internal.peers.Advertisement;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;

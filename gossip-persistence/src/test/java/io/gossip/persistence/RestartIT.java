@@ -9,7 +9,7 @@ import io.gossip.core.state.KeyMutation;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.seal.IdentityKeyFile;
+import io.gossip.transport.internal.security.IdentityKeyFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

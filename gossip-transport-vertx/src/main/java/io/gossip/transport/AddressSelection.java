@@ -4,10 +4,10 @@ package io.gossip.transport;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.AddressRules.Choice;
 import io.gossip.transport.AddressRules.Seed;
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.internal.address.Embedding;
+import io.gossip.transport.internal.address.HostEnvironment;
 import io.gossip.transport.internal.address.Routes;
-import io.gossip.transport.name.HostResolver;
+import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.vertx.NodeContext;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.Future;
 import java.net.BindException;
@@ -43,7 +43,7 @@ final class AddressSelection {
 
     private final NodeContext context;
     private final GossipNodeOptions options;
-    private final Embedding embedding;
+    private final HostEnvironment embedding;
     private final Network network;
     private final @Nullable SuppliedSeeds supplied;
     private @Nullable String reason;
@@ -54,7 +54,7 @@ final class AddressSelection {
     AddressSelection(
             NodeContext context,
             GossipNodeOptions options,
-            Embedding embedding,
+            HostEnvironment embedding,
             Network network,
             @Nullable SuppliedSeeds supplied) {
         this.context = context;

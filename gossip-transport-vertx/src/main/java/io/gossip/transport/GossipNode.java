@@ -12,18 +12,18 @@ import io.gossip.core.event.PrefixListeners;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeSnapshot;
-import io.gossip.transport.context.Callbacks;
-import io.gossip.transport.context.EventDelivery;
-import io.gossip.transport.context.NodeCalls;
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.context.VertxVersion;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
-import io.gossip.transport.internal.address.Embedding;
+import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.persistence.NodeMemory;
+import io.gossip.transport.internal.vertx.CallbackDispatcher;
+import io.gossip.transport.internal.vertx.EventDelivery;
+import io.gossip.transport.internal.vertx.NodeCalls;
+import io.gossip.transport.internal.vertx.NodeContext;
+import io.gossip.transport.internal.vertx.VertxVersion;
 import io.gossip.transport.lifeline.LifePort;
 import io.gossip.transport.lifeline.Mail;
 import io.gossip.transport.lifeline.PeerStreams;
-import io.gossip.transport.memory.NodeMemory;
 import io.gossip.transport.store.MemberStore;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.transport.tls.ConnectionSecurity;
@@ -123,11 +123,12 @@ public final class GossipNode {
             Transport transport,
             @Nullable MemberStore store) {
         VertxVersion.require();
-        return NodeStart.on(vertx, new GossipNodeOptions(options), initialKeyValues, transport, store, Embedding.NONE);
+        return NodeStart.on(
+                vertx, new GossipNodeOptions(options), initialKeyValues, transport, store, HostEnvironment.NONE);
     }
 
     /** For the modules of gossip: starts a member over UDP without keys, inside something that affects its address. */
-    public static Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, Embedding embedding) {
+    public static Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, HostEnvironment embedding) {
         return NodeStart.on(
                 vertx, new GossipNodeOptions(options), self -> Map.of(), UdpTransport.of(options), null, embedding);
     }
@@ -400,7 +401,7 @@ public final class GossipNode {
     }
 
     /** For the modules of gossip: promises and executors that keep the caller's code off a dedicated event loop. */
-    public Callbacks callbacks() {
+    public CallbackDispatcher callbacks() {
         return context.callbacks();
     }
 

@@ -11,19 +11,19 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.context.PendingTimers;
-import io.gossip.transport.context.RoundClock;
-import io.gossip.transport.event.ClusterLog;
-import io.gossip.transport.event.Goodbye;
-import io.gossip.transport.event.Listeners;
-import io.gossip.transport.event.OtherMembers;
+import io.gossip.transport.internal.event.ClusterLog;
+import io.gossip.transport.internal.event.Goodbye;
+import io.gossip.transport.internal.event.Listeners;
+import io.gossip.transport.internal.event.OtherMembers;
+import io.gossip.transport.internal.logging.Failures;
+import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.persistence.NodeMemory;
+import io.gossip.transport.internal.timer.PendingTimers;
+import io.gossip.transport.internal.timer.RoundScheduler;
+import io.gossip.transport.internal.vertx.NodeContext;
 import io.gossip.transport.lifeline.LifeLine;
 import io.gossip.transport.lifeline.LifePort;
-import io.gossip.transport.log.Failures;
-import io.gossip.transport.log.LimitedLog;
-import io.gossip.transport.log.Loggers;
-import io.gossip.transport.memory.NodeMemory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.System.Logger;
@@ -63,13 +63,13 @@ final class NodeLoop {
     private final Gossiper engine;
     private final SocketKeeper socket;
     private final SeedRefresh seeds;
-    private final RoundClock rounds;
+    private final RoundScheduler rounds;
     private final OtherMembers others;
     private final Listeners listeners;
     private final @Nullable NodeMemory memory;
     private final @Nullable LifeLine lifeLine;
     private final Logger logger;
-    private final LimitedLog limited;
+    private final RateLimitedLog limited;
     private final ClusterLog log;
     private final Promise<Void> ended = Promise.promise();
     private volatile GossipNodeOptions options; // never changed once it is here
@@ -96,7 +96,7 @@ final class NodeLoop {
         this.engine = engine;
         this.socket = socket;
         this.seeds = seeds;
-        this.rounds = new RoundClock(context, jitter, this::round, options.getGossipIntervalMillis());
+        this.rounds = new RoundScheduler(context, jitter, this::round, options.getGossipIntervalMillis());
         this.others = new OtherMembers(engine.config().self());
         this.goodbye = new Goodbye(engine.config().self(), others);
         this.timers = new PendingTimers(context);
@@ -105,7 +105,7 @@ final class NodeLoop {
                 ? null
                 : new LifeLine(engine.config().self(), lifePort, context, System::nanoTime, jitter, new Bystander());
         this.logger = logger;
-        this.limited = new LimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.limited = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
         this.listeners = new Listeners(limited);
         this.log = new ClusterLog(Loggers.of(ClusterLog.class), engine.config().self(), System::nanoTime);
     }

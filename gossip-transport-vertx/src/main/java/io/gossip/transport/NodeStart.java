@@ -7,22 +7,22 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.Compression;
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.internal.address.Embedding;
-import io.gossip.transport.internal.address.StartReport;
+import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.address.NodeIdGenerator;
+import io.gossip.transport.internal.address.StartupAddresses;
 import io.gossip.transport.internal.address.SystemRoutes;
+import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.dns.PatientResolver;
+import io.gossip.transport.internal.logging.Failures;
+import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.persistence.NodeMemory;
+import io.gossip.transport.internal.persistence.OldPeers;
+import io.gossip.transport.internal.persistence.Restoration;
+import io.gossip.transport.internal.persistence.StoreWriter;
+import io.gossip.transport.internal.security.IdentityKeyFile;
+import io.gossip.transport.internal.vertx.NodeContext;
 import io.gossip.transport.lifeline.LifePort;
-import io.gossip.transport.log.Failures;
-import io.gossip.transport.log.Loggers;
-import io.gossip.transport.memory.NodeMemory;
-import io.gossip.transport.memory.OldPeers;
-import io.gossip.transport.memory.Restoration;
-import io.gossip.transport.memory.StoreWriter;
-import io.gossip.transport.name.HostResolver;
-import io.gossip.transport.name.NodeNames;
-import io.gossip.transport.name.PatientResolver;
 import io.gossip.transport.option.OptionException;
-import io.gossip.transport.seal.IdentityKeyFile;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberStore;
 import io.gossip.transport.tls.ConnectionSecurity;
@@ -54,7 +54,7 @@ final class NodeStart {
     private final @Nullable StoreWriter writer;
     private final InstantSource clock;
     private final HostResolver resolver;
-    private final Embedding embedding;
+    private final HostEnvironment embedding;
     private final @Nullable SuppliedSeeds supplied;
     private final AddressSelection addresses;
     private final Logger logger = Loggers.of(GossipNode.class);
@@ -71,7 +71,7 @@ final class NodeStart {
             @Nullable MemberStore store,
             InstantSource clock,
             AddressSelection.Network network,
-            Embedding embedding,
+            HostEnvironment embedding,
             StoreWriter.Patience patience) {
         this.context = context;
         this.options = options;
@@ -92,7 +92,7 @@ final class NodeStart {
             Function<NodeIdentity, Map<String, String>> initialKeyValues,
             Transport transport,
             @Nullable MemberStore store,
-            Embedding embedding) {
+            HostEnvironment embedding) {
         NodeContext context = NodeContext.create(vertx);
         NodeStart start = new NodeStart(
                 context,
@@ -277,8 +277,8 @@ final class NodeStart {
         if (secrets != null) {
             secrets.readWith(node::snapshot);
         }
-        StartReport report = report(engine.config().self(), socket.address(), port);
-        node.attach(StartReport.class, report);
+        StartupAddresses report = report(engine.config().self(), socket.address(), port);
+        node.attach(StartupAddresses.class, report);
         Compression.nativeFailure()
                 .ifPresent(reason -> logger.log(
                         Level.INFO,
@@ -297,7 +297,7 @@ final class NodeStart {
         return node;
     }
 
-    private StartReport report(NodeIdentity self, GossipAddress listen, @Nullable LifePort port) {
+    private StartupAddresses report(NodeIdentity self, GossipAddress listen, @Nullable LifePort port) {
         List<String> seeds = new ArrayList<>(options.getSeedNodes());
         if (supplied != null) {
             seeds.add("from a seed source");
@@ -307,7 +307,7 @@ final class NodeStart {
                 : options.getPlain() == PlainDatagrams.REFUSE
                         ? "on"
                         : "optional (plain=" + options.getPlain().word() + ")";
-        return new StartReport(
+        return new StartupAddresses(
                 self,
                 options.getClusterId(),
                 listen,
@@ -318,7 +318,7 @@ final class NodeStart {
                 encryption);
     }
 
-    private void warnAbout(StartReport report) {
+    private void warnAbout(StartupAddresses report) {
         addresses.warnings().forEach(warning -> logger.log(Level.WARNING, warning));
         GossipAddress advertised = report.self().gossipAddress();
         boolean isLoopback = AddressRules.ip(report.listen()).isLoopbackAddress();
@@ -341,7 +341,7 @@ final class NodeStart {
         if (nodeId == null) {
             nodeId = known.owner()
                     .map(MemberMemory.Owner::nodeId)
-                    .orElseGet(() -> NodeNames.generate(advertised, random));
+                    .orElseGet(() -> NodeIdGenerator.generate(advertised, random));
             options.setNodeId(nodeId);
         }
         refuseForeignMemory(new MemberMemory.Owner(options.getClusterId(), nodeId));

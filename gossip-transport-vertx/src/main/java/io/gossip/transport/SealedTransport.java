@@ -2,9 +2,9 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.log.LimitedLog;
-import io.gossip.transport.seal.Refusal;
-import io.gossip.transport.seal.Seal;
+import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.security.DatagramEncryption;
+import io.gossip.transport.internal.security.Refusal;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -25,17 +25,17 @@ final class SealedTransport implements Transport {
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Transport actual;
-    private final Seal seal;
-    private final LimitedLog log;
+    private final DatagramEncryption seal;
+    private final RateLimitedLog log;
     private final Map<Refusal, LongAdder> refused =
             Stream.of(Refusal.values()).collect(Collectors.toUnmodifiableMap(why -> why, why -> new LongAdder()));
     private PlainDatagrams plain;
 
-    SealedTransport(Transport actual, Seal seal, PlainDatagrams plain, Logger logger) {
+    SealedTransport(Transport actual, DatagramEncryption seal, PlainDatagrams plain, Logger logger) {
         this.actual = actual;
         this.seal = seal;
         this.plain = plain;
-        this.log = new LimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.log = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
     }
 
     void plain(PlainDatagrams value) {
@@ -62,7 +62,7 @@ final class SealedTransport implements Transport {
 
     @Override
     public int payloadBytes(int datagramBytes) {
-        return actual.payloadBytes(datagramBytes) - Seal.BYTES;
+        return actual.payloadBytes(datagramBytes) - DatagramEncryption.BYTES;
     }
 
     private void refuse(Refusal why, Datagram datagram) {
@@ -76,7 +76,7 @@ final class SealedTransport implements Transport {
                 + switch (why) {
                     case PLAIN -> "it is not sealed; a member without the secret cannot join";
                     case UNKNOWN_SECRET ->
-                        "it is sealed with the secret " + Seal.secretOf(datagram.bytes())
+                        "it is sealed with the secret " + DatagramEncryption.secretOf(datagram.bytes())
                                 + ", which this member does not have";
                     case NOT_OPENED -> "it is damaged or forged, or of another cluster with the same secret";
                     case REPLAYED -> "it came before";
@@ -102,7 +102,7 @@ final class SealedTransport implements Transport {
         }
 
         private void received(Datagram datagram) {
-            if (Seal.isSealed(datagram.bytes())) {
+            if (DatagramEncryption.isSealed(datagram.bytes())) {
                 seal.open(datagram.bytes(), datagram.source(), new Opening(datagram));
             } else if (plain == PlainDatagrams.REFUSE) {
                 refuse(Refusal.PLAIN, datagram);
@@ -112,7 +112,7 @@ final class SealedTransport implements Transport {
         }
 
         /** What comes of one datagram. */
-        private final class Opening implements Seal.Outlet {
+        private final class Opening implements DatagramEncryption.Outlet {
             private final Datagram datagram;
 
             Opening(Datagram datagram) {

@@ -4,17 +4,17 @@ package io.gossip.transport;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.context.TimerHandle;
 import io.gossip.transport.file.FileWatch;
-import io.gossip.transport.log.Failures;
+import io.gossip.transport.internal.logging.Failures;
+import io.gossip.transport.internal.security.DatagramEncryption;
+import io.gossip.transport.internal.security.SecretFile;
+import io.gossip.transport.internal.security.SharedSecret;
+import io.gossip.transport.internal.security.SharedSecretTls;
+import io.gossip.transport.internal.security.TlsCredentials;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.NodeContext;
 import io.gossip.transport.option.OptionException;
-import io.gossip.transport.seal.Seal;
-import io.gossip.transport.seal.Secret;
-import io.gossip.transport.seal.SecretFile;
 import io.gossip.transport.tls.ConnectionSecurity;
-import io.gossip.transport.tls.Credentials;
-import io.gossip.transport.tls.SecretTls;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -43,9 +43,9 @@ final class SecretKeeper {
     private final NodeContext context;
     private final Path file;
     private final FileWatch watch;
-    private final Seal seal;
+    private final DatagramEncryption seal;
     private final SealedTransport transport;
-    private final SecretTls tls;
+    private final SharedSecretTls tls;
     private final Logger logger;
     private final long lookMillis;
     private SecretFile content;
@@ -57,7 +57,7 @@ final class SecretKeeper {
     private boolean isStopped;
 
     /** What a changed file says, with what was made of it off the event loop. */
-    private record Change(SecretFile content, Credentials credentials) {}
+    private record Change(SecretFile content, TlsCredentials credentials) {}
 
     private SecretKeeper(
             NodeContext context,
@@ -73,9 +73,9 @@ final class SecretKeeper {
         this.watch = watch;
         this.content = content;
         this.plain = options.getPlain();
-        this.seal = new Seal(options.getClusterId(), content.secrets(), new SecureRandom());
+        this.seal = new DatagramEncryption(options.getClusterId(), content.secrets(), new SecureRandom());
         this.transport = new SealedTransport(actual, seal, plain, logger);
-        this.tls = new SecretTls(new Credentials(options.getClusterId(), content.secrets()), logger);
+        this.tls = new SharedSecretTls(new TlsCredentials(options.getClusterId(), content.secrets()), logger);
         this.logger = logger;
         this.lookMillis = lookMillis;
         applyPlain();
@@ -102,7 +102,7 @@ final class SecretKeeper {
             FileWatch watch = new FileWatch(List.of(file)); // first, so that no change is missed
             SecretFile content = SecretFile.read(file);
             content.warning().ifPresent(text -> logger.log(Level.WARNING, text));
-            Seal.warmUp();
+            DatagramEncryption.warmUp();
             return new SecretKeeper(context, options, file, actual, watch, content, logger, lookMillis);
         });
     }
@@ -154,7 +154,7 @@ final class SecretKeeper {
             case SEND -> "datagrams are not sealed yet, but both kinds are taken; later " + names();
         };
         logger.log(Level.INFO, what);
-        String names = content.secrets().stream().map(Secret::name).collect(Collectors.joining(","));
+        String names = content.secrets().stream().map(SharedSecret::name).collect(Collectors.joining(","));
         // First: who sees that a member has a secret has the proof of it, too.
         teller.accept(
                 ReservedKeys.CERTIFICATES, String.join(",", tls.credentials().serials()));
@@ -200,7 +200,7 @@ final class SecretKeeper {
     private void use(Change change) {
         SecretFile wanted = change.content();
         complaint = "";
-        List<Secret> former = content.secrets();
+        List<SharedSecret> former = content.secrets();
         content = wanted;
         if (!isStopped && !wanted.secrets().equals(former)) {
             if (Collections.disjoint(wanted.secrets(), former)) {
@@ -228,8 +228,8 @@ final class SecretKeeper {
 
     /** What can be shown of them. */
     private String names() {
-        List<Secret> secrets = content.secrets();
-        String others = secrets.stream().skip(1).map(Secret::name).collect(Collectors.joining(", "));
+        List<SharedSecret> secrets = content.secrets();
+        String others = secrets.stream().skip(1).map(SharedSecret::name).collect(Collectors.joining(", "));
         return secrets.get(0).name() + " seals" + (others.isEmpty() ? "" : ", " + others + " opens, too");
     }
 }

@@ -2,11 +2,11 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.context.Backoff;
-import io.gossip.transport.context.TimerHandle;
-import io.gossip.transport.context.Timers;
-import io.gossip.transport.log.Failures;
-import io.gossip.transport.name.HostResolver;
+import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.logging.Failures;
+import io.gossip.transport.internal.timer.Backoff;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.Timers;
 import io.vertx.core.Future;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

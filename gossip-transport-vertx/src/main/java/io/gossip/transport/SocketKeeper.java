@@ -4,10 +4,10 @@ package io.gossip.transport;
 import io.gossip.core.engine.Effect.Purpose;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.TransportHealth.State;
-import io.gossip.transport.context.Backoff;
-import io.gossip.transport.context.Timers;
-import io.gossip.transport.log.Failures;
-import io.gossip.transport.log.LimitedLog;
+import io.gossip.transport.internal.logging.Failures;
+import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.timer.Backoff;
+import io.gossip.transport.internal.timer.Timers;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -35,7 +35,7 @@ final class SocketKeeper {
     private final Vertx vertx;
     private final Timers timers;
     private final Logger logger;
-    private final LimitedLog limited;
+    private final RateLimitedLog limited;
     private final GossipAddress address;
     private final Backoff backoff = new Backoff(FIRST_REOPEN_MILLIS, LONGEST_REOPEN_MILLIS);
     private @Nullable GossipSocket socket;
@@ -61,7 +61,7 @@ final class SocketKeeper {
         this.vertx = vertx;
         this.timers = timers;
         this.logger = logger;
-        this.limited = new LimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.limited = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
         this.address = socket.localAddress();
         this.socket = socket;
     }

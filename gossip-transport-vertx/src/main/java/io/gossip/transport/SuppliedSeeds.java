@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.context.TimerHandle;
-import io.gossip.transport.context.Timers;
-import io.gossip.transport.log.Failures;
+import io.gossip.transport.internal.logging.Failures;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.Timers;
+import io.gossip.transport.internal.vertx.NodeContext;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.System.Logger;

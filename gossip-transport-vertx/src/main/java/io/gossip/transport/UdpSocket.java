@@ -2,8 +2,8 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.udp.LoopBuffers;
-import io.gossip.transport.udp.LoopReceiveAllocator;
+import io.gossip.transport.internal.udp.LoopBuffers;
+import io.gossip.transport.internal.udp.LoopReceiveAllocator;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;

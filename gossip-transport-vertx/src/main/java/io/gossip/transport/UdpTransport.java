@@ -2,9 +2,9 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.log.Failures;
-import io.gossip.transport.log.Loggers;
-import io.gossip.transport.udp.LoopBuffers;
+import io.gossip.transport.internal.logging.Failures;
+import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.udp.LoopBuffers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.internal.address.Embedding;
-import io.gossip.transport.internal.address.StartReport;
-import io.gossip.transport.memory.StoreWriter;
-import io.gossip.transport.name.HostResolver;
+import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.address.StartupAddresses;
+import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.persistence.StoreWriter;
+import io.gossip.transport.internal.vertx.NodeContext;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.reflect.Proxy;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts nodes on an in-memory network with fake routes and names, so that no real interface is touched. */
 class AddressSelectionTest {
-    private static final Embedding MANAGER = new Embedding(true, null);
+    private static final HostEnvironment MANAGER = new HostEnvironment(true, null);
     private static final Map<String, List<String>> NAMES = Map.of(
             "members", List.of("10.1.0.8", "10.1.0.9"),
             "with-me", List.of("10.1.0.8", "172.17.0.1"),
@@ -78,7 +78,7 @@ class AddressSelectionTest {
             unknown:7280                  | me           | 10.1.0.7:7280
             """)
     void choosesItsAddressFromTheSeeds(@Nullable String seeds, @Nullable String clusterHost, String chosen) {
-        GossipNode node = Waiting.result(start(seeded(seeds), new Embedding(true, clusterHost)));
+        GossipNode node = Waiting.result(start(seeded(seeds), new HostEnvironment(true, clusterHost)));
 
         assertThat(node.listenAddress()).hasToString(chosen);
         assertThat(node.self().gossipAddress()).hasToString(chosen);
@@ -98,8 +98,8 @@ class AddressSelectionTest {
             members:7280   | 172.17.0.1   | 172.17.0.1:9
             """)
     void aWildcardFindsItsAdvertisedAddress(@Nullable String seeds, @Nullable String clusterHost, String advertised) {
-        GossipNode node =
-                Waiting.result(start(seeded(seeds).setListenAddress("0.0.0.0:9"), new Embedding(true, clusterHost)));
+        GossipNode node = Waiting.result(
+                start(seeded(seeds).setListenAddress("0.0.0.0:9"), new HostEnvironment(true, clusterHost)));
 
         assertThat(node.listenAddress()).hasToString("0.0.0.0:9");
         assertThat(node.self().gossipAddress()).hasToString(advertised);
@@ -107,7 +107,7 @@ class AddressSelectionTest {
 
     @Test
     void explicitSettingsWin() {
-        Embedding elsewhere = new Embedding(true, "172.17.0.1");
+        HostEnvironment elsewhere = new HostEnvironment(true, "172.17.0.1");
         assertThat(started(seeded("members:7280").setListenAddress("192.168.0.7:1"), elsewhere))
                 .isEqualTo("192.168.0.7:1 192.168.0.7:1");
         assertThat(started(seeded("members:7280").setAdvertiseAddress("192.168.0.7:2"), MANAGER))
@@ -119,7 +119,7 @@ class AddressSelectionTest {
     @Test
     void anUnsetAddressSurvivesJsonAndReconfiguration() {
         GossipNodeOptions options = new GossipNodeOptions(seeded("members:7280").toJson());
-        GossipNode node = Waiting.result(start(options, Embedding.NONE));
+        GossipNode node = Waiting.result(start(options, HostEnvironment.NONE));
 
         assertThat(node.listenAddress()).hasToString("10.1.0.7:7280");
         assertThat(node.preview(seeded("members:7280").setLifeLine(false), Map.of()))
@@ -169,7 +169,7 @@ class AddressSelectionTest {
 
     @Test
     void failsIfTheClusterHostIsOnTheLoopbackAndTheSeedsAreNot() {
-        assertThat(Waiting.failure(start(seeded("members:7280"), new Embedding(true, "127.0.0.1"))))
+        assertThat(Waiting.failure(start(seeded("members:7280"), new HostEnvironment(true, "127.0.0.1"))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("-cluster-host");
     }
@@ -196,7 +196,7 @@ class AddressSelectionTest {
         assertThat(report(first).localRange()).isEmpty();
         assertThat(Waiting.failure(start(seeded(null).setLocalDiscovery(false), MANAGER)))
                 .isInstanceOf(BindException.class);
-        assertThat(Waiting.failure(start(seeded(null), Embedding.NONE))).isInstanceOf(BindException.class);
+        assertThat(Waiting.failure(start(seeded(null), HostEnvironment.NONE))).isInstanceOf(BindException.class);
     }
 
     @ParameterizedTest
@@ -280,7 +280,7 @@ class AddressSelectionTest {
 
     @Test
     void choosesItsAddressFromASeedSourceAndJoinsThroughIt() {
-        GossipNode first = Waiting.result(start(seeded(null).setListenAddress("10.1.0.8:7280"), Embedding.NONE));
+        GossipNode first = Waiting.result(start(seeded(null).setListenAddress("10.1.0.8:7280"), HostEnvironment.NONE));
         GossipNode second = Waiting.result(
                 start(seeded(null).setSeedSource(v -> Future.succeededFuture(List.of("members:7280"))), MANAGER));
 
@@ -316,8 +316,8 @@ class AddressSelectionTest {
                         + " members 3");
     }
 
-    private static StartReport report(GossipNode node) {
-        return node.extension(StartReport.class).orElseThrow();
+    private static StartupAddresses report(GossipNode node) {
+        return node.extension(StartupAddresses.class).orElseThrow();
     }
 
     /** Without a life line, since the peer port would be a real socket. */
@@ -327,12 +327,12 @@ class AddressSelectionTest {
                 .setSeedNodes(seeds == null ? List.of() : List.of(seeds.split(" ", -1)));
     }
 
-    private String started(GossipNodeOptions options, Embedding embedding) {
+    private String started(GossipNodeOptions options, HostEnvironment embedding) {
         GossipNode node = Waiting.result(start(options, embedding));
         return node.listenAddress() + " " + node.self().gossipAddress();
     }
 
-    private Future<GossipNode> start(GossipNodeOptions options, Embedding embedding) {
+    private Future<GossipNode> start(GossipNodeOptions options, HostEnvironment embedding) {
         HostResolver resolver = host -> NAMES.containsKey(host)
                 ? Future.succeededFuture(NAMES.get(host).stream()
                         .map(ip -> FakeRoutes.ip(ip).getAddress())

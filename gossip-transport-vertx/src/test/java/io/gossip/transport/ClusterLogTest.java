@@ -11,7 +11,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.event.ClusterLog;
+import io.gossip.transport.internal.event.ClusterLog;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.OptionalDouble;

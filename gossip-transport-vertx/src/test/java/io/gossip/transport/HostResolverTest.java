@@ -4,8 +4,8 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.name.HostResolver;
-import io.gossip.transport.name.PatientResolver;
+import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.dns.PatientResolver;
 import io.vertx.core.Future;
 import java.net.UnknownHostException;
 import java.util.ArrayDeque;

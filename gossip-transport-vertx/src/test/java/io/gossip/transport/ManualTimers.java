@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.transport.context.TimerHandle;
-import io.gossip.transport.context.Timers;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.Timers;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.internal.address.Embedding;
-import io.gossip.transport.memory.StoreWriter;
-import io.gossip.transport.name.HostResolver;
+import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.persistence.StoreWriter;
+import io.gossip.transport.internal.vertx.NodeContext;
 import io.vertx.core.Future;
 import java.net.UnknownHostException;
 import java.time.InstantSource;
@@ -58,7 +58,7 @@ class NodeStartTest {
                 null,
                 InstantSource.system(),
                 new AddressSelection.Network(resolver, routes),
-                Embedding.NONE,
+                HostEnvironment.NONE,
                 StoreWriter.Patience.usual(Long.MAX_VALUE));
         return context.call(start::run);
     }

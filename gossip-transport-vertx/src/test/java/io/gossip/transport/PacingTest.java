@@ -4,9 +4,9 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.context.RoundClock;
-import io.gossip.transport.log.LimitedLog;
-import io.gossip.transport.name.NodeNames;
+import io.gossip.transport.internal.address.NodeIdGenerator;
+import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.timer.RoundScheduler;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,40 +21,41 @@ class PacingTest {
 
     @Test
     void putsRoundsOneIntervalApartHoweverLongTheyTake() {
-        assertThat(RoundClock.nextDueNanos(100, 100 + INTERVAL / 3, INTERVAL, 0.5))
+        assertThat(RoundScheduler.nextDueNanos(100, 100 + INTERVAL / 3, INTERVAL, 0.5))
                 .isEqualTo(100 + INTERVAL);
     }
 
     @Test
     void aChangedIntervalCountsFromTheLastRound() {
         long now = 100 + INTERVAL / 2;
-        assertThat(RoundClock.changedDueNanos(100, now, INTERVAL, 0.5)).isEqualTo(100 + INTERVAL);
-        assertThat(RoundClock.changedDueNanos(100, now, INTERVAL / 4, 0.5)).isEqualTo(now);
+        assertThat(RoundScheduler.changedDueNanos(100, now, INTERVAL, 0.5)).isEqualTo(100 + INTERVAL);
+        assertThat(RoundScheduler.changedDueNanos(100, now, INTERVAL / 4, 0.5)).isEqualTo(now);
     }
 
     @Test
     void skipsTheRoundsMissedInAStall() {
         long now = 100 + 7 * INTERVAL / 2;
-        assertThat(RoundClock.nextDueNanos(100, now, INTERVAL, 0.5)).isEqualTo(now + INTERVAL);
+        assertThat(RoundScheduler.nextDueNanos(100, now, INTERVAL, 0.5)).isEqualTo(now + INTERVAL);
     }
 
     @Test
     void variesTheIntervalByAtMostATenthAroundItsMean() {
-        assertThat(RoundClock.nextDueNanos(0, 0, INTERVAL, 0)).isEqualTo(950_000_000);
-        assertThat(RoundClock.nextDueNanos(0, 0, INTERVAL, 1)).isEqualTo(1_050_000_000);
+        assertThat(RoundScheduler.nextDueNanos(0, 0, INTERVAL, 0)).isEqualTo(950_000_000);
+        assertThat(RoundScheduler.nextDueNanos(0, 0, INTERVAL, 1)).isEqualTo(1_050_000_000);
     }
 
     @Test
     void survivesTheWrapOfTheNanosecondClock() {
         long due = Long.MAX_VALUE - INTERVAL / 2;
-        assertThat(RoundClock.nextDueNanos(due, due + 5, INTERVAL, 0.5) - due).isEqualTo(INTERVAL);
+        assertThat(RoundScheduler.nextDueNanos(due, due + 5, INTERVAL, 0.5) - due)
+                .isEqualTo(INTERVAL);
     }
 
     @Test
     void logsOneLinePerSubjectAndPeriodAndCountsTheRest() {
         AtomicLong now = new AtomicLong(-5);
         RecordingLogger logger = new RecordingLogger();
-        LimitedLog log = new LimitedLog(logger, now::get, 100);
+        RateLimitedLog log = new RateLimitedLog(logger, now::get, 100);
         for (int i = 0; i < 10; i++) {
             log.log(Level.WARNING, "a", () -> "a happened");
         }
@@ -77,7 +78,7 @@ class PacingTest {
         GossipAddress address = GossipAddress.parse("[::1]:10000");
         Set<String> names = new HashSet<>();
         for (int i = 0; i < 50; i++) {
-            names.add(NodeNames.generate(address, random));
+            names.add(NodeIdGenerator.generate(address, random));
         }
         assertThat(names).allMatch(name -> name.matches("server:\\[::1]:10000-[a-z]+-[a-z]+-[a-z]+"));
         // 50 draws from 2^18 collide once in 200 runs, twice in 80,000.
@@ -89,10 +90,10 @@ class PacingTest {
         RandomGenerator random = new SplittableRandom(7);
         Set<Long> gaps = new HashSet<>();
         Set<Long> moments = new HashSet<>();
-        RoundClock.Turn turn = new RoundClock.Turn(0, 0, 0);
+        RoundScheduler.Turn turn = new RoundScheduler.Turn(0, 0, 0);
         for (int round = 0; round < 10_000; round++) {
-            RoundClock.Turn next =
-                    RoundClock.Turn.after(turn.dueNanos(), turn.runNanos(), INTERVAL, random.nextDouble());
+            RoundScheduler.Turn next =
+                    RoundScheduler.Turn.after(turn.dueNanos(), turn.runNanos(), INTERVAL, random.nextDouble());
             gaps.add(next.runNanos() - turn.runNanos());
             moments.add(next.runNanos() % INTERVAL);
             turn = next;
@@ -103,19 +104,19 @@ class PacingTest {
 
     @Test
     void aChangedIntervalCountsFromARoundThatRanEarlyAndNotFromItsDueTime() {
-        assertThat(RoundClock.Turn.after(40_000_000, 100, INTERVAL, 0.5).lastNanos())
+        assertThat(RoundScheduler.Turn.after(40_000_000, 100, INTERVAL, 0.5).lastNanos())
                 .isEqualTo(100);
-        assertThat(RoundClock.Turn.after(-40_000_000, 100, INTERVAL, 0.5).lastNanos())
+        assertThat(RoundScheduler.Turn.after(-40_000_000, 100, INTERVAL, 0.5).lastNanos())
                 .isEqualTo(-40_000_000);
     }
 
     @Test
     void roundsRunAtTenMomentsOfAnInterval() {
-        assertThat(RoundClock.nearestMoment(7 * INTERVAL + 49_000_000, INTERVAL))
+        assertThat(RoundScheduler.nearestMoment(7 * INTERVAL + 49_000_000, INTERVAL))
                 .isEqualTo(7 * INTERVAL);
-        assertThat(RoundClock.nearestMoment(51_000_000, INTERVAL)).isEqualTo(100_000_000);
-        assertThat(RoundClock.nearestMoment(-51_000_000, INTERVAL)).isEqualTo(-100_000_000);
-        assertThat(RoundClock.nearestMoment(Long.MAX_VALUE, INTERVAL) - Long.MAX_VALUE)
+        assertThat(RoundScheduler.nearestMoment(51_000_000, INTERVAL)).isEqualTo(100_000_000);
+        assertThat(RoundScheduler.nearestMoment(-51_000_000, INTERVAL)).isEqualTo(-100_000_000);
+        assertThat(RoundScheduler.nearestMoment(Long.MAX_VALUE, INTERVAL) - Long.MAX_VALUE)
                 .isBetween(-50_000_000L, 50_000_000L);
     }
 }

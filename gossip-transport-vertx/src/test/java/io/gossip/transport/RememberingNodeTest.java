@@ -9,10 +9,10 @@ import io.gossip.core.engine.WriteResult;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.internal.address.Embedding;
-import io.gossip.transport.memory.StoreWriter;
-import io.gossip.transport.name.HostResolver;
+import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.persistence.StoreWriter;
+import io.gossip.transport.internal.vertx.NodeContext;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.NotStoredException;
 import io.gossip.transport.store.StoreHealth;
@@ -349,7 +349,7 @@ class RememberingNodeTest {
                 store,
                 InstantSource.fixed(now),
                 new AddressSelection.Network(HostResolver.ofTheSystem(context), new FakeRoutes()),
-                Embedding.NONE,
+                HostEnvironment.NONE,
                 patience);
         return context.call(start::run);
     }

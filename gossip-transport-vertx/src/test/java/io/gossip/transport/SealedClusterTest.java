@@ -9,7 +9,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.SharedSecret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,7 +190,7 @@ class SealedClusterTest {
                 one,
                 one.self(),
                 ReservedKeys.SECRETS,
-                Optional.of(Secret.of(NEW).name()));
+                Optional.of(SharedSecret.of(NEW).name()));
         long atRemoval = heartbeat(former, former);
         Waiting.result(one.reconfigure(one.options().setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD)));
 

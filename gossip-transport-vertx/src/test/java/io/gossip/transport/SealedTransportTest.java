@@ -2,20 +2,20 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.seal.Seal;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.DatagramEncryption;
+import io.gossip.transport.internal.security.SharedSecret;
 import java.security.SecureRandom;
 import java.util.List;
 
 /** Whoever seals keeps to the contract as well. */
 class SealedTransportTest extends TransportContract {
-    private static final List<Secret> SECRETS = List.of(Secret.of("0123456789abcdef0123456789abcdef"));
+    private static final List<SharedSecret> SECRETS = List.of(SharedSecret.of("0123456789abcdef0123456789abcdef"));
 
     @Override
     Transport transport() {
         return new SealedTransport(
                 new UdpTransport(),
-                new Seal("cluster", SECRETS, new SecureRandom()),
+                new DatagramEncryption("cluster", SECRETS, new SecureRandom()),
                 PlainDatagrams.REFUSE,
                 System.getLogger("seal"));
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.SharedSecret;
+import io.gossip.transport.internal.vertx.NodeContext;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -46,8 +46,8 @@ class SecretKeeperTest {
             keeper.begin((key, value) -> told.add(key + "=" + value));
             return Future.succeededFuture();
         }));
-        String one = Secret.of(ONE).name();
-        String two = Secret.of(TWO).name();
+        String one = SharedSecret.of(ONE).name();
+        String two = SharedSecret.of(TWO).name();
 
         write(file, "", "there is no secret in");
         write(file, ONE.substring(1), "is only the beginning of what it was");

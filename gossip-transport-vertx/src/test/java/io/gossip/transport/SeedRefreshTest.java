@@ -4,7 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.name.HostResolver;
+import io.gossip.transport.internal.dns.HostResolver;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.net.UnknownHostException;

@@ -4,9 +4,9 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.context.NodeContext;
-import io.gossip.transport.memory.StoreWriter;
-import io.gossip.transport.memory.WaitingRecords;
+import io.gossip.transport.internal.persistence.StoreWriter;
+import io.gossip.transport.internal.persistence.WaitingRecords;
+import io.gossip.transport.internal.vertx.NodeContext;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import io.gossip.transport.store.NotStoredException;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
-import io.gossip.web.request.Access;
-import io.gossip.web.security.CrossOrigin;
-import io.gossip.web.security.Origin;
-import io.gossip.web.security.OriginGuard;
-import io.gossip.web.security.OwnHosts;
-import io.gossip.web.security.TokenGate;
+import io.gossip.web.internal.routing.Access;
+import io.gossip.web.internal.security.CrossOrigin;
+import io.gossip.web.internal.security.Origin;
+import io.gossip.web.internal.security.OriginGuard;
+import io.gossip.web.internal.security.OwnHosts;
+import io.gossip.web.internal.security.TokenGate;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Map;

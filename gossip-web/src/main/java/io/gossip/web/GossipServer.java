@@ -4,7 +4,7 @@ package io.gossip.web;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.eventbus.local.Undo;
+import io.gossip.eventbus.internal.local.Rollback;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.Transport;
@@ -146,7 +146,7 @@ public final class GossipServer {
             GossipWebOptions webOptions =
                     webOptions(copy).setAddressPrefix(web.options().getAddressPrefix());
             return web.reconfigure(webOptions)
-                    .compose(ofWeb -> Undo.unless(
+                    .compose(ofWeb -> Rollback.unless(
                                     gossip.reconfigure(copy.getGossip()),
                                     () -> web.reconfigure(former),
                                     "the web interface")

@@ -2,10 +2,10 @@
 package io.gossip.web;
 
 import io.gossip.eventbus.GossipOptions;
-import io.gossip.eventbus.local.PortClaim;
+import io.gossip.eventbus.internal.local.PortClaim;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.web.openapi.NodeRules;
+import io.gossip.web.internal.openapi.NodeRules;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -2,11 +2,11 @@
 package io.gossip.web;
 
 import io.gossip.transport.HostPort;
-import io.gossip.web.request.ProblemException;
-import io.gossip.web.request.RequestBody;
-import io.gossip.web.security.ConnectionLimit;
-import io.gossip.web.security.OpenFiles;
-import io.gossip.web.security.TlsReload;
+import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.web.internal.routing.RequestBody;
+import io.gossip.web.internal.security.ConnectionLimit;
+import io.gossip.web.internal.security.OpenFiles;
+import io.gossip.web.internal.security.TlsReload;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.Future;

@@ -10,7 +10,7 @@ import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
 import io.gossip.transport.option.OptionTable;
-import io.gossip.web.security.Origin;
+import io.gossip.web.internal.security.Origin;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;

@@ -26,7 +26,7 @@ import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.gossip.eventbus.WriteReply;
-import io.gossip.eventbus.local.LocalMember;
+import io.gossip.eventbus.internal.local.LocalMember;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.vertx.core.Future;

@@ -12,7 +12,7 @@ import io.gossip.eventbus.ServiceOffer;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
-import io.gossip.web.operation.HttpAnnouncement;
+import io.gossip.web.internal.monitoring.HttpAnnouncement;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;

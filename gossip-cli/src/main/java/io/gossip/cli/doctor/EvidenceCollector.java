@@ -15,7 +15,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.transport.HostPort;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.SharedSecret;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -43,9 +43,9 @@ public final class EvidenceCollector {
     private final NodeClient client;
     private final boolean tokenForPeers;
     private final Duration patience;
-    private final List<Secret> secrets;
+    private final List<SharedSecret> secrets;
 
-    public EvidenceCollector(NodeClient client, boolean tokenForPeers, Duration patience, List<Secret> secrets) {
+    public EvidenceCollector(NodeClient client, boolean tokenForPeers, Duration patience, List<SharedSecret> secrets) {
         this.secrets = secrets;
         this.client = client;
         this.tokenForPeers = tokenForPeers;
@@ -123,7 +123,7 @@ public final class EvidenceCollector {
         return mismatches;
     }
 
-    private Secret secret(String name) {
+    private SharedSecret secret(String name) {
         return secrets.stream()
                 .filter(secret -> secret.name().equals(name))
                 .findFirst()

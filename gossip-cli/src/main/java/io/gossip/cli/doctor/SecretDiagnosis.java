@@ -7,7 +7,7 @@ import io.gossip.cli.console.RunException;
 import io.gossip.cli.doctor.Evidence.NodeReport;
 import io.gossip.cli.doctor.Evidence.Udp;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.SharedSecret;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param given the secrets of the doctor's {@code --secret-file}
  * @param timeout how long to wait for the response to a datagram
  */
-record SecretDiagnosis(NodeReport node, AnnouncedSecrets own, List<Secret> given, Duration timeout) {
+record SecretDiagnosis(NodeReport node, AnnouncedSecrets own, List<SharedSecret> given, Duration timeout) {
     /**
      * Compares the secrets that the other member reports over HTTP. If it does not respond, sends it datagrams that are encrypted
      * differently from the node's. Blocks.
@@ -63,7 +63,7 @@ record SecretDiagnosis(NodeReport node, AnnouncedSecrets own, List<Secret> given
                 .map(secret -> "responds to the secret " + secret.name() + ", but this node " + describe(own));
     }
 
-    private boolean responds(GossipAddress address, @Nullable Secret secret) {
+    private boolean responds(GossipAddress address, @Nullable SharedSecret secret) {
         return new UdpProbe(node, secret, timeout).ask(address) == Udp.ANSWERS;
     }
 

@@ -13,8 +13,8 @@ import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.MessageType;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.transport.seal.Seal;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.DatagramEncryption;
+import io.gossip.transport.internal.security.SharedSecret;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -49,7 +49,7 @@ final class UdpProbe {
     private static final int SHORT = 0;
 
     private final NodeReport node;
-    private final @Nullable Secret secret;
+    private final @Nullable SharedSecret secret;
     private final Duration patience;
 
     /**
@@ -60,7 +60,7 @@ final class UdpProbe {
      * @param secret with which it seals; null if it does not
      * @param patience how long to wait for an answer to each of three attempts
      */
-    UdpProbe(NodeReport node, @Nullable Secret secret, Duration patience) {
+    UdpProbe(NodeReport node, @Nullable SharedSecret secret, Duration patience) {
         this.node = node;
         this.secret = secret;
         this.patience = patience;
@@ -119,7 +119,9 @@ final class UdpProbe {
         writer.digest(digest, 0);
         writer.clusterId(cluster);
         byte[] syn = writer.finish();
-        return secret == null ? syn : new Seal(node.clusterId(), List.of(secret), new SecureRandom()).seal(syn);
+        return secret == null
+                ? syn
+                : new DatagramEncryption(node.clusterId(), List.of(secret), new SecureRandom()).seal(syn);
     }
 
     private Udp attempt(DatagramSocket socket, byte[] syn) throws IOException {
@@ -135,7 +137,7 @@ final class UdpProbe {
                 return Udp.SILENT;
             }
             byte[] answer = Arrays.copyOf(buffer, packet.getLength());
-            if (secret != null && Seal.isSealed(answer)) {
+            if (secret != null && DatagramEncryption.isSealed(answer)) {
                 return Udp.ANSWERS; // the question that a seal puts to every sender that it does not know
             }
             Decoded decoded = new MessageCodec(MAX_STREAM, new IdentityTable()).decode(answer);

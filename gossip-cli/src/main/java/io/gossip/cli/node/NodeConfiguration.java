@@ -15,7 +15,7 @@ import io.gossip.transport.file.Origin;
 import io.gossip.transport.file.Setting;
 import io.gossip.web.AccessToken;
 import io.gossip.web.TokenRole;
-import io.gossip.web.operation.HttpAnnouncement;
+import io.gossip.web.internal.monitoring.HttpAnnouncement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

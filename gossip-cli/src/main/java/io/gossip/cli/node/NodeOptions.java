@@ -6,7 +6,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.NodeOptionTable;
 import io.gossip.transport.file.TypedText;
-import io.gossip.web.operation.HttpAnnouncement;
+import io.gossip.web.internal.monitoring.HttpAnnouncement;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -14,8 +14,8 @@ import io.gossip.cli.doctor.EvidenceCollector;
 import io.gossip.cli.doctor.Examination;
 import io.gossip.cli.doctor.Finding;
 import io.gossip.cli.doctor.PortChecks;
-import io.gossip.transport.seal.Secret;
-import io.gossip.transport.seal.SecretFile;
+import io.gossip.transport.internal.security.SecretFile;
+import io.gossip.transport.internal.security.SharedSecret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +96,7 @@ public final class DoctorCommand extends OperatorCommand {
         }
     }
 
-    private List<Secret> secrets() {
+    private List<SharedSecret> secrets() {
         try {
             return secretFile == null ? List.of() : SecretFile.read(secretFile).secrets();
         } catch (IOException | IllegalArgumentException unusable) {

@@ -2,7 +2,7 @@
 package io.gossip.cli.operator;
 
 import io.gossip.cli.console.Streams;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.SharedSecret;
 import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -33,7 +33,7 @@ public final class SecretCommand implements Callable<Integer> {
             description = "Print a new secret: a line for the file of each member.",
             mixinStandardHelpOptions = true)
     int create() {
-        streams.line(Secret.create(new SecureRandom()));
+        streams.line(SharedSecret.create(new SecureRandom()));
         return OperatorCommand.DONE;
     }
 

@@ -3,7 +3,7 @@ package io.gossip.cli.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.logging.Loggers;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -10,7 +10,7 @@ import io.gossip.core.state.VersionedValue;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.PlainDatagrams;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.SharedSecret;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,8 +60,8 @@ final class SecretRolloutIT {
         changeEach(PlainDatagrams.ACCEPT, "plain: refuse");
         changeEach(PlainDatagrams.REFUSE, null);
         for (String next : SECRETS.subList(1, SECRETS.size())) {
-            writeEach("put " + Secret.of(next).name() + " first", last, next);
-            writeEach("remove " + Secret.of(last).name(), next, last);
+            writeEach("put " + SharedSecret.of(next).name() + " first", last, next);
+            writeEach("remove " + SharedSecret.of(last).name(), next, last);
             writeEach(null, next);
             last = next;
         }
@@ -114,7 +114,8 @@ final class SecretRolloutIT {
     /** Each looks at its file in its own time; only the first and the last are waited for. */
     private void writeEach(@Nullable String nextStep, String... secrets) throws IOException {
         String names = String.join(
-                ",", Stream.of(secrets).map(secret -> Secret.of(secret).name()).toList());
+                ",",
+                Stream.of(secrets).map(secret -> SharedSecret.of(secret).name()).toList());
         for (int i = 0; i < MEMBERS; i++) {
             Files.write(file(i), List.of(secrets));
             if (i == MEMBERS - 1 || (i == 0 && nextStep != null)) {

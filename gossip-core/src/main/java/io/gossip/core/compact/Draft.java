@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.compact;
 
-import io.gossip.core.bytes.CompactDigestWriter;
+import io.gossip.core.internal.encoding.CompactDigestWriter;
 import io.gossip.core.reconcile.Bucket;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Digest;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
-import io.gossip.core.bytes.WireNumbers;
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.encoding.WireNumbers;
 import io.gossip.core.life.Members;
 import io.gossip.core.outgoing.Outgoing;
 import io.gossip.core.reconcile.Delta;

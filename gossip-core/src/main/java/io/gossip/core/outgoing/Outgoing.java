@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.outgoing;
 
-import io.gossip.core.bytes.WireNumbers;
 import io.gossip.core.compact.CompactDigests;
 import io.gossip.core.compact.Reading;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.encoding.WireNumbers;
 import io.gossip.core.life.Members;
 import io.gossip.core.member.Member;
 import io.gossip.core.reconcile.Buckets;

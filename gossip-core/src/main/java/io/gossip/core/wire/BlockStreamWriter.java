@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import io.gossip.core.bytes.WireNumbers;
-import io.gossip.core.bytes.ZstdCompressor;
+import io.gossip.core.internal.encoding.WireNumbers;
+import io.gossip.core.internal.encoding.ZstdCompressor;
 
 /**
  * Writes content as a block stream. Since a block is cut whenever more than 16,384 bytes are pending, all blocks but

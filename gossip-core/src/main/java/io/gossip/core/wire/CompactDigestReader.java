@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import static io.gossip.core.bytes.CompactDigestWriter.BITS;
-import static io.gossip.core.bytes.CompactDigestWriter.BRIEF;
-import static io.gossip.core.bytes.CompactDigestWriter.BUCKETS_ASKING_BACK;
-import static io.gossip.core.bytes.CompactDigestWriter.FORM;
-import static io.gossip.core.bytes.CompactDigestWriter.HAS_PREFIX;
-import static io.gossip.core.bytes.CompactDigestWriter.NAMES;
-import static io.gossip.core.bytes.CompactDigestWriter.NEWS;
-import static io.gossip.core.bytes.CompactDigestWriter.WHOLE;
+import static io.gossip.core.internal.encoding.CompactDigestWriter.BITS;
+import static io.gossip.core.internal.encoding.CompactDigestWriter.BRIEF;
+import static io.gossip.core.internal.encoding.CompactDigestWriter.BUCKETS_ASKING_BACK;
+import static io.gossip.core.internal.encoding.CompactDigestWriter.FORM;
+import static io.gossip.core.internal.encoding.CompactDigestWriter.HAS_PREFIX;
+import static io.gossip.core.internal.encoding.CompactDigestWriter.NAMES;
+import static io.gossip.core.internal.encoding.CompactDigestWriter.NEWS;
+import static io.gossip.core.internal.encoding.CompactDigestWriter.WHOLE;
 
 import io.gossip.core.reconcile.Bucket;
 import io.gossip.core.reconcile.Buckets;

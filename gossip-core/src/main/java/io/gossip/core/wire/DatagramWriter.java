@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import io.gossip.core.bytes.CompactDigestWriter;
-import io.gossip.core.bytes.WireNumbers;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.encoding.CompactDigestWriter;
+import io.gossip.core.internal.encoding.WireNumbers;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;

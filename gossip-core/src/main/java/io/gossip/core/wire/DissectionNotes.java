@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import io.gossip.core.bytes.WireNumbers;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.encoding.WireNumbers;
 import io.gossip.core.state.KeyMutation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.gossip.core.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.bytes.WireNumbers;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.encoding.WireNumbers;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.Delta;

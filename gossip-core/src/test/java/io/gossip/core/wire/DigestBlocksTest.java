@@ -4,7 +4,7 @@ package io.gossip.core.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.gossip.core.bytes.WireNumbers;
+import io.gossip.core.internal.encoding.WireNumbers;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;

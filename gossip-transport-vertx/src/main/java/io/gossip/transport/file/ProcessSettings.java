@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.file;
 
-import io.gossip.transport.log.Failures;
-import io.gossip.transport.log.Loggers;
+import io.gossip.transport.internal.logging.Failures;
+import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.option.DurationText;
 import io.gossip.transport.option.EnvironmentText;
 import io.gossip.transport.option.Form;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.file;
 
-import io.gossip.transport.log.Failures;
+import io.gossip.transport.internal.logging.Failures;
 import io.gossip.transport.option.Redaction;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

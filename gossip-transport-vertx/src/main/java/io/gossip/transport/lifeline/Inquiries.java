@@ -3,8 +3,8 @@ package io.gossip.transport.lifeline;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.context.TimerHandle;
-import io.gossip.transport.context.Timers;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.Timers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@
 package io.gossip.transport.lifeline;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.context.TimerHandle;
-import io.gossip.transport.context.VertxTimers;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.VertxTimers;
 import io.netty.channel.Channel;
 import io.vertx.core.internal.ContextInternal;
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.seal.Secret;
+import io.gossip.transport.internal.security.SharedSecret;
+import io.gossip.transport.internal.security.SharedSecretTls;
+import io.gossip.transport.internal.security.TlsCredentials;
 import io.gossip.transport.tls.ConnectionSecurity;
-import io.gossip.transport.tls.Credentials;
-import io.gossip.transport.tls.SecretTls;
 import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -275,14 +275,14 @@ class LifePortTest {
 
     @Nested
     class Sealed extends Sockets {
-        private static final List<Secret> SECRETS = List.of(Secret.of("0123456789abcdef0123456789abcdef"));
+        private static final List<SharedSecret> SECRETS = List.of(SharedSecret.of("0123456789abcdef0123456789abcdef"));
 
         Sealed() {
             super(true, Sealed::tls);
         }
 
-        static SecretTls tls() {
-            return new SecretTls(new Credentials("cluster", SECRETS), System.getLogger("tls"));
+        static SharedSecretTls tls() {
+            return new SharedSecretTls(new TlsCredentials("cluster", SECRETS), System.getLogger("tls"));
         }
     }
 
@@ -294,7 +294,7 @@ class LifePortTest {
         OnTheWayToTheSeal() {
             super(false, () -> {
                 boolean speaksPlain = MEMBERS.incrementAndGet() % 2 == 0;
-                SecretTls tls = Sealed.tls();
+                SharedSecretTls tls = Sealed.tls();
                 tls.plain(true, speaksPlain);
                 return tls;
             });

@@ -23,7 +23,7 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
-import io.gossip.eventbus.local.LocalMember;
+import io.gossip.eventbus.internal.local.LocalMember;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.web.GossipWebOptions;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.kind;
 
-import io.gossip.transport.context.Callbacks;
+import io.gossip.transport.internal.vertx.CallbackDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.AsyncMap;
@@ -23,9 +23,9 @@ import java.util.function.Supplier;
 public final class GuardedMap<K, V> implements AsyncMap<K, V> {
     private final AsyncMap<K, V> map;
     private final Supplier<Optional<String>> conflict;
-    private final Callbacks callbacks;
+    private final CallbackDispatcher callbacks;
 
-    public GuardedMap(AsyncMap<K, V> map, Supplier<Optional<String>> conflict, Callbacks callbacks) {
+    public GuardedMap(AsyncMap<K, V> map, Supplier<Optional<String>> conflict, CallbackDispatcher callbacks) {
         this.map = map;
         this.conflict = conflict;
         this.callbacks = callbacks;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.microraft;
 
-import io.gossip.transport.context.Timers;
+import io.gossip.transport.internal.timer.Timers;
 import io.microraft.executor.RaftNodeExecutor;
 import java.util.ArrayDeque;
 import java.util.Queue;

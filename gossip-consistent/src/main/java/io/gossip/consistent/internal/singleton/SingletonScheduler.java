@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.singleton;
 
-import io.gossip.consistent.group.Environment;
-import io.gossip.consistent.group.GroupMember;
+import io.gossip.consistent.internal.group.Environment;
+import io.gossip.consistent.internal.group.GroupMember;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.group.SingletonKey;
 import java.util.LinkedHashMap;

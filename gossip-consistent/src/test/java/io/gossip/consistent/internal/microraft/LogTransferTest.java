@@ -3,9 +3,9 @@ package io.gossip.consistent.internal.microraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.message.Voter;
-import io.gossip.consistent.state.Command;
-import io.gossip.consistent.state.Entry;
+import io.gossip.consistent.internal.message.Voter;
+import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.state.Entry;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;

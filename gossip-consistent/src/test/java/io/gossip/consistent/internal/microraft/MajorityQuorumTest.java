@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.microraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.message.Voter;
+import io.gossip.consistent.internal.message.Voter;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;

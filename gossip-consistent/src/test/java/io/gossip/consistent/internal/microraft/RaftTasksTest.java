@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.microraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.transport.context.TimerHandle;
+import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

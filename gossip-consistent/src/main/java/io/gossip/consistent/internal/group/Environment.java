@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+import io.gossip.transport.internal.timer.Timers;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The clock, the network and the membership information that a group member needs. All calls happen on one thread. */
+public interface Environment extends Timers {
+    /** Sends bytes to another member. They arrive in order while the connection lasts, or are lost. */
+    void send(String member, byte[] message);
+
+    /** Announces this member's group and role through gossip, in place of the previous text. */
+    void publish(String text);
+
+    /** {@return what is known about a member, which may be this one} */
+    default MemberInfo describe(String member) {
+        return new MemberInfo("", member, true, false);
+    }
+
+    /** {@return the last published text of each member that is not live, but has neither left nor been restarted} */
+    default Map<String, String> silentMembers() {
+        return Map.of();
+    }
+
+    /** {@return whether news of an existing group may still be on its way, so that none must be bootstrapped yet} */
+    default boolean awaitsGroup() {
+        return false;
+    }
+
+    /** {@return a clause that says why a group may exist out of reach, such as a silent seed; null if nothing suggests one} */
+    default @Nullable String bootstrapObstacle() {
+        return null;
+    }
+
+    /** Logs a warning for the operator. */
+    default void warn(String message) {}
+
+    /** Logs an error for the operator. */
+    default void error(String message) {}
+
+    /** {@return monotonic time} */
+    long nanoTime();
+
+    /** {@return the time of day in ms since the epoch} It only sets the first time and the first token of a group. */
+    long wallMillis();
+
+    /** {@return random numbers} */
+    RandomGenerator random();
+
+    /** Reports a bug. */
+    void failed(Throwable bug);
+}

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The time by which entries expire. Confined.
+ *
+ * <p>The first leader of a group reads its wall clock once. From then on each voter adds elapsed monotonic time to the latest time
+ * in the log, and a new leader continues from its own estimate. A wrong or stepped wall clock therefore changes no time to live.
+ *
+ * <p>Replication delay makes an estimate late, and so a new leader's clock. An estimate is therefore dropped with each change of the
+ * leader. Otherwise it could be ahead of the clock that has set a time to live, and the entry would expire early.
+ */
+final class GroupClock {
+    private final Environment environment;
+    private boolean isSet;
+    private boolean isLeading;
+    private boolean isOutdated;
+    private long anchorMillis;
+    private long anchorNanos;
+    private long observedMillis;
+
+    GroupClock(Environment environment) {
+        this.environment = environment;
+    }
+
+    long millis() {
+        return isSet
+                ? anchorMillis + TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - anchorNanos)
+                : environment.wallMillis();
+    }
+
+    void setLeading(boolean leads) {
+        isLeading = leads;
+    }
+
+    /** Makes the next time from the log replace the estimate. */
+    void leaderChanged() {
+        isOutdated = true;
+    }
+
+    /**
+     * Takes the time of the replicated state, which goes back only when a new group inherits the time of a former one. A follower
+     * adopts every new time, so that its clock does not drift. The leader would lose the commit latency with each entry that way.
+     */
+    void observe(long stateMillis) {
+        isOutdated |= stateMillis < observedMillis || (stateMillis > observedMillis && !isLeading);
+        observedMillis = stateMillis;
+        advanceTo(stateMillis);
+    }
+
+    /** Takes a time that the leader's clock has reached. */
+    void advanceTo(long leaderMillis) {
+        if (!isSet || isOutdated || leaderMillis > millis()) {
+            isSet = true;
+            isOutdated = false;
+            anchorMillis = leaderMillis;
+            anchorNanos = environment.nanoTime();
+        }
+    }
+}

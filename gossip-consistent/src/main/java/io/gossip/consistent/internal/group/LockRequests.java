@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+import io.gossip.consistent.internal.state.Answer;
+import io.gossip.consistent.internal.state.Command;
+import io.gossip.transport.internal.timer.TimerHandle;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This member's requests for locks, from the call to the release. Confined.
+ *
+ * <p>Waiting costs nothing: the leader pushes each grant. If that message is lost, the next keep-alive shows the leader that the
+ * member holds more locks than it knows of, and the response lists them. Only a leader that runs 0.2.0 is polled.
+ *
+ * <p>The caller's timeout is the only one. A request outlasts elections, and is queued again when its session ends. An acquire that
+ * was sent is never abandoned, because a late copy of it could otherwise follow its release.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks
+final class LockRequests {
+    static final int MAX_WAITING = 20_000;
+    private static final long MAX_WAITING_CHARACTERS = 4_000_000;
+
+    /** However short the timeout is, a free lock is granted: the group gets this long to say whether it is free. */
+    private static final long FIRST_RESPONSE_MILLIS = 2_000;
+
+    private static final int TICKS_BETWEEN_POLLS = 10;
+
+    private final GroupClient client;
+    private final Lease lease;
+    private final Environment environment;
+    private final Map<Long, Claim> waiting = new LinkedHashMap<>();
+    private final Set<Claim> held = new LinkedHashSet<>();
+
+    /** Waiting claims that were granted while too little of the lease was left to hand them to the application. */
+    private final Set<Claim> deferred = new LinkedHashSet<>();
+
+    private long waitingCharacters;
+    private long nextClaim = 1;
+    private long highestToken;
+    private int ticks;
+    private int openPolls;
+
+    LockRequests(GroupClient client, Lease lease, Environment environment) {
+        this.client = client;
+        this.lease = lease;
+        this.environment = environment;
+    }
+
+    private final class Claim implements HeldLock {
+        final String lock;
+        final long number = nextClaim++;
+        final CompletableFuture<HeldLock> result = new CompletableFuture<>();
+        final CompletableFuture<Void> lost = new CompletableFuture<>();
+
+        /** The acquire, until it is answered. */
+        GroupClient.@Nullable Call call;
+
+        /** The session in which the group has recorded this claim; 0 if it is not known to have. */
+        long session;
+
+        long token;
+        boolean isOverdue;
+        boolean isReleased;
+        boolean isWatched;
+        TimerHandle timer = TimerHandle.NONE;
+
+        Claim(String lock) {
+            this.lock = lock;
+        }
+
+        void start(long timeoutMillis) {
+            waiting.put(number, this);
+            waitingCharacters += lock.length();
+            isOverdue = timeoutMillis <= 0;
+            timer = isOverdue
+                    ? environment.setTimer(FIRST_RESPONSE_MILLIS, this::timeOut)
+                    : environment.setTimer(timeoutMillis, () -> becomeOverdue(timeoutMillis));
+            submit();
+        }
+
+        void submit() {
+            session = 0;
+            token = 0;
+            deferred.remove(this);
+            Command command = isOverdue ? Command.tryAcquire(lock, number) : Command.acquire(lock, number);
+            GroupClient.Call submitted = client.submit(command, GroupClient.NO_TIMEOUT);
+            call = submitted;
+            submitted.answer.whenComplete((answer, failure) -> {
+                call = null;
+                if (failure == null) {
+                    answered(submitted.session(), answer);
+                } else if (isWaiting()) {
+                    submit(); // the session has ended
+                }
+            });
+        }
+
+        private void answered(long inSession, Answer answer) {
+            session = answer.isDone() ? inSession : 0;
+            if (isReleased) {
+                sendRelease();
+            } else if (answer.number() > 0) {
+                granted(answer.number());
+            } else if (isOverdue && token == 0) {
+                timeOut();
+            }
+        }
+
+        private void becomeOverdue(long timeoutMillis) {
+            isOverdue = true;
+            boolean isUndecided = call != null || token > 0;
+            if (!isUndecided || timeoutMillis >= FIRST_RESPONSE_MILLIS) {
+                timeOut();
+                return;
+            }
+            if (call != null && call.isQueued()) {
+                call.replace(Command.tryAcquire(lock, number));
+            }
+            timer = environment.setTimer(FIRST_RESPONSE_MILLIS - timeoutMillis, this::timeOut);
+        }
+
+        private void timeOut() {
+            String text = "Timed out waiting to get lock " + lock;
+            if (call == null && token == 0 && !client.isSilentFor(TimeUnit.SECONDS.toNanos(2))) {
+                giveUp(new TimeoutException(text));
+                return;
+            }
+            IllegalStateException cause = client.timeoutFailure(true);
+            giveUp(cause instanceof Rejection ? cause : new IllegalStateException(text + ": " + cause.getMessage()));
+        }
+
+        void granted(long grantedToken) {
+            if (!isWaiting()) {
+                return;
+            }
+            token = grantedToken;
+            highestToken = Math.max(highestToken, token);
+            if (lease.isFresh(environment.nanoTime())) {
+                stopWaiting();
+                held.add(this);
+                result.complete(this);
+            } else {
+                deferred.add(this);
+            }
+        }
+
+        private boolean isWaiting() {
+            return !result.isDone();
+        }
+
+        private void stopWaiting() {
+            timer.cancel();
+            waiting.remove(number);
+            deferred.remove(this);
+            waitingCharacters -= lock.length();
+        }
+
+        void giveUp(Throwable reason) {
+            if (isWaiting()) {
+                stopWaiting();
+                result.completeExceptionally(reason);
+                release();
+            }
+        }
+
+        @Override
+        public long token() {
+            return token;
+        }
+
+        @Override
+        public void release() {
+            if (isReleased) {
+                return;
+            }
+            isReleased = true;
+            held.remove(this);
+            if (call == null) {
+                sendRelease();
+            } else if (call.isQueued()) {
+                call.answer.cancel(false);
+            }
+        }
+
+        private void sendRelease() {
+            if (session != 0 && session == client.session()) {
+                client.submit(Command.release(lock, number), GroupClient.NO_TIMEOUT);
+            }
+        }
+
+        @Override
+        public CompletableFuture<Void> lost() {
+            isWatched = true;
+            return lost.copy();
+        }
+    }
+
+    /** Requests a lock. With a timeout of 0 it is granted only if it is free. Cancelling the result withdraws the request. */
+    CompletableFuture<HeldLock> acquire(String lock, long timeoutMillis) {
+        if (waiting.size() >= MAX_WAITING || waitingCharacters >= MAX_WAITING_CHARACTERS) {
+            return CompletableFuture.failedFuture(
+                    Reasons.overloaded(waiting.size() + " lock requests of this member are already waiting"));
+        }
+        Claim claim = new Claim(lock);
+        claim.start(timeoutMillis);
+        claim.result.whenComplete((held, failure) -> {
+            if (claim.result.isCancelled()) {
+                claim.stopWaiting();
+                claim.release();
+            }
+        });
+        return claim.result;
+    }
+
+    void granted(long session, long claimNumber, long token) {
+        Claim claim = waiting.get(claimNumber);
+        if (claim != null && session == client.session()) {
+            claim.session = session;
+            claim.granted(token);
+        }
+    }
+
+    /** {@return the number of locks for the next keep-alive; -1 if nothing waits, so that no grant can have been missed} */
+    long heldCount() {
+        return waiting.isEmpty() ? -1 : held.size() + deferred.size();
+    }
+
+    /** Takes the grants in the response to a keep-alive of a session. */
+    void keepAliveAnswered(long session, Answer answer) {
+        answer.entries().forEach((claim, token) -> granted(session, Long.parseLong(claim), Long.parseLong(token)));
+        if (lease.isFresh(environment.nanoTime())) {
+            List.copyOf(deferred).forEach(claim -> claim.granted(claim.token));
+        }
+    }
+
+    /** {@return whether the application is waiting to hear that one of the held locks is lost} */
+    boolean hasWatchedLocks() {
+        return held.stream().anyMatch(claim -> claim.isWatched);
+    }
+
+    /** {@return the highest token that this member was granted; 0 for none} */
+    long highestToken() {
+        return highestToken;
+    }
+
+    /** Must be called every {@link GroupMember#TICK_MILLIS}. */
+    void tick() {
+        checkLease();
+        String leader = client.leader();
+        if (++ticks % TICKS_BETWEEN_POLLS == 0
+                && openPolls == 0
+                && leader != null
+                && !environment.describe(leader).isCurrent()) {
+            List.copyOf(waiting.values()).forEach(this::poll);
+        }
+    }
+
+    /**
+     * Reports all held locks as lost if the lease has expired. The session may yet survive, so the locks are also released, but only
+     * after the application has had the lease's margin to stop using them.
+     */
+    private void checkLease() {
+        if (held.isEmpty() || !lease.isExpired(environment.nanoTime())) {
+            return;
+        }
+        for (Claim claim : List.copyOf(held)) {
+            if (claim.lost.complete(null)) {
+                environment.setTimer(Math.max(1, lease.marginMillis()), claim::release);
+            }
+        }
+    }
+
+    private void poll(Claim claim) {
+        long session = claim.session;
+        if (session != 0) {
+            openPolls++;
+            client.submit(Command.claim(claim.lock, claim.number), GroupClient.TIMEOUT_NANOS)
+                    .answer
+                    .whenComplete((answer, failure) -> {
+                        openPolls--;
+                        if (failure == null && answer.number() > 0) {
+                            granted(session, claim.number, answer.number());
+                        }
+                    });
+        }
+    }
+
+    /** Reports the held locks as lost, and queues the waiting claims of a session that has ended again. */
+    void sessionEnded(long session) {
+        loseHeldLocks();
+        for (Claim claim : List.copyOf(waiting.values())) {
+            if (claim.isWaiting() && claim.call == null && claim.session == session) {
+                claim.submit();
+            }
+        }
+    }
+
+    /** Reports the held locks as lost, and fails the waiting claims. */
+    void failAll(String reason) {
+        loseHeldLocks();
+        IllegalStateException failure = new IllegalStateException(reason);
+        List<Claim> claims = List.copyOf(waiting.values());
+        claims.forEach(claim -> claim.giveUp(failure));
+    }
+
+    private void loseHeldLocks() {
+        List<Claim> claims = List.copyOf(held);
+        held.clear();
+        claims.forEach(claim -> claim.lost.complete(null));
+    }
+}

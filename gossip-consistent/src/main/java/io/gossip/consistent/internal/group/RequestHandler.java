@@ -1,0 +1,295 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+import io.gossip.consistent.internal.message.Message;
+import io.gossip.consistent.internal.message.Message.Outcome;
+import io.gossip.consistent.internal.message.Voter;
+import io.gossip.consistent.internal.microraft.RaftReplica;
+import io.gossip.consistent.internal.state.Answer;
+import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.state.Command.Verb;
+import io.gossip.consistent.internal.state.Entry;
+import io.gossip.consistent.internal.state.Request;
+import io.gossip.consistent.internal.state.SharedState;
+import io.microraft.exception.CannotReplicateException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the members' requests on the leader, and ends the sessions whose leases have expired. Confined.
+ *
+ * <p>Every limit is checked here, before a request enters the log. Replicas therefore apply the log as 0.2.0 does, and a group may mix
+ * both versions in either direction without a step that enables features. Clients that run 0.2.0 cannot be told of a rejection, so
+ * the state limit does not apply to them.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks, and own entries are repeated
+final class RequestHandler {
+    /** Leaves room in MicroRaft's limits for keep-alives and for opening and ending sessions. */
+    private static final int MAX_PENDING = RaftReplica.MAX_PENDING * 4 / 5;
+
+    private static final long MAX_PENDING_BYTES = 8 << 20;
+
+    /** Small requests can have large responses. Beyond this size per member and tick, the member is asked to repeat them. */
+    private static final long MAX_RESPONSE_BYTES_PER_TICK = 8 << 20;
+
+    private static final long LARGE_RESPONSE_BYTES = 4_096;
+
+    /** A follower that has applied entries late corrects its clock with the next one, so an idle leader appends its time. */
+    private static final long MAX_TIME_AGE_MILLIS = 1_000;
+
+    private final RaftReplica raft;
+    private final SharedState state;
+    private final GroupClock clock;
+    private final GroupSettings settings;
+    private final Environment environment;
+    private final BiConsumer<Route, Message> sender;
+    private final Supplier<@Nullable String> leader;
+    private final SessionExpiry expiry;
+    private final Listings listings;
+    private final WriteOrder order = new WriteOrder();
+    private final Map<String, Route> relayedMembers = new HashMap<>();
+    private final Map<String, Long> responseBytes = new HashMap<>();
+    private boolean isLeader;
+    private int pending;
+    private long pendingBytes;
+    private long pendingGrowth;
+
+    RequestHandler(
+            RaftReplica raft,
+            SharedState state,
+            GroupClock clock,
+            GroupSettings settings,
+            Environment environment,
+            BiConsumer<Route, Message> sender,
+            Supplier<@Nullable String> leader) {
+        this.raft = raft;
+        this.state = state;
+        this.clock = clock;
+        this.settings = settings;
+        this.environment = environment;
+        this.sender = sender;
+        this.leader = leader;
+        this.expiry = new SessionExpiry(this::leaseMillis);
+        this.listings = new Listings(state, environment);
+    }
+
+    /** The lease of a session that passed through 0.2.0 is unknown. Its member most likely has this member's setting. */
+    private long leaseMillis(long session) {
+        long recorded = state.leaseMillis(session);
+        return recorded > 0 ? recorded : Math.max(Lease.FIXED_MILLIS, settings.sessionMillis());
+    }
+
+    /** Restarts all leases. */
+    void roleChanged(boolean isNowLeader) {
+        isLeader = isNowLeader;
+        expiry.clear();
+        if (!isLeader) {
+            expiry.leadershipLost();
+            relayedMembers.clear();
+            order.retain(Set.of());
+        }
+    }
+
+    /** Must be called every {@link GroupMember#TICK_MILLIS}. Only silence ends a session: a member that seems gone may be running. */
+    void tick(boolean leads) {
+        responseBytes.clear();
+        listings.dropIdle();
+        order.retain(state.sessions());
+        if (leads) {
+            expiry.silent(state.sessions(), environment.nanoTime()).forEach(this::endSession);
+            boolean isTimeOld = state.hasExpiringEntries() && clock.millis() - state.timeMillis() > MAX_TIME_AGE_MILLIS;
+            if (isTimeOld || state.isBehind(clock.millis())) {
+                advanceTime();
+            }
+        }
+    }
+
+    private void endSession(long session) {
+        relayedMembers.remove(state.owner(session));
+        raft.replicate(Entry.own(clock.millis(), Command.end(session)));
+    }
+
+    /** Appends the current time to the log. */
+    CompletableFuture<?> advanceTime() {
+        return raft.replicate(Entry.own(clock.millis(), Command.tick()));
+    }
+
+    void notifyGranted(String member, long session, long claim, long token) {
+        sender.accept(
+                relayedMembers.getOrDefault(member, Route.direct(member)), new Message.Granted(session, claim, token));
+    }
+
+    void serve(Route from, Request request) {
+        Command command = request.command();
+        if (!expiry.renew(request.session(), environment.nanoTime())) {
+            decline(from, request);
+            return;
+        }
+        if (command.verb() == Verb.PRESENCE) {
+            noteRoute(from);
+        }
+        boolean isControl = switch (command.verb()) {
+            case PRESENCE, OPEN, END -> true;
+            default -> request.number() == LeaderLocator.PROBE_NUMBER;
+        };
+        if ((isOrdered(command) && !order.isNext(request)) || (!isControl && pending >= MAX_PENDING)) {
+            decline(from, request);
+        } else if (command.verb().isRead()) {
+            read(from, request);
+        } else if (isControl) {
+            append(from, request, 0);
+        } else if (command.isTryAcquire() && isLockHeld(request)) {
+            rejectIfHeld(from, request);
+        } else {
+            write(from, request);
+        }
+    }
+
+    private static boolean isOrdered(Command command) {
+        return command.verb().needsSession() || command.verb() == Verb.END;
+    }
+
+    private void noteRoute(Route from) {
+        if (from.relay() == null) {
+            relayedMembers.remove(from.member());
+        } else {
+            relayedMembers.put(from.member(), from);
+        }
+    }
+
+    private boolean isLockHeld(Request request) {
+        return state.isHeld(request.command().name()) && !state.isSettled(request);
+    }
+
+    private void rejectIfHeld(Route from, Request request) {
+        pending++;
+        raft.read(() -> isLockHeld(request)).whenComplete((isHeld, failure) -> {
+            pending--;
+            if (failure != null) {
+                decline(from, request);
+            } else if (isHeld.getResult()) {
+                reply(from, request, Outcome.LOCK_HELD, null);
+            } else {
+                write(from, request);
+            }
+        });
+    }
+
+    private void write(Route from, Request request) {
+        Command command = request.command();
+        long growth = state.growth(command);
+        long free = settings.maxStateBytes() - state.bytes();
+        if (growth > 0 && growth > free - pendingGrowth && !state.isSettled(request) && isCurrent(from)) {
+            if (growth > free) {
+                reply(from, request, Outcome.FULL, Answer.of(false, settings.maxStateBytes()));
+            } else {
+                decline(from, request); // the pending writes may overlap, and grow the state by less
+            }
+        } else if (pendingBytes >= MAX_PENDING_BYTES || !raft.tryAppend(command.length())) {
+            decline(from, request);
+        } else {
+            append(from, request, growth);
+        }
+    }
+
+    private void append(Route from, Request request, long growth) {
+        long bytes = request.command().length();
+        pending++;
+        pendingBytes += bytes;
+        pendingGrowth += growth;
+        raft.<@Nullable Answer>replicate(new Entry(clock.millis(), request)).whenComplete((result, failure) -> {
+            pending--;
+            pendingBytes -= bytes;
+            pendingGrowth -= growth;
+            Answer answer = failure == null ? result.getResult() : null;
+            if (failure instanceof CannotReplicateException) {
+                decline(from, request);
+            } else if (failure != null) {
+                reply(from, request, Outcome.ASK_AGAIN, null);
+            } else if (answer == null) {
+                reply(from, request, Outcome.SESSION_ENDED, null);
+            } else {
+                // Only remove, which is a put without a value, returns the former value to the application.
+                boolean isPut = request.command().verb() == Verb.PUT
+                        && request.command().value() != null;
+                respond(from, request, isPut ? Answer.of(answer.isDone(), 0) : answer);
+            }
+        });
+    }
+
+    private void read(Route from, Request request) {
+        pending++;
+        long floor = request.command().tokenFloor();
+        CompletableFuture<?> preparation = floor > state.highestToken()
+                ? raft.replicate(SharedState.raiseTokens(clock.millis(), floor))
+                : state.isBehind(clock.millis()) ? advanceTime() : null;
+        Supplier<Optional<Answer>> reader = () -> Optional.ofNullable(readNow(from, request));
+        (preparation == null ? raft.read(reader) : preparation.thenCompose(done -> raft.read(reader)))
+                .whenComplete((result, failure) -> {
+                    pending--;
+                    Answer answer = failure == null ? result.getResult().orElse(null) : null;
+                    if (answer == null) {
+                        decline(from, request);
+                    } else {
+                        respond(from, request, answer);
+                    }
+                });
+    }
+
+    private @Nullable Answer readNow(Route from, Request request) {
+        Command command = request.command();
+        if (command.isFirstPage()) {
+            boolean isOverBudget = responseBytes.getOrDefault(from.member(), 0L) > MAX_RESPONSE_BYTES_PER_TICK;
+            return isOverBudget ? null : listings.first(command);
+        }
+        if (command.isNextPage()) {
+            return listings.next(command);
+        }
+        Answer answer = state.read(request);
+        return command.verb() == Verb.PRESENCE && isInGroup(new Voter(command.name(), command.number()))
+                ? new Answer(answer.isDone(), 1, null, answer.entries())
+                : answer;
+    }
+
+    private boolean isInGroup(Voter voter) {
+        return raft.node().getCommittedMembers().getMembers().contains(voter)
+                || raft.node().getEffectiveMembers().getMembers().contains(voter);
+    }
+
+    private void respond(Route from, Request request, Answer answer) {
+        Command command = request.command();
+        // A listing has one page in flight, and a keep-alive must not be held up.
+        boolean isExempt = command.verb() == Verb.PRESENCE
+                || command.isNextPage()
+                || (command.isFirstPage() && answer.number() != 0);
+        long bytes = isExempt ? 0 : answer.length();
+        if (bytes > LARGE_RESPONSE_BYTES
+                && responseBytes.merge(from.member(), bytes, Long::sum) - bytes > MAX_RESPONSE_BYTES_PER_TICK) {
+            reply(from, request, Outcome.ASK_AGAIN, null);
+        } else {
+            reply(from, request, Outcome.ANSWERED, answer);
+        }
+    }
+
+    /** Responds that a request had no effect. */
+    void decline(Route from, Request request) {
+        if (isOrdered(request.command()) && isLeader) {
+            order.declined(request);
+        }
+        reply(from, request, isCurrent(from) ? Outcome.DECLINED : Outcome.ASK_AGAIN, null);
+    }
+
+    private boolean isCurrent(Route from) {
+        return from.relay() != null || environment.describe(from.member()).isCurrent();
+    }
+
+    private void reply(Route to, Request request, Outcome outcome, @Nullable Answer answer) {
+        sender.accept(to, new Message.Reply(request.number(), outcome, leader.get(), answer));
+    }
+}

@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+import io.gossip.consistent.internal.group.VoterRules.Standing;
+import io.gossip.consistent.internal.message.Founders;
+import io.gossip.consistent.internal.message.Message;
+import io.gossip.consistent.internal.message.Voter;
+import io.gossip.consistent.internal.microraft.RaftReplica;
+import io.gossip.consistent.internal.state.Fact;
+import io.gossip.consistent.internal.state.Request;
+import io.gossip.consistent.internal.state.SharedState;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNodeStatus;
+import io.microraft.model.message.RaftMessage;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One voter or learner: a Raft replica with its copy of the state. While it leads, it serves requests through a {@link RequestHandler}
+ * and keeps up the voters through a {@link VoterManager}. Confined.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a group of one commits at once
+final class VoterNode {
+    /** A learner that lags by fewer entries may be promoted. */
+    private static final long MAX_LAG = 500;
+
+    /** How long a recovered group waits for a second voter before it serves alone. */
+    private static final long SECOND_VOTER_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    private final Founders founders;
+    private final Voter self;
+    private final Environment environment;
+    private final BiConsumer<Route, Message> sender;
+    private final GroupClock clock;
+    private final SharedState state;
+    private final RaftReplica raft;
+    private final RequestHandler requests;
+    private final VoterManager manager;
+    private Set<String> gone = Set.of();
+    private boolean isElected;
+
+    /** Whether it is elected and a quorum responds. MicroRaft counts learners when it decides whether a leader steps down. */
+    private boolean leads;
+
+    private boolean awaitsSecondVoter;
+    private long startNanos;
+
+    VoterNode(
+            Founders founders,
+            Voter self,
+            GroupSettings settings,
+            Environment environment,
+            BiConsumer<Route, Message> sender) {
+        this.founders = founders;
+        this.self = self;
+        this.environment = environment;
+        this.sender = sender;
+        this.clock = new GroupClock(environment);
+        this.state = new SharedState(this::granted);
+        this.raft = new RaftReplica(
+                founders.group(),
+                self,
+                List.copyOf(founders.voters()),
+                settings.snapshotEntries(),
+                new StateHost(state, clock),
+                new RaftReplica.Wiring(
+                        environment,
+                        environment::nanoTime,
+                        environment.random().nextLong(),
+                        this::send,
+                        this::roleReported,
+                        environment::failed));
+        this.requests = new RequestHandler(raft, state, clock, settings, environment, sender, this::leader);
+        // The time in the log sets the clock of a new voter, which has so far seen only old entries.
+        this.manager = new VoterManager(raft, settings.voters(), environment, this::review, requests::advanceTime);
+    }
+
+    /** Starts the replica. {@code legacy} is the state of a former group, and only for a member that is the only initial voter. */
+    void start(List<List<Fact>> legacy) {
+        startNanos = environment.nanoTime();
+        raft.start();
+        legacy.forEach(raft::replicate);
+    }
+
+    /** Keeps the group unavailable for a moment, so that it is not reported as working while only this member has the data. */
+    void awaitSecondVoter() {
+        awaitsSecondVoter = true;
+    }
+
+    void stop() {
+        leads = false;
+        raft.stop();
+    }
+
+    /** Stops the replica. {@return the state after its whole log, for a new group} */
+    List<List<Fact>> stopAndExport() {
+        stop();
+        raft.applyWholeLog();
+        return state.legacy(clock.millis());
+    }
+
+    /** {@return a bound on all tokens that this group has granted} */
+    long tokenBound() {
+        return state.tokenBound();
+    }
+
+    Voter self() {
+        return self;
+    }
+
+    /** {@return false for a learner, which may lack the state and may hear from a leader that has lost its quorum} */
+    boolean votes() {
+        return raft.node().getEffectiveMembers().getVotingMembers().contains(self);
+    }
+
+    /** {@return whether it has applied any entry} */
+    boolean hasState() {
+        return state.highestToken() != 0;
+    }
+
+    /** {@return whether it knows that it was removed} */
+    boolean isRemoved() {
+        return raft.node().getStatus() == RaftNodeStatus.TERMINATED;
+    }
+
+    /** {@return the leader, as far as this replica knows} */
+    @Nullable
+    String leader() {
+        RaftEndpoint leader = raft.node().getTerm().getLeaderEndpoint();
+        return leader == null || (leader.equals(self) && !serves()) ? null : ((Voter) leader).member();
+    }
+
+    /** {@return the voters of the last committed configuration that this replica knows} */
+    List<String> voters() {
+        return raft.node().getCommittedMembers().getVotingMembers().stream()
+                .map(voter -> ((Voter) voter).member())
+                .sorted()
+                .toList();
+    }
+
+    /** {@return the other voter if there are exactly two, and no third member in the committed or the latest configuration} */
+    @Nullable
+    String onlyOtherVoter() {
+        Collection<RaftEndpoint> voters = raft.node().getEffectiveMembers().getVotingMembers();
+        boolean isPair = voters.size() == 2
+                && voters.contains(self)
+                && voters.containsAll(raft.node().getEffectiveMembers().getMembers())
+                && voters.containsAll(raft.node().getCommittedMembers().getMembers());
+        return voters.stream()
+                .filter(voter -> isPair && !voter.equals(self))
+                .map(voter -> ((Voter) voter).member())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private boolean serves() {
+        return leads && !awaitsSecondVoter;
+    }
+
+    private void roleReported(boolean isLeader) {
+        if (isLeader != isElected) {
+            isElected = isLeader;
+            leads = isLeader;
+            clock.setLeading(isLeader);
+            requests.roleChanged(isLeader);
+        }
+    }
+
+    private void granted(String member, long session, long claim, long token) {
+        if (leads) {
+            requests.notifyGranted(member, session, claim, token);
+        }
+    }
+
+    private void send(RaftEndpoint target, RaftMessage message) {
+        Voter voter = (Voter) target;
+        sender.accept(Route.direct(voter.member()), new Message.Raft(voter.admission(), message));
+    }
+
+    void receive(RaftMessage message) {
+        raft.receive(message);
+    }
+
+    void serve(Route from, Request request) {
+        if (!serves()) {
+            requests.decline(from, request);
+            return;
+        }
+        if (request.command().isLeaving()) {
+            manager.memberIsLeaving(from.member());
+        }
+        requests.serve(from, request);
+    }
+
+    /** Must be called every {@link GroupMember#TICK_MILLIS}, with the live members and those that are certainly gone. */
+    void tick(Set<String> live, Set<String> departed) {
+        gone = departed;
+        manager.observe(live);
+        review();
+        requests.tick(serves());
+        if (raft.lastIndex() == 0 && self.admission() == 0 && !isRemoved()) {
+            // The member that was to tell the other initial voters may have died first.
+            founders.members().stream()
+                    .filter(member -> !member.equals(self.member()))
+                    .forEach(member -> sender.accept(Route.direct(member), new Message.Vote(founders, 0)));
+        }
+    }
+
+    private void review() {
+        List<RaftReplica.Progress> progress = isRemoved() ? List.of() : raft.progress();
+        if (progress.isEmpty()) {
+            return;
+        }
+        List<Standing> group = progress.stream().map(this::standing).toList();
+        leads = VoterRules.hasQuorum(group.stream().filter(Standing::votes).toList());
+        awaitsSecondVoter =
+                awaitsSecondVoter && voters().size() == 1 && environment.nanoTime() - startNanos < SECOND_VOTER_NANOS;
+        if (leads) {
+            manager.manage(group, gone);
+        }
+    }
+
+    private Standing standing(RaftReplica.Progress progress) {
+        Voter voter = (Voter) progress.member();
+        if (!progress.hasAcknowledged()) {
+            // It may not know yet that it was added. If it does, it ignores this.
+            sender.accept(Route.direct(voter.member()), new Message.Vote(founders, voter.admission()));
+        }
+        boolean hasEnded = environment.describe(voter.member()).wasRestarted();
+        return new Standing(
+                voter, progress.votes(), hasEnded ? Long.MAX_VALUE : progress.silentMillis(), progress.lag() < MAX_LAG);
+    }
+}

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.message;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what {@link ByteWriter} wrote; throws {@link IllegalArgumentException} for anything else. Confined. */
+final class ByteReader {
+    private final byte[] bytes;
+    private int position;
+
+    ByteReader(byte[] bytes) {
+        this.bytes = bytes;
+    }
+
+    int code() {
+        if (position == bytes.length) {
+            throw new IllegalArgumentException("cut off");
+        }
+        return bytes[position++] & 0xff;
+    }
+
+    <E> E code(E[] all) {
+        int code = code();
+        if (code >= all.length) {
+            throw new IllegalArgumentException("unknown code " + code);
+        }
+        return all[code];
+    }
+
+    boolean flag() {
+        return code() != 0;
+    }
+
+    long number() {
+        long number = 0;
+        for (int shift = 0; shift < 64; shift += 7) {
+            int next = code();
+            number |= (long) (next & 0x7f) << shift;
+            if (next < 0x80) {
+                return number;
+            }
+        }
+        throw new IllegalArgumentException("a number without end");
+    }
+
+    int smallNumber() {
+        long number = number();
+        if (number < 0 || number > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException("out of range: " + number);
+        }
+        return (int) number;
+    }
+
+    /** Of things that have one byte or more each. */
+    private int count() {
+        int count = smallNumber();
+        if (count > bytes.length - position) {
+            throw new IllegalArgumentException("cut off");
+        }
+        return count;
+    }
+
+    String text() {
+        int length = count();
+        String text = new String(bytes, position, length, StandardCharsets.UTF_8);
+        position += length;
+        return text;
+    }
+
+    @Nullable
+    String textOrNull() {
+        return flag() ? text() : null;
+    }
+
+    <T> List<T> all(Supplier<T> reader) {
+        int count = count();
+        List<T> elements = new ArrayList<>(Math.min(count, 1_000));
+        for (int i = 0; i < count; i++) {
+            elements.add(reader.get());
+        }
+        return elements;
+    }
+
+    boolean isAtEnd() {
+        return position == bytes.length;
+    }
+}

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.message;
+
+import io.gossip.consistent.internal.state.Answer;
+import org.jspecify.annotations.Nullable;
+
+/** Bytes of messages: a code, and the fields in their order. */
+@SuppressWarnings("EnumOrdinal") // the order of constants is that of their codes
+public final class MessageCodec {
+    private static final Message.Outcome[] OUTCOMES = Message.Outcome.values();
+
+    private MessageCodec() {}
+
+    /** {@return the bytes of a message} */
+    public static byte[] write(Message message) {
+        ByteWriter out = new ByteWriter();
+        write(out, message);
+        return out.bytes();
+    }
+
+    private static void write(ByteWriter out, Message message) {
+        if (message instanceof Message.Raft raft) {
+            out.code(0);
+            out.number(raft.admission());
+            RaftCodec.write(out, raft.message());
+        } else if (message instanceof Message.Call call) {
+            out.code(1);
+            out.text(call.group());
+            StateCodec.write(out, call.request());
+        } else if (message instanceof Message.Reply reply) {
+            out.code(2);
+            out.number(reply.number());
+            out.code(reply.outcome().ordinal());
+            out.textOrNull(reply.leader());
+            Answer answer = reply.answer();
+            out.flag(answer != null);
+            if (answer != null) {
+                StateCodec.write(out, answer);
+            }
+        } else if (message instanceof Message.Granted granted) {
+            out.code(3);
+            out.number(granted.session());
+            out.number(granted.claim());
+            out.number(granted.token());
+        } else if (message instanceof Message.Prepare prepare) {
+            out.code(4);
+            write(out, prepare.ballot());
+        } else if (message instanceof Message.Promise promise) {
+            out.code(5);
+            write(out, promise.ballot());
+            write(out, promise.accepted());
+            Founders founders = promise.founders();
+            out.flag(founders != null);
+            if (founders != null) {
+                write(out, founders);
+            }
+        } else if (message instanceof Message.Propose propose) {
+            out.code(6);
+            write(out, propose.ballot());
+            write(out, propose.founders());
+        } else if (message instanceof Message.Agree agree) {
+            out.code(7);
+            write(out, agree.ballot());
+        } else if (message instanceof Message.Belong belong) {
+            out.code(8);
+            out.text(belong.group());
+        } else if (message instanceof Message.Vote vote) {
+            out.code(9);
+            write(out, vote.founders());
+            out.number(vote.admission());
+        } else if (message instanceof Message.Forward forward) {
+            out.code(10);
+            out.text(forward.target());
+            write(out, forward.message());
+        } else if (message instanceof Message.Forwarded forwarded) {
+            out.code(11);
+            out.text(forwarded.origin());
+            write(out, forwarded.message());
+        } else {
+            throw new AssertionError("unknown message: " + message);
+        }
+    }
+
+    /** {@return the message; null if the bytes are none} */
+    public static @Nullable Message read(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        try {
+            int code = in.code();
+            Message message = switch (code) {
+                case 0 -> new Message.Raft(in.number(), RaftCodec.read(in));
+                case 4 -> new Message.Prepare(readBallot(in));
+                case 5 -> new Message.Promise(readBallot(in), readBallot(in), in.flag() ? readFounders(in) : null);
+                case 6 -> new Message.Propose(readBallot(in), readFounders(in));
+                case 7 -> new Message.Agree(readBallot(in));
+                case 8 -> new Message.Belong(in.text());
+                case 9 -> new Message.Vote(readFounders(in), in.number());
+                case 10 -> new Message.Forward(in.text(), readClientMessage(in.code(), in));
+                case 11 -> new Message.Forwarded(in.text(), readClientMessage(in.code(), in));
+                default -> readClientMessage(code, in);
+            };
+            return in.isAtEnd() ? message : null;
+        } catch (IllegalArgumentException malformed) {
+            return null;
+        }
+    }
+
+    /** Reads one of the messages between a client and the leader, which are the only ones that can be forwarded. */
+    private static Message readClientMessage(int code, ByteReader in) {
+        return switch (code) {
+            case 1 -> new Message.Call(in.text(), StateCodec.readRequest(in));
+            case 2 ->
+                new Message.Reply(
+                        in.number(), in.code(OUTCOMES), in.textOrNull(), in.flag() ? StateCodec.readAnswer(in) : null);
+            case 3 -> new Message.Granted(in.number(), in.number(), in.number());
+            default -> throw new IllegalArgumentException("unknown code " + code);
+        };
+    }
+
+    private static void write(ByteWriter out, Ballot ballot) {
+        out.number(ballot.round());
+        out.text(ballot.member());
+    }
+
+    private static Ballot readBallot(ByteReader in) {
+        return new Ballot(in.number(), in.text());
+    }
+
+    private static void write(ByteWriter out, Founders founders) {
+        out.text(founders.group());
+        out.all(founders.members(), out::text);
+    }
+
+    private static Founders readFounders(ByteReader in) {
+        return new Founders(in.text(), in.all(in::text));
+    }
+}

@@ -1,0 +1,320 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.message;
+
+import io.gossip.consistent.internal.state.Entry;
+import io.gossip.consistent.internal.state.Fact;
+import io.microraft.MembershipChangeMode;
+import io.microraft.RaftEndpoint;
+import io.microraft.model.RaftModelFactory;
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
+import io.microraft.model.impl.DefaultRaftModelFactory;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.log.RaftGroupMembersView;
+import io.microraft.model.log.SnapshotChunk;
+import io.microraft.model.message.AppendEntriesFailureResponse;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.InstallSnapshotRequest;
+import io.microraft.model.message.InstallSnapshotResponse;
+import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.TriggerLeaderElectionRequest;
+import io.microraft.model.message.VoteRequest;
+import io.microraft.model.message.VoteResponse;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Bytes of MicroRaft's messages: a code, the group, the sender, the term, and what follows in the order of its getters. */
+@SuppressWarnings("EnumOrdinal") // the order of constants is that of their codes
+final class RaftCodec {
+    private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
+    private static final MembershipChangeMode[] MODES = MembershipChangeMode.values();
+
+    private RaftCodec() {}
+
+    static void write(ByteWriter out, RaftMessage message) {
+        if (message instanceof AppendEntriesRequest request) {
+            head(out, 0, message);
+            out.number(request.getPreviousLogTerm());
+            out.number(request.getPreviousLogIndex());
+            out.number(request.getCommitIndex());
+            out.all(request.getLogEntries(), entry -> writeLogEntry(out, entry));
+            out.number(request.getQuerySequenceNumber());
+            out.number(request.getFlowControlSequenceNumber());
+        } else if (message instanceof AppendEntriesSuccessResponse response) {
+            head(out, 1, message);
+            out.number(response.getLastLogIndex());
+            out.number(response.getQuerySequenceNumber());
+            out.number(response.getFlowControlSequenceNumber());
+        } else if (message instanceof AppendEntriesFailureResponse response) {
+            head(out, 2, message);
+            out.number(response.getExpectedNextIndex());
+            out.number(response.getQuerySequenceNumber());
+            out.number(response.getFlowControlSequenceNumber());
+        } else if (message instanceof InstallSnapshotRequest request) {
+            head(out, 3, message);
+            out.flag(request.isSenderLeader());
+            out.number(request.getSnapshotTerm());
+            out.number(request.getSnapshotIndex());
+            out.number(request.getTotalSnapshotChunkCount());
+            writeChunk(out, request.getSnapshotChunk());
+            writeVoters(out, request.getSnapshottedMembers());
+            writeView(out, request.getGroupMembersView());
+            out.number(request.getQuerySequenceNumber());
+            out.number(request.getFlowControlSequenceNumber());
+        } else if (message instanceof InstallSnapshotResponse response) {
+            head(out, 4, message);
+            out.number(response.getSnapshotIndex());
+            out.number(response.getRequestedSnapshotChunkIndex());
+            out.number(response.getQuerySequenceNumber());
+            out.number(response.getFlowControlSequenceNumber());
+        } else if (message instanceof PreVoteRequest request) {
+            head(out, 5, message);
+            out.number(request.getLastLogTerm());
+            out.number(request.getLastLogIndex());
+        } else if (message instanceof PreVoteResponse response) {
+            head(out, 6, message);
+            out.flag(response.isGranted());
+        } else if (message instanceof VoteRequest request) {
+            head(out, 7, message);
+            out.number(request.getLastLogTerm());
+            out.number(request.getLastLogIndex());
+            out.flag(request.isSticky());
+        } else if (message instanceof VoteResponse response) {
+            head(out, 8, message);
+            out.flag(response.isGranted());
+        } else if (message instanceof TriggerLeaderElectionRequest request) {
+            head(out, 9, message);
+            out.number(request.getLastLogTerm());
+            out.number(request.getLastLogIndex());
+        } else {
+            throw new IllegalArgumentException("unknown message " + message);
+        }
+    }
+
+    private static void head(ByteWriter out, int code, RaftMessage message) {
+        out.code(code);
+        out.text(message.getGroupId().toString());
+        writeVoter(out, message.getSender());
+        out.number(message.getTerm());
+    }
+
+    static RaftMessage read(ByteReader in) {
+        int code = in.code();
+        String group = in.text();
+        Voter sender = readVoter(in);
+        int term = in.smallNumber();
+        return switch (code) {
+            case 0 ->
+                MODEL.createAppendEntriesRequestBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setPreviousLogTerm(in.smallNumber())
+                        .setPreviousLogIndex(in.number())
+                        .setCommitIndex(in.number())
+                        .setLogEntries(in.all(() -> readLogEntry(in)))
+                        .setQuerySequenceNumber(in.number())
+                        .setFlowControlSequenceNumber(in.number())
+                        .build();
+            case 1 ->
+                MODEL.createAppendEntriesSuccessResponseBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setLastLogIndex(in.number())
+                        .setQuerySequenceNumber(in.number())
+                        .setFlowControlSequenceNumber(in.number())
+                        .build();
+            case 2 ->
+                MODEL.createAppendEntriesFailureResponseBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setExpectedNextIndex(in.number())
+                        .setQuerySequenceNumber(in.number())
+                        .setFlowControlSequenceNumber(in.number())
+                        .build();
+            case 3 ->
+                MODEL.createInstallSnapshotRequestBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setSenderLeader(in.flag())
+                        .setSnapshotTerm(in.smallNumber())
+                        .setSnapshotIndex(in.number())
+                        .setTotalSnapshotChunkCount(in.smallNumber())
+                        .setSnapshotChunk(readChunk(in))
+                        .setSnapshottedMembers(readVoters(in))
+                        .setGroupMembersView(readView(in))
+                        .setQuerySequenceNumber(in.number())
+                        .setFlowControlSequenceNumber(in.number())
+                        .build();
+            case 4 ->
+                MODEL.createInstallSnapshotResponseBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setSnapshotIndex(in.number())
+                        .setRequestedSnapshotChunkIndex(in.smallNumber())
+                        .setQuerySequenceNumber(in.number())
+                        .setFlowControlSequenceNumber(in.number())
+                        .build();
+            case 5 ->
+                MODEL.createPreVoteRequestBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setLastLogTerm(in.smallNumber())
+                        .setLastLogIndex(in.number())
+                        .build();
+            case 6 ->
+                MODEL.createPreVoteResponseBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setGranted(in.flag())
+                        .build();
+            case 7 ->
+                MODEL.createVoteRequestBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setLastLogTerm(in.smallNumber())
+                        .setLastLogIndex(in.number())
+                        .setSticky(in.flag())
+                        .build();
+            case 8 ->
+                MODEL.createVoteResponseBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setGranted(in.flag())
+                        .build();
+            case 9 ->
+                MODEL.createTriggerLeaderElectionRequestBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setLastLogTerm(in.smallNumber())
+                        .setLastLogIndex(in.number())
+                        .build();
+            default -> throw new IllegalArgumentException("unknown code " + code);
+        };
+    }
+
+    private static void writeVoter(ByteWriter out, RaftEndpoint endpoint) {
+        Voter voter = (Voter) endpoint;
+        out.text(voter.member());
+        out.number(voter.admission());
+    }
+
+    private static Voter readVoter(ByteReader in) {
+        return new Voter(in.text(), in.number());
+    }
+
+    private static void writeVoters(ByteWriter out, Collection<RaftEndpoint> voters) {
+        out.all(voters, voter -> writeVoter(out, voter));
+    }
+
+    private static List<RaftEndpoint> readVoters(ByteReader in) {
+        return in.all(() -> readVoter(in));
+    }
+
+    private static void writeLogEntry(ByteWriter out, LogEntry entry) {
+        out.number(entry.getTerm());
+        out.number(entry.getIndex());
+        Object operation = entry.getOperation();
+        if (operation instanceof UpdateRaftGroupMembersOp change) {
+            out.code(1);
+            writeVoters(out, change.getMembers());
+            writeVoters(out, change.getVotingMembers());
+            writeVoter(out, change.getEndpoint());
+            out.code(change.getMode().ordinal());
+        } else if (operation instanceof Entry request) {
+            out.code(0);
+            StateCodec.write(out, request);
+        } else {
+            out.code(2);
+            writeFacts(out, operation);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // all lists here are pieces of a shared state
+    private static void writeFacts(ByteWriter out, Object facts) {
+        out.all((List<Fact>) facts, fact -> StateCodec.write(out, fact));
+    }
+
+    private static List<Fact> readFacts(ByteReader in) {
+        return in.all(() -> StateCodec.readFact(in));
+    }
+
+    private static LogEntry readLogEntry(ByteReader in) {
+        return MODEL.createLogEntryBuilder()
+                .setTerm(in.smallNumber())
+                .setIndex(in.number())
+                .setOperation(readOperation(in))
+                .build();
+    }
+
+    private static Object readOperation(ByteReader in) {
+        int code = in.code();
+        return switch (code) {
+            case 0 -> StateCodec.readEntry(in);
+            case 1 -> readChange(in);
+            case 2 -> readFacts(in);
+            default -> throw new IllegalArgumentException("unknown code " + code);
+        };
+    }
+
+    private static UpdateRaftGroupMembersOp readChange(ByteReader in) {
+        return MODEL.createUpdateRaftGroupMembersOpBuilder()
+                .setMembers(readVoters(in))
+                .setVotingMembers(readVoters(in))
+                .setEndpoint(readVoter(in))
+                .setMode(in.code(MODES))
+                .build();
+    }
+
+    private static void writeView(ByteWriter out, RaftGroupMembersView view) {
+        out.number(view.getLogIndex());
+        writeVoters(out, view.getMembers());
+        writeVoters(out, view.getVotingMembers());
+    }
+
+    private static RaftGroupMembersView readView(ByteReader in) {
+        return MODEL.createRaftGroupMembersViewBuilder()
+                .setLogIndex(in.number())
+                .setMembers(readVoters(in))
+                .setVotingMembers(readVoters(in))
+                .build();
+    }
+
+    /** What a chunk holds, a piece of a snapshot, is turned into bytes no earlier than here. */
+    private static void writeChunk(ByteWriter out, @Nullable SnapshotChunk chunk) {
+        out.flag(chunk != null);
+        if (chunk != null) {
+            out.number(chunk.getTerm());
+            out.number(chunk.getIndex());
+            out.number(chunk.getSnapshotChunkIndex());
+            out.number(chunk.getSnapshotChunkCount());
+            writeView(out, chunk.getGroupMembersView());
+            writeFacts(out, chunk.getOperation());
+        }
+    }
+
+    private static @Nullable SnapshotChunk readChunk(ByteReader in) {
+        return in.flag()
+                ? MODEL.createSnapshotChunkBuilder()
+                        .setTerm(in.smallNumber())
+                        .setIndex(in.number())
+                        .setSnapshotChunkIndex(in.smallNumber())
+                        .setSnapshotChunkCount(in.smallNumber())
+                        .setGroupMembersView(readView(in))
+                        .setOperation(readFacts(in))
+                        .build()
+                : null;
+    }
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.consistent.internal.group.World.Machine;
+import io.gossip.consistent.internal.state.Answer;
+import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.state.Command.Verb;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+
+/** The common steps of the tests that run one scenario in virtual time. */
+abstract class Scenario {
+    static final long LEASE_MILLIS = 5_000;
+
+    World world = new World(1, settings(3));
+
+    static GroupSettings settings(int expectedMembers) {
+        return new GroupSettings(expectedMembers, true, 3, LEASE_MILLIS, 10_000);
+    }
+
+    @AfterEach
+    void nothingFailedInside() {
+        assertThat(world.bugs).isEmpty();
+    }
+
+    /** Starts members in a new world, and waits until all that can vote do so. */
+    List<Machine> start(long randomSeed, GroupSettings settings, int count) {
+        world = new World(randomSeed, settings);
+        List<Machine> machines = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            machines.add(world.start("m" + i));
+        }
+        awaitVoters(Math.min(count, 3));
+        return machines;
+    }
+
+    void awaitVoters(int count) {
+        world.runUntil(
+                () -> world.machines().stream()
+                        .map(machine -> machine.member.view())
+                        .allMatch(
+                                view -> view.trouble() == null && view.voters().size() == count),
+                60_000);
+    }
+
+    List<Machine> voters() {
+        return world.machines().stream()
+                .filter(machine -> machine.member.view().votes())
+                .toList();
+    }
+
+    Machine follower() {
+        Machine leader = world.leader();
+        return voters().stream().filter(voter -> voter != leader).findFirst().orElseThrow();
+    }
+
+    <T> T await(CompletableFuture<T> future) {
+        world.runUntil(future::isDone, 60_000);
+        return future.join();
+    }
+
+    long increment(Machine machine) {
+        return await(machine.member.call(Command.add("counter", 1))).number();
+    }
+
+    static CompletableFuture<Answer> put(Machine machine, String key, @Nullable String value) {
+        return machine.member.call(Command.put(Verb.PUT, "map", key, null, value, 0));
+    }
+
+    @Nullable
+    String get(Machine machine, String key) {
+        return await(machine.member.call(Command.get("map", key))).text();
+    }
+
+    static Rejection.@Nullable Kind rejectionOf(CompletableFuture<?> future) {
+        Throwable failure = future.handle((value, thrown) -> thrown).getNow(null);
+        return failure instanceof Rejection rejection ? rejection.kind() : null;
+    }
+}

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.consistent.internal.state.Command.Verb;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class SharedStateTest {
+    private final List<String> grants = new ArrayList<>();
+    private final SharedState state =
+            new SharedState((member, session, claim, token) -> grants.add(member + " " + claim + " by " + token));
+    private long index;
+    private long nowMillis = 1_000;
+    private long nextNumber = 1;
+
+    private Answer own(Command command) {
+        return Objects.requireNonNull(state.apply(++index, Entry.own(nowMillis, command)));
+    }
+
+    private Answer ask(long session, Command command) {
+        return apply(new Request(session, nextNumber, nextNumber++, command));
+    }
+
+    private Answer apply(Request request) {
+        return Objects.requireNonNull(state.apply(++index, new Entry(nowMillis, request)));
+    }
+
+    private Answer read(long session, Command command) {
+        return state.read(new Request(session, 0, 0, command));
+    }
+
+    private Answer put(long session, Verb verb, @Nullable String expected, @Nullable String value, long ttlMillis) {
+        return ask(session, Command.put(verb, "map", "key", expected, value, ttlMillis));
+    }
+
+    @Test
+    void comparesBeforeItSets() {
+        long session = own(Command.open("a", 5_000)).number();
+
+        assertThat(put(session, Verb.PUT_IF_PRESENT, null, "0", 0).isDone()).isFalse();
+        assertThat(put(session, Verb.PUT_IF_ABSENT, null, "1", 0).isDone()).isTrue();
+        assertThat(put(session, Verb.PUT_IF_ABSENT, null, "2", 0)).isEqualTo(Answer.ofText(false, "1"));
+        assertThat(put(session, Verb.PUT_IF_EQUAL, "2", "3", 0).isDone()).isFalse();
+        assertThat(put(session, Verb.PUT_IF_EQUAL, "1", null, 0).isDone()).isTrue();
+        assertThat(read(0, Command.get("map", "key")).text()).isNull();
+        assertThat(read(0, Command.size("map")).number()).isZero();
+    }
+
+    @Test
+    void doesNothingTwiceAndNothingForAnEndedSession() {
+        long session = own(Command.open("a", 5_000)).number();
+        Request add = new Request(session, 1, 1, Command.add("counter", 5));
+
+        assertThat(apply(add).number()).isEqualTo(5);
+        assertThat(apply(add).number()).isEqualTo(5);
+        apply(new Request(session, 2, 2, Command.add("counter", 1)));
+        apply(add); // nobody waits for it any more
+        assertThat(read(0, Command.count("counter")).number()).isEqualTo(6);
+
+        own(Command.end(session));
+        Request late = new Request(session, 3, 3, Command.add("counter", 1));
+        assertThat(state.apply(++index, new Entry(nowMillis, late))).isNull();
+        assertThat(read(session, Command.presence("a", 0, false, -1, 0)).isDone())
+                .isFalse();
+        assertThat(read(0, Command.count("counter")).number()).isEqualTo(6);
+    }
+
+    @Test
+    void handsALockToTheNextWithAGreaterToken() {
+        long a = own(Command.open("a", 5_000)).number();
+        long b = own(Command.open("b", 5_000)).number();
+
+        long first = ask(a, Command.acquire("lock", 1)).number();
+        assertThat(first).isPositive();
+        assertThat(ask(b, Command.acquire("lock", 1)).number()).isZero();
+        assertThat(ask(a, Command.acquire("lock", 2)).number()).isZero();
+        ask(a, Command.release("lock", 1));
+        long second = read(b, Command.claim("lock", 1)).number();
+        assertThat(second).isGreaterThan(first);
+        assertThat(grants).containsExactly("b 1 by " + second);
+
+        own(Command.end(b));
+        assertThat(read(a, Command.claim("lock", 2)).number()).isGreaterThan(second);
+        assertThat(read(b, Command.claim("lock", 1)).number()).isEqualTo(-1);
+        ask(a, Command.release("lock", 2));
+        assertThat(state.snapshot().get(0)).noneMatch(fact -> fact.kind() == Fact.Kind.CLAIM);
+    }
+
+    @Test
+    void letsEntriesExpireByTheTimeOfTheLeaders() {
+        long session = own(Command.open("a", 5_000)).number();
+        put(session, Verb.PUT, null, "1", 100);
+
+        assertThat(state.isBehind(nowMillis + 99)).isFalse();
+        assertThat(state.isBehind(nowMillis + 100)).isTrue();
+        nowMillis -= 500; // another leader, whose clock is behind
+        own(Command.tick());
+        assertThat(read(0, Command.size("map")).number()).isOne();
+        nowMillis += 600;
+        own(Command.tick());
+        assertThat(read(0, Command.entries("map")).entries()).isEmpty();
+        put(session, Verb.PUT, null, "for ever", Long.MAX_VALUE);
+        assertThat(read(0, Command.size("map")).number()).isOne();
+    }
+
+    @Test
+    void leavesAnotherGroupItsValuesAndGreaterTokens() {
+        long session = own(Command.open("a", 5_000)).number();
+        put(session, Verb.PUT, null, "kept", 0);
+        ask(session, Command.add("counter", 4));
+        long token = ask(session, Command.acquire("lock", 1)).number();
+
+        SharedState other = new SharedState((member, owner, claim, given) -> {});
+        state.legacy(nowMillis).forEach(piece -> other.inherit(0, piece));
+
+        assertThat(other.read(new Request(0, 0, 0, Command.get("map", "key"))).text())
+                .isEqualTo("kept");
+        assertThat(other.read(new Request(0, 0, 0, Command.count("counter"))).number())
+                .isEqualTo(4);
+        assertThat(other.isHeld("lock")).as("until its lease ends").isTrue();
+        other.apply(1, Entry.own(nowMillis, Command.end(session)));
+        Answer opened = other.apply(1, Entry.own(nowMillis, Command.open("b", 5_000)));
+        assertThat(opened).isNotNull();
+        Answer acquired =
+                other.apply(2, new Entry(nowMillis, new Request(opened.number(), 1, 1, Command.acquire("lock", 1))));
+        assertThat(acquired).isNotNull();
+        assertThat(acquired.number()).isGreaterThan(token);
+    }
+
+    @Test
+    void isTheSameBehindASnapshot() {
+        long session = own(Command.open("a", 5_000)).number();
+        for (int i = 0; i < 5_000; i++) {
+            ask(session, Command.put(Verb.PUT, "map", "key " + i, null, "x".repeat(100), i % 2));
+        }
+        Request add = new Request(session, nextNumber, nextNumber, Command.add("counter", 3));
+        apply(add);
+        ask(session, Command.acquire("lock", 1));
+        ask(session, Command.acquire("lock", 2));
+        List<List<Fact>> snapshot = state.snapshot();
+        assertThat(snapshot).hasSizeGreaterThan(3);
+
+        SharedState other = new SharedState((member, owner, claim, token) -> {});
+        other.install(index, snapshot);
+
+        assertThat(other.snapshot()).isEqualTo(snapshot);
+        assertThat(other.legacy(nowMillis)).isEqualTo(state.legacy(nowMillis));
+        Entry next = new Entry(nowMillis + 1, new Request(session, 9_999, 9_999, Command.release("lock", 1)));
+        state.apply(index + 1, next);
+        other.apply(index + 1, next);
+        assertThat(other.snapshot()).isEqualTo(state.snapshot());
+    }
+
+    @Test
+    void givesGreaterTokensThanAGroupThatIsForgotten() {
+        long session = own(Command.open("a", 5_000)).number();
+        for (int i = 0; i < 1_000; i++) {
+            own(Command.tick());
+        }
+        long token = ask(session, Command.acquire("lock", 1)).number();
+
+        nowMillis += 2;
+        SharedState next = new SharedState((member, owner, claim, given) -> {});
+        Answer opened = next.apply(1, Entry.own(nowMillis, Command.open("b", 5_000)));
+        assertThat(opened).isNotNull();
+        Answer acquired =
+                next.apply(2, new Entry(nowMillis, new Request(opened.number(), 1, 1, Command.acquire("lock", 1))));
+        assertThat(acquired).isNotNull();
+        assertThat(acquired.number()).isGreaterThan(token);
+    }
+
+    @Test
+    void printsNoKeysOrValues() {
+        long session = own(Command.open("a", 5_000)).number();
+        Command put = Command.put(Verb.PUT, "map", "secret key", "secret before", "secret value", 0);
+        ask(session, put);
+
+        assertThat(List.of(Entry.own(1, put), ask(session, put), state.snapshot())
+                        .toString())
+                .contains("PUT")
+                .doesNotContain("secret");
+    }
+
+    @Test
+    void countsTheSameBytesAsAReplicaThatInstallsItsSnapshot() {
+        long session = own(Command.open("a", 5_000)).number();
+        SplittableRandom random = new SplittableRandom(1);
+        for (int i = 0; i < 2_000; i++) {
+            String name = "name " + random.nextInt(3);
+            String value = random.nextInt(3) == 0 ? null : "x".repeat(random.nextInt(50));
+            Command command = switch (random.nextInt(20)) {
+                case 0 -> Command.clear(name);
+                case 1 -> Command.add(name, 1);
+                default -> Command.put(Verb.PUT, name, "key " + random.nextInt(4), null, value, 0);
+            };
+            long before = state.bytes();
+            long growth = state.growth(command);
+            ask(session, command);
+
+            SharedState copy = new SharedState((member, owner, claim, token) -> {});
+            copy.install(index, state.snapshot());
+            assertThat(state.bytes()).isEqualTo(copy.bytes());
+            assertThat(growth).isEqualTo(Math.max(0, state.bytes() - before));
+        }
+    }
+}

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.json;
+
+import io.gossip.core.engine.EngineStats;
+import io.gossip.core.engine.MemberVitals;
+import io.gossip.eventbus.NodeStatus;
+import io.gossip.eventbus.Readiness;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON form of a status. */
+public final class StatusJson {
+    private StatusJson() {}
+
+    public static JsonObject write(NodeStatus status) {
+        EngineStats stats = status.stats();
+
+        return head(status)
+                .put("protocol_version", JsonFields.word(status.protocolVersion()))
+                .put(
+                        "transport",
+                        health(status.transport().state(), status.transport().lastError()))
+                .put("store", health(status.store().state(), status.store().lastError()))
+                .put("members", write(stats.members()))
+                .put("readiness", write(status.readiness()))
+                .put("rounds", stats.rounds())
+                .put("answered", stats.answered())
+                .put("superseded", stats.superseded())
+                .put("vitals", vitals(status));
+    }
+
+    /** Whose status it is, and of when. */
+    public static JsonObject head(NodeStatus status) {
+        return new JsonObject()
+                .put("sequence", JsonFields.unsigned(status.sequence()))
+                .put("cluster_id", status.clusterId())
+                .put("self", JsonFields.identity(status.self()));
+    }
+
+    public static JsonArray vitals(NodeStatus status) {
+        return new JsonArray(status.vitals().stream().map(StatusJson::write).toList());
+    }
+
+    public static JsonObject health(Enum<?> state, Optional<String> lastError) {
+        return new JsonObject().put("state", JsonFields.word(state)).put("last_error", lastError.orElse(null));
+    }
+
+    private static JsonObject write(EngineStats.Members members) {
+        return new JsonObject()
+                .put("live", members.live())
+                .put("dead", members.dead())
+                .put("left", members.left());
+    }
+
+    public static JsonObject write(Readiness readiness) {
+        return new JsonObject().put("ready", readiness.ready()).put("reason", readiness.reason());
+    }
+
+    private static JsonObject write(MemberVitals member) {
+        JsonObject json = new JsonObject()
+                .put("id", JsonFields.identity(member.identity()))
+                .put("state", JsonFields.word(member.state()))
+                .put("phi", finite(member.phi()))
+                .put("silence_ms", millis(member.silenceNanos()))
+                .put("detection_timeout_ms", millis(member.detectionTimeoutNanos()))
+                .put("removed_in_ms", millis(member.removedInNanos()))
+                .put("heartbeat", JsonFields.unsigned(member.heartbeat()));
+        member.notBelieved().ifPresent(why -> json.put("not_believed", why));
+        return json;
+    }
+
+    // JSON has no word for infinity.
+    private static @Nullable Double finite(OptionalDouble value) {
+        return value.isPresent() && Double.isFinite(value.getAsDouble()) ? value.getAsDouble() : null;
+    }
+
+    private static @Nullable Long millis(OptionalLong nanos) {
+        return nanos.isPresent() ? TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong()) : null;
+    }
+}

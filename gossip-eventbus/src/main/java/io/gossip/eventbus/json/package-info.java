@@ -1,6 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Internal: how records, identities and numbers are written in JSON, and read. */
-@NullMarked
-package io.gossip.eventbus.json;
-
-import org.jspecify.annotations.NullMarked;

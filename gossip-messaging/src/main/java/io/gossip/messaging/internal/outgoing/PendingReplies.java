@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.messaging.internal.outgoing;
+
+import io.gossip.messaging.frame.PeerId;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.VertxTimers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Requests that wait for replies. Confined to one event loop. */
+public final class PendingReplies {
+    private final Vertx vertx;
+    private final Map<Long, Pending> bySequence = new HashMap<>();
+
+    private final class Pending {
+        private final long sequence;
+        private final Set<PeerId> missing;
+        private final Set<PeerId> unreachable = new HashSet<>();
+        private final Map<PeerId, Buffer> replies = new HashMap<>();
+        private final Promise<Map<PeerId, Buffer>> outcome = Promise.promise();
+        private final TimerHandle timer;
+
+        Pending(long sequence, Set<PeerId> asked, Duration timeout) {
+            this.sequence = sequence;
+            this.missing = new HashSet<>(asked);
+            timer = VertxTimers.setTimer(vertx, timeout.toMillis(), this::finish);
+        }
+
+        void settle() {
+            if (unreachable.containsAll(missing)) {
+                timer.cancel();
+                finish();
+            }
+        }
+
+        void finish() {
+            bySequence.remove(sequence);
+            outcome.tryComplete(replies);
+        }
+    }
+
+    /** Waits for nothing yet. */
+    public PendingReplies(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
+    /**
+     * Waits for replies to a request.
+     *
+     * @param asked from whom; what became of the request itself ends the wait for those whom it did not reach
+     * @return the replies, when all have replied or cannot any longer, and at the latest after the timeout; never fails
+     */
+    public Future<Map<PeerId, Buffer>> await(OutgoingMessage request, Set<PeerId> asked, Duration timeout) {
+        Pending pending = new Pending(request.sequence(), asked, timeout);
+        bySequence.put(request.sequence(), pending);
+        request.outcome().onSuccess(settled -> {
+            pending.unreachable.addAll(settled.failed().keySet());
+            pending.settle();
+        });
+        pending.settle();
+        return pending.outcome.future();
+    }
+
+    /** A reply came. */
+    public void received(PeerId from, long replyTo, Buffer payload) {
+        Pending pending = bySequence.get(replyTo);
+        if (pending != null && pending.missing.remove(from)) {
+            pending.replies.put(from, payload);
+            pending.settle();
+        }
+    }
+
+    /** Nothing is waited for any longer. */
+    public void close() {
+        Set.copyOf(bySequence.values()).forEach(pending -> {
+            pending.timer.cancel();
+            pending.finish();
+        });
+    }
+}

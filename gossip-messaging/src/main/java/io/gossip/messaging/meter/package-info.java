@@ -1,6 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** What is counted, and the Micrometer meters that show it. For this module alone. */
-@NullMarked
-package io.gossip.messaging.meter;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.security;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.SecureRandom;
+import java.security.interfaces.EdECPrivateKey;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the file of an identity key says: a private key of Ed25519, in PEM as openssl writes it, or its 32 bytes in hexadecimal or
+ * base64.
+ *
+ * @param warning what its owner should change about the file
+ */
+public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
+    private static final Pattern PEM = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----");
+
+    /**
+     * Reads a file. Blocks.
+     *
+     * @throws IOException if it cannot be read; the message names it
+     * @throws IllegalArgumentException if its content will not do, or others may change it; the message names it, and quotes nothing
+     */
+    public static IdentityKeyFile read(Path file) throws IOException {
+        PrivateFile content = PrivateFile.read(file, "the identity key");
+        return new IdentityKeyFile(
+                Ed25519.pair(privateBytes(file, content.text().strip())), content.warning());
+    }
+
+    /** Writes a new key into a new file that only its owner may read. Blocks. */
+    public static void create(Path file) throws IOException {
+        byte[] bytes = new byte[32];
+        new SecureRandom().nextBytes(bytes);
+        String line = Base64.getEncoder()
+                .encodeToString(Ed25519.pair(bytes).getPrivate().getEncoded());
+        try {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } catch (UnsupportedOperationException noPermissionsHere) {
+            Files.createFile(file);
+        }
+        Files.writeString(file, "-----BEGIN PRIVATE KEY-----\n" + line + "\n-----END PRIVATE KEY-----\n");
+    }
+
+    private static byte[] privateBytes(Path file, String text) {
+        if (text.matches("\\p{XDigit}{64}")) {
+            return HexFormat.of().parseHex(text);
+        }
+        if (text.matches("[A-Za-z0-9+/]{43}=")) {
+            return Base64.getDecoder().decode(text);
+        }
+        Matcher pem = PEM.matcher(text);
+        if (!pem.find()) {
+            throw new IllegalArgumentException(file + " " + whatElse(text));
+        }
+        try {
+            var encoded = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem.group(1)));
+            return ((EdECPrivateKey) KeyFactory.getInstance("Ed25519").generatePrivate(encoded))
+                    .getBytes()
+                    .orElseThrow();
+        } catch (GeneralSecurityException | IllegalArgumentException another) {
+            throw new IllegalArgumentException(file + " holds a key that is damaged, or not one of Ed25519", another);
+        }
+    }
+
+    private static String whatElse(String text) {
+        if (text.contains("BEGIN ENCRYPTED")) {
+            return "has a password: 'openssl pkey' writes the key without it";
+        }
+        if (text.contains("BEGIN PRIVATE KEY")) {
+            return "has no line that ends its key, was it cut?";
+        }
+        return text.contains("BEGIN PUBLIC KEY")
+                ? "holds a public key, name the private one"
+                : "holds no Ed25519 key in PEM (PKCS #8), hexadecimal or base64: 'gossip identity new FILE' makes one";
+    }
+}

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.security;
+
+import io.gossip.transport.file.RegularFile;
+import io.gossip.transport.internal.logging.Failures;
+import io.gossip.transport.option.Redaction;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The text of a file that others must not write, and should not read.
+ *
+ * @param warning what its owner should change about the file
+ */
+record PrivateFile(String text, Optional<String> warning) {
+    /** Blocks. {@code content} says in the warning what is in it. */
+    @SuppressWarnings("UnusedException")
+    static PrivateFile read(Path file, String content) throws IOException {
+        Set<PosixFilePermission> permissions;
+        String text;
+        try {
+            permissions = permissions(file);
+            text = RegularFile.text(file);
+        } catch (IOException unreadable) {
+            // Without the cause, whose message repeats the name.
+            throw new IOException(Redaction.ofFile(file, "cannot read " + file + ": " + Failures.ofFile(unreadable)));
+        }
+        if (isWorldWritable(permissions, Files.isWritable(file))) {
+            throw new IllegalArgumentException("everybody may write " + file + " and so gain access: chmod 600 " + file
+                    + ", or mount it read-only if its mode cannot be changed");
+        }
+        return new PrivateFile(
+                text,
+                permissions.contains(PosixFilePermission.OTHERS_READ)
+                        ? Optional.of("everybody on this machine may read " + content + " in " + file
+                                + ": chmod 600 it, or mount it with mode 0440")
+                        : Optional.empty());
+    }
+
+    /**
+     * Docker Desktop on Windows shows every mounted file with mode 0777. If the mode lets everybody write and this process still
+     * cannot, the mount is read-only and the mode has no effect.
+     */
+    static boolean isWorldWritable(Set<PosixFilePermission> permissions, boolean isWritable) {
+        boolean isMountedReadOnly = !isWritable
+                && permissions.containsAll(Set.of(PosixFilePermission.OWNER_WRITE, PosixFilePermission.GROUP_WRITE));
+        return permissions.contains(PosixFilePermission.OTHERS_WRITE) && !isMountedReadOnly;
+    }
+
+    private static Set<PosixFilePermission> permissions(Path file) throws IOException {
+        try {
+            return Files.getPosixFilePermissions(file);
+        } catch (UnsupportedOperationException noSuchThingHere) {
+            return Set.of();
+        }
+    }
+}

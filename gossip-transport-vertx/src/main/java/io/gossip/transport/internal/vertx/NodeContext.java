@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.vertx;
+
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.Timers;
+import io.gossip.transport.internal.timer.VertxTimers;
+import io.vertx.core.Closeable;
+import io.vertx.core.Completable;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextBuilder;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import java.util.concurrent.Callable;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The event-loop context on which one node lives. Only this package and the UDP socket touch {@code
+ * io.vertx.core.internal}, which is no stable API.
+ *
+ * <p>Why a context of its own: {@code Vertx.close()} closes every socket made on its contexts before anyone can say
+ * goodbye. A context with its own {@link CloseFuture} keeps its socket until the node, told by a hook of the caller's
+ * context, has left.
+ */
+public final class NodeContext implements Timers {
+    private final VertxInternal vertx;
+    private final ContextInternal context;
+    private final CloseFuture parent;
+    private final CallbackDispatcher callbacks;
+    private @Nullable Closeable hook;
+    private @Nullable ContextInternal application;
+
+    private NodeContext(
+            VertxInternal vertx, ContextInternal context, CloseFuture parent, CallbackDispatcher callbacks) {
+        this.vertx = vertx;
+        this.context = context;
+        this.parent = parent;
+        this.callbacks = callbacks;
+    }
+
+    /** On the caller's event loop if the caller runs on one, else on the next one. */
+    public static NodeContext create(Vertx vertx) {
+        VertxInternal owner = (VertxInternal) vertx;
+        ContextInternal caller = ContextInternal.current();
+        boolean ofThisVertx = caller != null && caller.owner() == owner;
+        ContextBuilder builder = owner.contextBuilder()
+                .withThreadingModel(ThreadingModel.EVENT_LOOP)
+                .withCloseFuture(new CloseFuture());
+        if (caller != null && ofThisVertx && caller.isEventLoopContext()) {
+            builder.withEventLoop(caller.nettyEventLoop());
+        }
+        CloseFuture parent = caller != null && ofThisVertx ? caller.closeFuture() : owner.closeFuture();
+        return new NodeContext(owner, builder.build(), parent, CallbackDispatcher.of(ofThisVertx ? caller : null));
+    }
+
+    public CallbackDispatcher callbacks() {
+        return callbacks;
+    }
+
+    public Vertx vertx() {
+        return vertx;
+    }
+
+    /**
+     * Has {@code close} called when the verticle that started the node is undeployed or Vert.x closes, which both wait
+     * for it. Returns false if that has happened already.
+     */
+    public boolean closeWithOwner(Supplier<Future<Void>> close) {
+        Closeable closeable = completion -> close.get().onComplete(completion);
+        hook = closeable;
+        return parent.add(closeable);
+    }
+
+    public void forgetOwner() {
+        Closeable registered = hook;
+        if (registered != null) {
+            parent.remove(registered);
+        }
+    }
+
+    /** Runs the task later on the context, never before this method has returned. */
+    public void run(Runnable task) {
+        context.runOnContext(ignored -> task.run());
+    }
+
+    /** Like {@link #run}; a future that fails when the event loop is gone. Completes where {@link CallbackDispatcher#promise} does. */
+    public <T extends @Nullable Object> Future<T> call(Callable<Future<T>> task) {
+        Promise<T> promise = callbacks.promise();
+        try {
+            run(() -> settle(task, promise));
+        } catch (RejectedExecutionException e) {
+            return Future.failedFuture(new IllegalStateException("Vert.x is closed", e));
+        }
+        return promise.future();
+    }
+
+    public <T extends @Nullable Object> Promise<T> promise() {
+        return context.promise();
+    }
+
+    /** Runs a blocking task on a worker thread; completes on this context. */
+    public <T> Future<T> callBlocking(Callable<T> task) {
+        return context.executeBlocking(task, false);
+    }
+
+    /**
+     * Runs asynchronous code of the application on an event loop of Vert.x, never on a {@link DedicatedLoop}. To be called on this
+     * context, and completes on it.
+     */
+    public <T> Future<T> callApplication(Callable<Future<T>> task) {
+        if (application == null) {
+            application = vertx.createEventLoopContext();
+        }
+        Promise<T> promise = context.promise();
+        try {
+            application.runOnContext(now -> settle(task, promise));
+        } catch (RejectedExecutionException e) {
+            return Future.failedFuture(new IllegalStateException("Vert.x is closed", e));
+        }
+        return promise.future();
+    }
+
+    @Override
+    public TimerHandle setTimer(long delayMillis, Runnable task) {
+        return VertxTimers.setTimer(context, delayMillis, task);
+    }
+
+    /** Runs a task at a time of {@link System#nanoTime}; those of one moment wake the event loop once, which timers in milliseconds do not. */
+    ScheduledFuture<?> runAt(long dueNanos, Runnable task) {
+        return context.nettyEventLoop()
+                .schedule(
+                        () -> context.emit(ignored -> task.run()), dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+
+    private static <T extends @Nullable Object> void settle(Callable<Future<T>> task, Completable<T> promise) {
+        Future<T> result;
+        try {
+            result = task.call();
+        } catch (Throwable e) { // whoever waits must hear of errors too
+            result = Future.failedFuture(e);
+        }
+        result.onComplete(promise);
+    }
+}

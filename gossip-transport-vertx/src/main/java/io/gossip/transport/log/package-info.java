@@ -1,6 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** How failures and the words of strangers read in the log, and how often. Internal. */
-@NullMarked
-package io.gossip.transport.log;
-
-import org.jspecify.annotations.NullMarked;

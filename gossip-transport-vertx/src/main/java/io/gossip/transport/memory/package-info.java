@@ -1,6 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** What a node remembers across restarts, and how it comes to the store and back. Internal. */
-@NullMarked
-package io.gossip.transport.memory;
-
-import org.jspecify.annotations.NullMarked;

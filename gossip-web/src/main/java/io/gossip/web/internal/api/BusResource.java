@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.identity.Utf8;
+import io.gossip.eventbus.BusPicture;
+import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.web.internal.cluster.RecentAnswer;
+import io.gossip.web.internal.rendering.JsonAnswer;
+import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.routing.Resource;
+import io.gossip.web.internal.routing.Resources;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * {@code GET /api/v1/bus}: who is on the clustered event bus, and who listens to which address. Addresses are cut into pages, so
+ * that no answer keeps the event loop for long.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class BusResource {
+    private static final int MAX_LIMIT = 1_000;
+
+    private final RecentAnswer<BusPicture> pictures;
+
+    public BusResource(RecentAnswer<BusPicture> pictures) {
+        this.pictures = pictures;
+    }
+
+    public void addTo(Resources resources) {
+        resources.add(Resource.json("/api/v1/bus").read(this::answer));
+    }
+
+    private void answer(RoutingContext context) {
+        Parameters parameters = Parameters.of(context, "prefix", "after", "limit");
+        String prefix = parameters.get("prefix").orElse("");
+        Optional<String> after = parameters.get("after");
+        int limit = parameters.limit(MAX_LIMIT).orElse(MAX_LIMIT);
+        pictures.get()
+                .map(picture -> page(picture, prefix, after, limit))
+                .onComplete(body -> JsonAnswer.send(context, body), context::fail);
+    }
+
+    private static JsonObject page(BusPicture picture, String prefix, Optional<String> after, int limit) {
+        JsonArray members = new JsonArray();
+        picture.members()
+                .forEach(member -> members.add(new JsonObject()
+                        .put("id", JsonFields.identity(member.identity()))
+                        .put("host", member.host())
+                        .put("port", member.port())));
+        List<Map.Entry<String, Map<NodeIdentity, Integer>>> found = picture.consumers().entrySet().stream()
+                .filter(address -> address.getKey().startsWith(prefix))
+                .filter(address -> after.isEmpty() || Utf8.compare(address.getKey(), after.get()) > 0)
+                .limit(limit + 1L)
+                .toList();
+        JsonArray addresses = new JsonArray();
+        found.stream().limit(limit).forEach(address -> addresses.add(json(address.getKey(), address.getValue())));
+        JsonArray voters = new JsonArray();
+        picture.voters()
+                .forEach(voter -> voters.add(new JsonObject()
+                        .put("node_id", voter.identity().nodeId())
+                        .put("group", voter.group())
+                        .put("leads", voter.leads())));
+        return new JsonObject()
+                .put("members", members)
+                .put("voters", voters)
+                .put("addresses", addresses)
+                .put("more", found.size() > limit);
+    }
+
+    private static JsonObject json(String address, Map<NodeIdentity, Integer> listeners) {
+        JsonArray consumers = new JsonArray();
+        listeners.forEach((member, count) ->
+                consumers.add(new JsonObject().put("node_id", member.nodeId()).put("count", count)));
+        return new JsonObject().put("address", address).put("consumers", consumers);
+    }
+}

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.web.internal.cluster.FollowedCluster;
+import io.gossip.web.internal.cluster.RecentAnswer;
+import io.gossip.web.internal.rendering.JsonAnswer;
+import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.web.internal.routing.Resource;
+import io.gossip.web.internal.routing.Resources;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+
+/**
+ * {@code GET /api/v1/group} and {@code POST /api/v1/group/restart?node_id=ID}: the group that keeps consistent data.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class GroupResources {
+    private final GossipService service;
+    private final FollowedCluster cluster;
+    private final RecentAnswer<Optional<GroupStatus>> statuses;
+
+    public GroupResources(
+            GossipService service, FollowedCluster cluster, RecentAnswer<Optional<GroupStatus>> statuses) {
+        this.service = service;
+        this.cluster = cluster;
+        this.statuses = statuses;
+    }
+
+    public void addTo(Resources resources) {
+        resources.add(Resource.json("/api/v1/group").read(this::show));
+        resources.add(Resource.json("/api/v1/group/restart").write(HttpMethod.POST, this::restart));
+    }
+
+    private void show(RoutingContext context) {
+        Parameters.of(context);
+        statuses.get()
+                .map(status -> status.map(this::json).orElseGet(() -> JsonObject.of("takes_part", false)))
+                .onComplete(body -> JsonAnswer.send(context, body), context::fail);
+    }
+
+    private JsonObject json(GroupStatus status) {
+        return JsonObject.of("takes_part", true)
+                .put("group", status.group())
+                .put("leader", status.leader())
+                .put("voters", new JsonArray(status.voters()))
+                .put("voter_zones", voterZones(status))
+                .put("votes", status.isVoter())
+                .put("split", status.isSplit())
+                .put("refused", status.refused())
+                .put("trouble", status.trouble())
+                .put("warnings", new JsonArray(status.warnings()));
+    }
+
+    private JsonObject voterZones(GroupStatus status) {
+        ClusterPicture picture = cluster.current();
+        JsonObject zones = new JsonObject();
+        for (String voter : status.voters()) {
+            picture.member(voter).flatMap(MemberPicture::zone).ifPresent(zone -> zones.put(voter, zone));
+        }
+        return zones;
+    }
+
+    // Whose data stay is the operator's choice, not that of a load balancer.
+    private void restart(RoutingContext context) {
+        Parameters parameters = Parameters.of(context, "node_id", "allow_empty");
+        String meant = parameters.required("node_id");
+        boolean allowEmpty = parameters.flag("allow_empty");
+        service.status()
+                .compose(status -> {
+                    String self = status.self().nodeId();
+                    if (!self.equals(meant)) {
+                        throw new ProblemException(
+                                409, "this member is " + self + ", the group is to be restarted at another one");
+                    }
+                    return service.restartGroup(allowEmpty);
+                })
+                .onComplete(kept -> JsonAnswer.send(context, JsonObject.of("data_kept", kept)), context::fail);
+    }
+}

@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.core.engine.WriteResult;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.WriteReply;
+import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.table.KeyTable;
+import io.gossip.web.internal.cluster.ConditionalWrites;
+import io.gossip.web.internal.cluster.TaggedReads;
+import io.gossip.web.internal.rendering.Document;
+import io.gossip.web.internal.rendering.EntityTag;
+import io.gossip.web.internal.rendering.JsonAnswer;
+import io.gossip.web.internal.rendering.Renderings;
+import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.web.internal.routing.RequestBody;
+import io.gossip.web.internal.routing.Resource;
+import io.gossip.web.internal.routing.Resources;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The keys of members: {@code /api/v1/members/{nodeId}/keys}, to be read, and {@code /api/v1/keys}, this member's own, to
+ * be written too.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class KeyResources {
+    private static final int MAX_LIMIT = 10_000;
+
+    private final TaggedReads reads;
+    private final ConditionalWrites writes;
+    private final Renderings<Question, KeyListRenderer.Source> lists;
+
+    public KeyResources(Vertx vertx, TaggedReads reads, ConditionalWrites writes) {
+        this.reads = reads;
+        this.writes = writes;
+        lists = new Renderings<>(vertx, KeyListRenderer.Source::tag, question -> new KeyListRenderer(question.query()));
+    }
+
+    /** A query and whose keys it is about. */
+    private record Question(String nodeId, KeyQuery query) {}
+
+    public void addTo(Resources resources) {
+        resources.add(Resource.json("/api/v1/members/{nodeId}/keys").read(this::list));
+        resources.add(Resource.json("/api/v1/members/{nodeId}/keys/{key*}").read(this::one));
+        resources.add(Resource.json("/api/v1/keys")
+                .read(this::list)
+                .write(HttpMethod.PUT, this::put)
+                .write(HttpMethod.DELETE, this::delete));
+        resources.add(Resource.json("/api/v1/keys/{key*}")
+                .read(this::one)
+                .write(HttpMethod.PUT, this::put)
+                .write(HttpMethod.DELETE, this::delete));
+    }
+
+    /** The key to be read or written. */
+    private static String key(Parameters parameters) {
+        String key = parameters.required("key");
+        if (key.isEmpty()) {
+            throw new ProblemException(400, "the key must not be empty");
+        }
+        return key;
+    }
+
+    private void list(RoutingContext context) {
+        Parameters parameters =
+                Parameters.of(context, "key", "prefix", "reserved", "after", "limit", "node_id", Parameters.WAIT);
+        Optional<String> nodeId = parameters.get("node_id");
+        long wait = parameters.waitMillis();
+        KeyQuery query = new KeyQuery(
+                parameters.get("prefix").orElse(""),
+                parameters.flag("reserved"),
+                parameters.get("after"),
+                parameters.limit(MAX_LIMIT).orElse(KeyQuery.ALL));
+        if (parameters.get("key").isPresent()) {
+            one(context, parameters);
+            return;
+        }
+        reads.answer(context, wait, picture -> {
+            MemberPicture member = member(picture, nodeId);
+            Question question = new Question(member.identity().nodeId(), query);
+            EntityTag tag = EntityTag.of(picture, KeyListRenderer.REPRESENTATION);
+            return new TaggedReads.Selected(tag, () -> lists.of(question, new KeyListRenderer.Source(tag, member)));
+        });
+    }
+
+    private void one(RoutingContext context) {
+        one(context, Parameters.of(context, Parameters.WAIT));
+    }
+
+    private void one(RoutingContext context, Parameters parameters) {
+        String key = key(parameters);
+        reads.answer(context, parameters.waitMillis(), picture -> entry(picture, parameters.get("node_id"), key));
+    }
+
+    private static TaggedReads.Selected entry(ClusterPicture picture, Optional<String> nodeId, String key) {
+        MemberPicture member = member(picture, nodeId);
+        KeyMutation entry = member.entry(key)
+                .filter(found -> KeyTable.isVisible(found, true))
+                .orElseThrow(() -> new ProblemException(404, whyMissing(picture, member)));
+        EntityTag tag = EntityTag.ofEntry(member.identity().generation(), entry.version());
+        return new TaggedReads.Selected(tag, () -> Future.succeededFuture(Document.of(tag, JsonFields.entry(entry))));
+    }
+
+    private static String whyMissing(ClusterPicture picture, MemberPicture member) {
+        return member.maxVersion() == 0 && !member.identity().equals(picture.self())
+                ? "no key of this member is known here: it has none, they have not arrived yet, or its signature is not trusted"
+                : "the member has no such key";
+    }
+
+    private static MemberPicture member(ClusterPicture picture, Optional<String> nodeId) {
+        return nodeId.isPresent()
+                ? MemberResources.find(picture, nodeId.get())
+                : picture.member(picture.self())
+                        .orElseThrow(() -> new ProblemException(404, "this member is not listed"));
+    }
+
+    private void put(RoutingContext context) {
+        Parameters parameters = Parameters.of(context, "key", "ttl", Parameters.WAIT);
+        String key = key(parameters);
+        boolean ttl = parameters.flag("ttl");
+        long wait = parameters.waitMillis();
+        GossipService service = writes.on(context);
+        String value = RequestBody.value(context);
+        answer(
+                context,
+                wait,
+                (ttl ? service.setWithTtl(key, value) : service.set(key, value))
+                        .map(reply -> writes.tagged(context, reply)));
+    }
+
+    private void delete(RoutingContext context) {
+        Parameters parameters = Parameters.of(context, "key", "ttl", Parameters.WAIT);
+        String key = key(parameters);
+        boolean ttl = parameters.flag("ttl");
+        long wait = parameters.waitMillis();
+        GossipService service = writes.on(context);
+        answer(
+                context,
+                wait,
+                ttl ? service.deleteAfterTtl(key).map(reply -> writes.tagged(context, reply)) : service.delete(key));
+    }
+
+    /** Answers a write, if so wished when all live members know of it, or with those who did not confirm that in time. */
+    private void answer(RoutingContext context, long waitMillis, Future<WriteReply> write) {
+        write.compose(reply -> waitMillis == 0
+                        ? Future.succeededFuture(answer(context, reply))
+                        : writes.known(reply, Duration.ofMillis(waitMillis))
+                                .map(missing -> answer(context, reply).mergeIn(JsonFields.unconfirmed(missing))))
+                .onComplete(body -> JsonAnswer.send(context, body), context::fail);
+    }
+
+    private static JsonObject answer(RoutingContext context, WriteReply reply) {
+        context.response().setStatusCode(reply.outcome() == WriteResult.Outcome.CREATED ? 201 : 200);
+        return reply.toJson();
+    }
+}

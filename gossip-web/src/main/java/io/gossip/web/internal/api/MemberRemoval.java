@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.web.internal.cluster.FollowedCluster;
+import io.gossip.web.internal.rendering.EntityTag;
+import io.gossip.web.internal.rendering.JsonAnswer;
+import io.gossip.web.internal.rendering.NamedTags;
+import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.routing.ProblemException;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+
+/**
+ * {@code DELETE /api/v1/members/{nodeId}}: this node lists a dead member no longer. The others do until they are asked, too,
+ * or the grace period is over.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class MemberRemoval {
+    private final FollowedCluster cluster;
+    private final GossipService service;
+
+    public MemberRemoval(FollowedCluster cluster, GossipService service) {
+        this.cluster = cluster;
+        this.service = service;
+    }
+
+    void remove(RoutingContext context) {
+        Parameters parameters = Parameters.of(context, "generation", "node_id");
+        String nodeId = parameters.required("node_id");
+        Optional<Long> generation = parameters.get("generation").map(MemberRemoval::generation);
+        ClusterPicture picture = cluster.current();
+        MemberPicture member = find(picture, nodeId, generation);
+        refuseLive(member);
+        NamedTags.requireForChange(context, EntityTag.of(picture, SummaryRenderer.ONE));
+        service.remove(member.identity())
+                .onComplete(removed -> JsonAnswer.send(context, body(member.identity())), context::fail);
+    }
+
+    // The picture may be a step behind the node, which has the last word: it refuses who came back.
+    private static void refuseLive(MemberPicture member) {
+        if (member.isLive()) {
+            throw new ProblemException(
+                    409,
+                    "only dead or left members can be removed, " + member.identity() + " is live: stop it first, or"
+                            + " name the 'generation' of a dead one");
+        }
+    }
+
+    private static MemberPicture find(ClusterPicture picture, String nodeId, Optional<Long> generation) {
+        if (generation.isEmpty()) {
+            return MemberResources.find(picture, nodeId);
+        }
+        return picture.members().stream()
+                .filter(member -> member.identity().nodeId().equals(nodeId))
+                .filter(member -> member.identity().generation() == generation.get())
+                .reduce((one, other) -> one.isLive() ? other : one)
+                .orElseThrow(() -> new ProblemException(404, "there is no member of this name and generation"));
+    }
+
+    private static JsonObject body(NodeIdentity removed) {
+        return new JsonObject().put("removed", JsonFields.identity(removed));
+    }
+
+    private static long generation(String text) {
+        try {
+            if (text.matches("[0-9]{1,20}")) {
+                return Long.parseUnsignedLong(text);
+            }
+        } catch (NumberFormatException tooLarge) {
+            // told below
+        }
+        throw new ProblemException(400, "parameter 'generation' must be an integer between 0 and 2^64 - 1");
+    }
+}

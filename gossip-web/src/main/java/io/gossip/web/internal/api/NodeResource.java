@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.core.engine.EngineStats;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.eventbus.NodeStatus;
+import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.StatusJson;
+import io.gossip.transport.TransportHealth;
+import io.gossip.transport.store.StoreHealth;
+import io.gossip.web.internal.cluster.RecentAnswer;
+import io.gossip.web.internal.rendering.JsonAnswer;
+import io.gossip.web.internal.rendering.JsonText;
+import io.gossip.web.internal.rendering.SharedRendering;
+import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.routing.Resource;
+import io.gossip.web.internal.routing.Resources;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.function.LongSupplier;
+
+/**
+ * What no publication tells, for somebody who looks for a mistake: {@code GET /api/v1/node} of the node itself, {@code GET
+ * /api/v1/vitals} of what the failure detector thinks of the members. The node is asked, and the vitals are written, once
+ * for all who ask within a moment.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class NodeResource {
+    private final RecentAnswer<NodeStatus> statuses;
+    private final SharedRendering<NodeStatus, Buffer> vitals;
+    private final int maxDatagramBytes;
+    private final LongSupplier wallClockMillis;
+
+    public NodeResource(
+            Vertx vertx, RecentAnswer<NodeStatus> statuses, int maxDatagramBytes, LongSupplier wallClockMillis) {
+        vitals = new SharedRendering<>(vertx, NodeResource::vitals);
+        this.statuses = statuses;
+        this.maxDatagramBytes = maxDatagramBytes;
+        this.wallClockMillis = wallClockMillis;
+    }
+
+    public void addTo(Resources resources) {
+        resources.add(Resource.json("/api/v1/node").read(this::answer));
+        resources.add(Resource.json("/api/v1/vitals").read(this::answerVitals));
+    }
+
+    private void answer(RoutingContext context) {
+        Parameters.of(context);
+        statuses.get().map(this::render).onComplete(body -> JsonAnswer.send(context, body), context::fail);
+    }
+
+    private void answerVitals(RoutingContext context) {
+        Parameters.of(context);
+        statuses.get().compose(vitals::of).onComplete(body -> JsonAnswer.send(context, body), context::fail);
+    }
+
+    private static Buffer vitals(NodeStatus status) {
+        return Buffer.buffer(JsonText.bytes(StatusJson.head(status).put("members", StatusJson.vitals(status))));
+    }
+
+    private JsonObject render(NodeStatus status) {
+        EngineStats stats = status.stats();
+        EngineStats.Traffic refusals = stats.received().get(EngineStats.DatagramType.BAD_CLUSTER);
+        TransportHealth transport = status.transport();
+        StoreHealth store = status.store();
+        return StatusJson.head(status)
+                .put("time_ms", wallClockMillis.getAsLong())
+                .put("protocol_version", JsonFields.word(status.protocolVersion()))
+                .put(
+                        "transport",
+                        StatusJson.health(transport.state(), transport.lastError())
+                                .put("send_failures", transport.sendFailures()))
+                .put(
+                        "store",
+                        StatusJson.health(store.state(), store.lastError()).put("failures", store.failures()))
+                .put("readiness", StatusJson.write(status.readiness()))
+                .put(
+                        "seed_nodes",
+                        new JsonArray(status.seedAddresses().stream()
+                                .map(GossipAddress::toString)
+                                .toList()))
+                .put(
+                        "digest",
+                        new JsonObject()
+                                .put("bytes", stats.digestBytes())
+                                .put("limit", maxDatagramBytes)
+                                .put("partial", stats.digestsPartial()))
+                .put("rounds", stats.rounds())
+                .put("bad_clusters", stats.badClusters())
+                .put("bad_cluster_answers", refusals == null ? 0 : refusals.datagrams())
+                .put("answered", stats.answered())
+                .put("superseded", stats.superseded());
+    }
+}

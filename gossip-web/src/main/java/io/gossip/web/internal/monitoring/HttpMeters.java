@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.monitoring;
+
+import io.gossip.transport.internal.logging.Loggers;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.vertx.core.http.HttpMethod;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The meters of the web interface. They appear when the cluster is known, whose name they bear; what was counted until
+ * then is in them. A request is known by method, the pattern of its path, and status: all three from small sets, however
+ * clients make their requests up.
+ *
+ * <p><b>Threads:</b> confined to one context; meters are read on any thread.
+ */
+public final class HttpMeters {
+    private static final System.Logger LOGGER = Loggers.of(HttpMeters.class);
+    private static final String STREAMS = "gossip.http.streams";
+    private static final Set<HttpMethod> METHODS = Set.of(
+            HttpMethod.GET,
+            HttpMethod.HEAD,
+            HttpMethod.POST,
+            HttpMethod.PUT,
+            HttpMethod.DELETE,
+            HttpMethod.PATCH,
+            HttpMethod.OPTIONS);
+
+    private final MeterRegistry registry;
+    private final IntSupplier streams;
+    private final Map<Tags, LongAdder> requests = new HashMap<>();
+    private final List<Meter> meters = new ArrayList<>();
+    private @Nullable String clusterId; // while the meters are registered
+
+    public HttpMeters(MeterRegistry registry, IntSupplier streams) {
+        this.registry = registry;
+        this.streams = streams;
+    }
+
+    /** Counts an answer; {@code route} is the pattern of the path, if there is something at it. */
+    public void answered(HttpMethod method, Optional<String> route, int status) {
+        Tags kind = Tags.of(
+                "method",
+                METHODS.contains(method) ? method.name() : "OTHER",
+                "route",
+                route.orElse("none"),
+                "status",
+                Integer.toString(status));
+        LongAdder count = requests.get(kind);
+        if (count == null) {
+            count = new LongAdder();
+            requests.put(kind, count);
+            add(kind, count);
+        }
+        count.increment();
+    }
+
+    public void register(String cluster) {
+        if (cluster.equals(clusterId)) {
+            return;
+        }
+        close();
+        Tags tags = Tags.of("cluster", cluster);
+        if (registry.find(STREAMS).tags(tags).meter() != null) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "the meter registry has those of another web interface of cluster '" + cluster
+                            + "', give each a registry of its own; the requests of this one are not shown");
+            return;
+        }
+        clusterId = cluster;
+        meters.add(Gauge.builder(STREAMS, streams, IntSupplier::getAsInt)
+                .description("Open event streams")
+                .tags(tags)
+                .register(registry));
+        requests.forEach(this::add);
+    }
+
+    public void close() {
+        clusterId = null;
+        meters.forEach(registry::remove);
+        meters.clear();
+    }
+
+    private void add(Tags kind, LongAdder count) {
+        if (clusterId != null) {
+            meters.add(FunctionCounter.builder("gossip.http.requests", count, LongAdder::sum)
+                    .description("HTTP requests answered")
+                    .tags(kind.and("cluster", clusterId))
+                    .register(registry));
+        }
+    }
+}

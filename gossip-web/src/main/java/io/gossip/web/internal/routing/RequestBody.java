@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.routing;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import io.vertx.ext.web.MIMEHeader;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** What a request sends, once a {@link BodyHandler} has read it: the value of a key, or a form. */
+public final class RequestBody {
+    public static final int MAX_BYTES = 256 * 1024;
+
+    private static final String TEXT = "text/plain";
+    private static final String FORM = "application/x-www-form-urlencoded";
+    private static final String FIELD = "value";
+    private static final String BYTE_ORDER_MARK = "\ufeff";
+
+    /** Of a field that is there twice nobody knows which one is meant. */
+    private static final JsonFactory STRICT = JsonFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    private RequestBody() {}
+
+    /**
+     * The value of a key: the body itself if it is {@code text/plain} or says nothing of its type, or {@code {"value":"…"}}.
+     *
+     * @throws ProblemException 400 if there is none, 415 if it is of another type
+     */
+    public static String value(RoutingContext context) {
+        Buffer body = whole(context);
+        String encoding = context.request().getHeader("Content-Encoding");
+        if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
+            throw new ProblemException(415, "the body must not be compressed");
+        }
+        if (context.request().getHeader("Content-Type") == null) {
+            if (body.length() == 0) {
+                throw new ProblemException(400, "the body is missing; an empty value needs a Content-Type");
+            }
+            return text(body);
+        }
+        MIMEHeader type = context.parsedHeaders().contentType();
+        if (isUtf8(type.parameter("charset")) && type.mediaType().equalsIgnoreCase(TEXT)) {
+            return text(body);
+        }
+        if (isUtf8(type.parameter("charset")) && type.mediaType().equalsIgnoreCase(Negotiation.JSON)) {
+            return json(text(body));
+        }
+        throw new ProblemException(415, "the body must be " + TEXT + " or " + Negotiation.JSON + ", in UTF-8");
+    }
+
+    /**
+     * The encoded form, one char for each byte; empty without a body.
+     *
+     * @throws ProblemException 415 if the body is something else
+     */
+    public static String form(RoutingContext context) {
+        Buffer body = whole(context);
+        if (body.length() > 0
+                && !context.parsedHeaders().contentType().mediaType().equalsIgnoreCase(FORM)) {
+            throw new ProblemException(415, "the body must be " + FORM);
+        }
+        return body.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    private static Buffer whole(RoutingContext context) {
+        if (context.request().headers().contains("Content-Range")) { // RFC 9110 §14.5: not to be taken for the whole
+            throw new ProblemException(
+                    400, "a part of a value cannot be written: send all of it, without Content-Range");
+        }
+        Buffer body = context.body().buffer();
+        return body == null ? Buffer.buffer() : body;
+    }
+
+    private static boolean isUtf8(@Nullable String charset) {
+        return charset == null || List.of("utf-8", "utf8", "us-ascii").contains(charset.toLowerCase(Locale.ROOT));
+    }
+
+    private static String text(Buffer body) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(body.getBytes()))
+                    .toString();
+        } catch (CharacterCodingException notText) {
+            throw new ProblemException(400, "the body is not valid UTF-8");
+        }
+    }
+
+    private static String json(String text) {
+        try {
+            String unmarked = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+            Object json = JacksonCodec.fromParser(STRICT.createParser(unmarked), Object.class);
+            if (json instanceof String value) { // so generated clients send it
+                return value;
+            }
+            if (json instanceof JsonObject object
+                    && object.size() == 1
+                    && object.getValue(FIELD) instanceof String value) {
+                return value;
+            }
+        } catch (DecodeException | IOException malformed) {
+            // told below
+        }
+        throw new ProblemException(
+                400, "the body must be {\"value\":\"…\"} with a string and nothing else, or a string in quotes");
+    }
+}

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.sse;
+
+import io.gossip.web.internal.cluster.FollowedCluster;
+import io.gossip.web.internal.routing.Negotiation;
+import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.web.internal.routing.Resource;
+import io.gossip.web.internal.routing.Resources;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+
+/**
+ * {@code GET /api/v1/events}: Server-Sent Events.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class EventResource {
+    private static final String LAST_EVENT_ID = "last_event_id";
+    private static final String PAST = "past";
+
+    private final FollowedCluster cluster;
+    private final EventStreams streams;
+
+    public EventResource(FollowedCluster cluster, EventStreams streams) {
+        this.cluster = cluster;
+        this.streams = streams;
+    }
+
+    public void addTo(Resources resources) {
+        resources.add(Resource.at("/api/v1/events").read(this::answer));
+    }
+
+    private void answer(RoutingContext context) {
+        Negotiation.require(context, Negotiation.EVENTS);
+        Parameters parameters = Parameters.of(context, LAST_EVENT_ID, PAST);
+        // The header is what a browser sends when it comes back: later than what it was told to begin with.
+        Optional<String> lastEventId = Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
+                .or(() -> parameters.get(LAST_EVENT_ID));
+        int past = parameters.get(PAST).map(EventResource::number).orElse(0);
+        open(context, EventId.parse(lastEventId), past);
+    }
+
+    private static int number(String text) {
+        if (text.matches("[0-9]{1,4}") && Integer.parseInt(text) <= EventLog.MAX_EVENTS) {
+            return Integer.parseInt(text);
+        }
+        throw new ProblemException(400, "parameter 'past' must be between 0 and " + EventLog.MAX_EVENTS);
+    }
+
+    private void open(RoutingContext context, Optional<EventId> lastEventId, int past) {
+        HttpServerResponse response = context.response();
+        if (response.closed()) {
+            return;
+        }
+        cluster.current(); // there must be a node
+        streams.checkRoom();
+        if (context.request().method().equals(HttpMethod.HEAD)) {
+            describe(response).end();
+        } else {
+            streams.open(describe(response.setChunked(true)), lastEventId, past);
+        }
+    }
+
+    private static HttpServerResponse describe(HttpServerResponse response) {
+        return response.putHeader("Content-Type", Negotiation.EVENTS)
+                .putHeader("Cache-Control", "no-store")
+                .putHeader("X-Content-Type-Options", "nosniff")
+                .putHeader("X-Accel-Buffering", "no"); // a proxy must pass events on at once
+    }
+}
