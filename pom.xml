@@ -30,8 +30,10 @@
     <module>gossip-bom</module>
     <module>testing/test-kit</module>
     <module>gossip-core</module>
+    <module>gossip-config</module>
     <module>gossip-transport-vertx</module>
     <module>gossip-persistence</module>
+    <module>gossip-cluster-common</module>
     <module>gossip-consistent</module>
     <module>gossip-cluster-manager</module>
     <module>gossip-eventbus</module>
@@ -169,7 +171,17 @@
       </dependency>
       <dependency>
         <groupId>io.gossip</groupId>
+        <artifactId>gossip-config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gossip</groupId>
         <artifactId>gossip-transport-vertx</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gossip</groupId>
+        <artifactId>gossip-cluster-common</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -547,7 +559,7 @@
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
             <!-- For the modules of gossip only. -->
-            <excludePackageNames>io.gossip.cluster.internal.*:io.gossip.consistent.internal.group:io.gossip.consistent.internal.*:io.gossip.consistent.internal.message:io.gossip.consistent.internal.state:io.gossip.eventbus.internal.json:io.gossip.eventbus.internal.local:io.gossip.eventbus.internal.member:io.gossip.eventbus.internal.service:io.gossip.eventbus.internal.table:io.gossip.eventbus.internal.view:io.gossip.transport.bus:io.gossip.transport.internal.vertx:io.gossip.transport.internal.event:io.gossip.transport.file:io.gossip.transport.group:io.gossip.transport.internal.*:io.gossip.transport.lifeline:io.gossip.transport.internal.logging:io.gossip.transport.internal.persistence:io.gossip.transport.internal.dns:io.gossip.transport.option:io.gossip.transport.internal.security:io.gossip.transport.tls:io.gossip.transport.internal.udp</excludePackageNames>
+            <excludePackageNames>*.internal.*</excludePackageNames>
             <!-- No links to other sites: the build must not depend on their being up. -->
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectLinks>false</detectLinks>
@@ -869,10 +881,10 @@
                     <!-- The packages that any release documents as internal. -->
                     <excludes>
                       <exclude>io.gossip.*.internal</exclude>
-                      <exclude>io.gossip.consistent.internal.group</exclude>
-                      <exclude>io.gossip.consistent.internal.message</exclude>
-                      <exclude>io.gossip.consistent.internal.state</exclude>
-                      <exclude>io.gossip.core.internal.encoding</exclude>
+                      <exclude>io.gossip.consistent.group</exclude>
+                      <exclude>io.gossip.consistent.message</exclude>
+                      <exclude>io.gossip.consistent.state</exclude>
+                      <exclude>io.gossip.core.bytes</exclude>
                       <exclude>io.gossip.core.compact</exclude>
                       <exclude>io.gossip.core.life</exclude>
                       <exclude>io.gossip.core.member</exclude>
@@ -880,41 +892,41 @@
                       <exclude>io.gossip.core.report</exclude>
                       <exclude>io.gossip.core.signed</exclude>
                       <exclude>io.gossip.core.trust</exclude>
-                      <exclude>io.gossip.eventbus.internal.json</exclude>
-                      <exclude>io.gossip.eventbus.internal.local</exclude>
-                      <exclude>io.gossip.eventbus.internal.member</exclude>
-                      <exclude>io.gossip.eventbus.internal.service</exclude>
-                      <exclude>io.gossip.eventbus.internal.table</exclude>
-                      <exclude>io.gossip.eventbus.internal.view</exclude>
-                      <exclude>io.gossip.messaging.internal.connection</exclude>
-                      <exclude>io.gossip.messaging.internal.incoming</exclude>
-                      <exclude>io.gossip.messaging.internal.metrics</exclude>
-                      <exclude>io.gossip.messaging.internal.outgoing</exclude>
-                      <exclude>io.gossip.messaging.internal.peers</exclude>
+                      <exclude>io.gossip.eventbus.json</exclude>
+                      <exclude>io.gossip.eventbus.local</exclude>
+                      <exclude>io.gossip.eventbus.member</exclude>
+                      <exclude>io.gossip.eventbus.service</exclude>
+                      <exclude>io.gossip.eventbus.table</exclude>
+                      <exclude>io.gossip.eventbus.view</exclude>
+                      <exclude>io.gossip.messaging.connection</exclude>
+                      <exclude>io.gossip.messaging.incoming</exclude>
+                      <exclude>io.gossip.messaging.meter</exclude>
+                      <exclude>io.gossip.messaging.outgoing</exclude>
+                      <exclude>io.gossip.messaging.peers</exclude>
                       <exclude>io.gossip.transport.bus</exclude>
-                      <exclude>io.gossip.transport.internal.vertx</exclude>
-                      <exclude>io.gossip.transport.internal.event</exclude>
+                      <exclude>io.gossip.transport.context</exclude>
+                      <exclude>io.gossip.transport.event</exclude>
                       <exclude>io.gossip.transport.file</exclude>
                       <exclude>io.gossip.transport.lifeline</exclude>
-                      <exclude>io.gossip.transport.internal.logging</exclude>
-                      <exclude>io.gossip.transport.internal.persistence</exclude>
-                      <exclude>io.gossip.transport.internal.dns</exclude>
+                      <exclude>io.gossip.transport.log</exclude>
+                      <exclude>io.gossip.transport.memory</exclude>
+                      <exclude>io.gossip.transport.name</exclude>
                       <exclude>io.gossip.transport.option</exclude>
-                      <exclude>io.gossip.transport.internal.security</exclude>
+                      <exclude>io.gossip.transport.seal</exclude>
                       <exclude>io.gossip.transport.tls</exclude>
-                      <exclude>io.gossip.transport.internal.udp</exclude>
-                      <exclude>io.gossip.web.internal.api</exclude>
-                      <exclude>io.gossip.web.internal.cluster</exclude>
-                      <exclude>io.gossip.web.internal.compare</exclude>
-                      <exclude>io.gossip.web.internal.rendering</exclude>
+                      <exclude>io.gossip.transport.udp</exclude>
+                      <exclude>io.gossip.web.api</exclude>
+                      <exclude>io.gossip.web.cluster</exclude>
+                      <exclude>io.gossip.web.compare</exclude>
+                      <exclude>io.gossip.web.document</exclude>
                       <exclude>io.gossip.web.kept</exclude>
-                      <exclude>io.gossip.web.internal.openapi</exclude>
-                      <exclude>io.gossip.web.internal.monitoring</exclude>
+                      <exclude>io.gossip.web.openapi</exclude>
+                      <exclude>io.gossip.web.operation</exclude>
                       <exclude>io.gossip.web.pace</exclude>
-                      <exclude>io.gossip.web.internal.dashboard</exclude>
-                      <exclude>io.gossip.web.internal.routing</exclude>
-                      <exclude>io.gossip.web.internal.security</exclude>
-                      <exclude>io.gossip.web.internal.sse</exclude>
+                      <exclude>io.gossip.web.page</exclude>
+                      <exclude>io.gossip.web.request</exclude>
+                      <exclude>io.gossip.web.security</exclude>
+                      <exclude>io.gossip.web.stream</exclude>
                     </excludes>
                   </parameter>
                 </configuration>

@@ -147,7 +147,9 @@
                   </excludes>
                   <includes>
                     <include>io.gossip:gossip-core</include>
+                    <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>
+                    <include>io.gossip:gossip-cluster-common</include>
                     <include>io.gossip:gossip-cluster-manager</include>
                     <include>io.gossip:gossip-consistent</include>
                     <include>io.gossip:gossip-eventbus</include>

@@ -39,12 +39,22 @@
       </dependency>
       <dependency>
         <groupId>io.gossip</groupId>
+        <artifactId>gossip-config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gossip</groupId>
         <artifactId>gossip-transport-vertx</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.gossip</groupId>
         <artifactId>gossip-eventbus</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gossip</groupId>
+        <artifactId>gossip-cluster-common</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

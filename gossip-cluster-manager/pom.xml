@@ -32,6 +32,10 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-transport-vertx</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-cluster-common</artifactId>
+    </dependency>
     <!-- For locks, counters and maps that compare before they set; without it these are refused. -->
     <dependency>
       <groupId>io.gossip</groupId>
@@ -178,7 +182,9 @@
                   <includes>
                     <include>io.gossip:gossip-test-kit:*:*:test</include>
                     <include>io.gossip:gossip-core</include>
+                    <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>
+                    <include>io.gossip:gossip-cluster-common</include>
                     <include>io.gossip:gossip-consistent</include>
                   </includes>
                 </bannedDependencies>

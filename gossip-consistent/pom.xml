@@ -28,6 +28,10 @@
       <artifactId>gossip-transport-vertx</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-cluster-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
     </dependency>
@@ -109,7 +113,9 @@
                   <includes>
                     <include>io.gossip:gossip-test-kit:*:*:test</include>
                     <include>io.gossip:gossip-core</include>
+                    <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>
+                    <include>io.gossip:gossip-cluster-common</include>
                   </includes>
                 </bannedDependencies>
               </rules>

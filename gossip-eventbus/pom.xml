@@ -24,6 +24,10 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-transport-vertx</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-cluster-common</artifactId>
+    </dependency>
     <!-- Needed only by who passes a registry. -->
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -89,7 +93,9 @@
                   <includes>
                     <include>io.gossip:gossip-test-kit:*:*:test</include>
                     <include>io.gossip:gossip-core</include>
+                    <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>
+                    <include>io.gossip:gossip-cluster-common</include>
                   </includes>
                 </bannedDependencies>
               </rules>

@@ -78,6 +78,7 @@
                   <includes>
                     <include>io.gossip:gossip-test-kit:*:*:test</include>
                     <include>io.gossip:gossip-core</include>
+                    <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>
                   </includes>
                 </bannedDependencies>

@@ -96,6 +96,7 @@
                   </excludes>
                   <includes>
                     <include>io.gossip:gossip-core</include>
+                    <include>io.gossip:gossip-config</include>
                     <include>org.jspecify:jspecify</include>
                     <include>com.github.luben:zstd-jni</include>
                     <include>io.airlift:aircompressor</include>

@@ -26,6 +26,10 @@
       <artifactId>gossip-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-config</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>
@@ -33,22 +37,15 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
-    <!-- Needed only by who writes settings in YAML. -->
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
-      <optional>true</optional>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <!-- Needed only for the cluster manager's meters, which two modules register. -->
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-      <optional>true</optional>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
@@ -122,6 +119,7 @@
                   <includes>
                     <include>io.gossip:gossip-test-kit:*:*:test</include>
                     <include>io.gossip:gossip-core</include>
+                    <include>io.gossip:gossip-config</include>
                   </includes>
                 </bannedDependencies>
               </rules>

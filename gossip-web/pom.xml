@@ -115,7 +115,9 @@
                   <includes>
                     <include>io.gossip:gossip-test-kit:*:*:test</include>
                     <include>io.gossip:gossip-core</include>
+                    <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>
+                    <include>io.gossip:gossip-cluster-common</include>
                     <include>io.gossip:gossip-cluster-manager:*:jar:test</include>
                     <include>io.gossip:gossip-eventbus</include>
                   </includes>

@@ -99,7 +99,9 @@
                   </excludes>
                   <includes>
                     <include>io.gossip:gossip-core</include>
+                    <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>
+                    <include>io.gossip:gossip-cluster-common</include>
                     <include>io.gossip:gossip-consistent</include>
                     <include>io.gossip:gossip-eventbus</include>
                     <include>io.gossip:gossip-web</include>

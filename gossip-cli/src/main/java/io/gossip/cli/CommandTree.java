@@ -26,8 +26,8 @@ import io.gossip.cli.operator.SetCommand;
 import io.gossip.cli.operator.SingletonsCommand;
 import io.gossip.cli.simulate.SimulateCommand;
 import io.gossip.cli.value.Converters;
-import io.gossip.transport.file.ConfigException;
-import io.gossip.transport.option.NearestName;
+import io.gossip.config.internal.source.ConfigException;
+import io.gossip.config.internal.text.NameSuggester;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -135,7 +135,7 @@ public final class CommandTree {
     }
 
     private static Optional<String> nearest(String typed, Collection<String> names) {
-        return NearestName.of(typed, names).map(name -> ", did you mean '" + name + "'?");
+        return NameSuggester.of(typed, names).map(name -> ", did you mean '" + name + "'?");
     }
 
     private static int failed(Streams streams, Exception e) {

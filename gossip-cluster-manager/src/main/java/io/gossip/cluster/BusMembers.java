@@ -2,6 +2,7 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.keyed.KeyedRoutes;
+import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
@@ -10,7 +11,6 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.transport.bus.BusKeys;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationInfo;

@@ -2,15 +2,15 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.kind.MapKinds;
+import io.gossip.common.internal.keys.BusKeys;
+import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.bus.BusKeys;
-import io.gossip.transport.bus.ClusterManagerMonitor;
-import io.gossip.transport.bus.ClusterManagerStatus.Operation;
 import io.gossip.transport.internal.address.HostEnvironment;
 import io.gossip.transport.internal.vertx.DedicatedLoop;
 import io.vertx.core.Closeable;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.PlainDatagrams;
-import io.gossip.transport.internal.logging.Failures;
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.tls.ConnectionSecurity;
@@ -125,7 +125,7 @@ final class BusSecurity {
         return security.handshake(socket).otherwise(failure -> {
             if (!(failure instanceof SSLException)) { // the node has logged those
                 warn("The TLS handshake of the event bus with " + socket.remoteAddress() + " failed: "
-                        + Failures.oneLine(failure));
+                        + ErrorText.oneLine(failure));
             }
             return FailedSocket.of(vertx, socket, failure);
         });

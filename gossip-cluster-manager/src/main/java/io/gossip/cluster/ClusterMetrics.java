@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.common.internal.status.ClusterManagerMeters;
+import io.gossip.common.internal.status.ClusterManagerMonitor;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.bus.ClusterManagerMeters;
-import io.gossip.transport.bus.ClusterManagerMonitor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;

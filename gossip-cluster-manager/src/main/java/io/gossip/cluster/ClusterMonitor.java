@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.transport.bus.ClusterManagerMonitor;
-import io.gossip.transport.bus.ClusterManagerStatus;
-import io.gossip.transport.bus.ClusterManagerStatus.Kind;
-import io.gossip.transport.bus.ClusterManagerStatus.Operation;
-import io.gossip.transport.bus.ClusterManagerStatus.Problem;
+import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
+import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import java.lang.System.Logger;

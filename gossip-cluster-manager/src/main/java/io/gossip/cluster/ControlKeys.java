@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
+import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.bus.ClusterManagerStatus.Kind;
-import io.gossip.transport.bus.ClusterManagerStatus.Problem;
 import io.gossip.transport.internal.timer.VertxTimers;
 import io.vertx.core.Context;
 import java.util.LinkedHashMap;

@@ -2,14 +2,14 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.replication.MapMember;
+import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
+import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.bus.ClusterManagerStatus.Kind;
-import io.gossip.transport.bus.ClusterManagerStatus.Operation;
-import io.gossip.transport.bus.ClusterManagerStatus.Problem;
 import io.gossip.transport.internal.timer.VertxTimers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -3,9 +3,9 @@ package io.gossip.cluster;
 
 import io.gossip.cluster.internal.replication.MapMember;
 import io.gossip.cluster.internal.replication.Replica;
+import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.bus.ClusterManagerStatus.Operation;
 import io.gossip.transport.internal.timer.VertxTimers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -3,9 +3,9 @@ package io.gossip.cluster;
 
 import io.gossip.cluster.internal.replication.MapMember;
 import io.gossip.cluster.internal.replication.Replica;
+import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
+import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.bus.ClusterManagerStatus.Kind;
-import io.gossip.transport.bus.ClusterManagerStatus.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.transport.bus.BusKeys;
+import io.gossip.common.internal.keys.BusKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.bus.BusKeys;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

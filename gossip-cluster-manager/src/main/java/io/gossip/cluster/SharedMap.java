@@ -3,8 +3,8 @@ package io.gossip.cluster;
 
 import io.gossip.cluster.internal.store.Entry;
 import io.gossip.cluster.internal.store.MapKey;
-import io.gossip.transport.bus.EncodedMap;
-import io.gossip.transport.bus.ValueFormat;
+import io.gossip.common.internal.serialization.EncodedMap;
+import io.gossip.common.internal.serialization.ValueFormat;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -2,11 +2,11 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.store.EntryStore;
+import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
+import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
+import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.bus.ClusterManagerStatus;
-import io.gossip.transport.bus.ClusterManagerStatus.Kind;
-import io.gossip.transport.bus.ClusterManagerStatus.MapUsage;
-import io.gossip.transport.bus.ClusterManagerStatus.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

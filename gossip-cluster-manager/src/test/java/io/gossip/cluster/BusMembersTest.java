@@ -3,11 +3,11 @@ package io.gossip.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
-import io.gossip.transport.bus.BusKeys;
 import io.vertx.core.spi.cluster.NodeListener;
 import java.util.ArrayList;
 import java.util.List;

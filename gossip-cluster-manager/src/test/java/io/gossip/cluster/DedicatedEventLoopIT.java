@@ -5,11 +5,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.bus.BusKeys;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.bus.ClusterManagerMonitor;
-import io.gossip.transport.bus.ClusterManagerStatus;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.io.IOException;
 import java.net.DatagramSocket;

@@ -4,12 +4,12 @@ package io.gossip.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
+import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
+import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.bus.ClusterManagerMonitor;
-import io.gossip.transport.bus.ClusterManagerStatus;
-import io.gossip.transport.bus.ClusterManagerStatus.Kind;
-import io.gossip.transport.bus.ClusterManagerStatus.MapUsage;
-import io.gossip.transport.bus.ClusterManagerStatus.Problem;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;

@@ -4,13 +4,13 @@ package io.gossip.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
+import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.bus.ClusterManagerStatus;
-import io.gossip.transport.bus.ClusterManagerStatus.Kind;
-import io.gossip.transport.bus.ClusterManagerStatus.Operation;
-import io.gossip.transport.bus.ClusterManagerStatus.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.serialization.EncodedMap;
+import io.gossip.common.internal.serialization.MapSerializer;
+import io.gossip.common.internal.serialization.ValueFormat;
 import io.gossip.consistent.internal.state.Answer;
 import io.gossip.consistent.internal.state.Command;
 import io.gossip.consistent.internal.state.Command.Verb;
-import io.gossip.transport.bus.EncodedMap;
-import io.gossip.transport.bus.SharedObjects;
-import io.gossip.transport.bus.ValueFormat;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Map;
@@ -76,7 +76,7 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
 
     @Override
     public Future<@Nullable V> replace(K key, V value, long ttlMillis) {
-        ClassLoader loader = SharedObjects.callerClassLoader();
+        ClassLoader loader = MapSerializer.callerClassLoader();
         // Null would mean that nothing was replaced, so an unreadable previous value has to fail the call.
         return validated(() -> putIf(Verb.PUT_IF_PRESENT, lookupKey(key), value, ttlMillis))
                 .compose(previous -> decode(previous, loader)
@@ -105,7 +105,7 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
     }
 
     private Future<Boolean> compareAndSet(String key, V expected, @Nullable String value, long ttlMillis) {
-        return new CompareAndSet(key, SharedObjects.writeForLookup(expected), value, ttlMillis).start();
+        return new CompareAndSet(key, MapSerializer.writeForLookup(expected), value, ttlMillis).start();
     }
 
     /**
@@ -119,7 +119,7 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
         /** A further attempt is needed only if another writer has just stored an equal value in a different form. */
         private static final int MAX_ATTEMPTS = 100;
 
-        private final ClassLoader loader = SharedObjects.callerClassLoader();
+        private final ClassLoader loader = MapSerializer.callerClassLoader();
         private final String key;
         private final String expected;
         private final @Nullable String value;
@@ -154,7 +154,7 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
         }
 
         private Future<Boolean> isExpected(String current) {
-            if (!SharedObjects.hasUnstableForm(current) || !SharedObjects.hasUnstableForm(expected)) {
+            if (!MapSerializer.hasUnstableForm(current) || !MapSerializer.hasUnstableForm(expected)) {
                 return Future.succeededFuture(false);
             }
             if (current.equals(expected)) {
@@ -172,7 +172,7 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
         // The second test is for classes without equals: it recognizes an unchanged result of get.
         private boolean isEqual(V stored, @Nullable V copy) {
             return Objects.deepEquals(copy, stored)
-                    || SharedObjects.writeForLookup(stored).equals(expected);
+                    || MapSerializer.writeForLookup(stored).equals(expected);
         }
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.keys.RaftGroupKey;
 import io.gossip.consistent.internal.group.MemberInfo;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
@@ -10,7 +11,6 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
-import io.gossip.transport.bus.GroupKey;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -151,7 +151,7 @@ final class Neighbours {
             return true;
         }
         if (key.equals(ReservedKeys.GROUP)) {
-            GroupKey.read(value).ifPresent(said -> {
+            RaftGroupKey.read(value).ifPresent(said -> {
                 member.port = said.port();
                 member.text = said.text();
             });

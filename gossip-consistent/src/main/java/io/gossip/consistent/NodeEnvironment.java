@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.keys.RaftGroupKey;
 import io.gossip.consistent.internal.group.Environment;
 import io.gossip.consistent.internal.group.GroupMember;
 import io.gossip.consistent.internal.group.GroupSettings;
@@ -11,7 +12,6 @@ import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.bus.GroupKey;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.internal.timer.TimerHandle;
@@ -217,7 +217,7 @@ final class NodeEnvironment implements Environment {
 
     @Override
     public void publish(String text) {
-        String value = new GroupKey(Objects.requireNonNull(mail).port(), text).write();
+        String value = new RaftGroupKey(Objects.requireNonNull(mail).port(), text).write();
         node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.of(value)))
                 .onFailure(failure -> {
                     if (failure instanceof RefusedWriteException) { // otherwise the node is closed

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.common.internal.keys.BusKeys;
+import io.gossip.common.internal.keys.RaftGroupKey;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
@@ -9,8 +11,6 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.transport.bus.BusKeys;
-import io.gossip.transport.bus.GroupKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -73,8 +73,8 @@ public record BusPicture(
                     if (entry.status() != EntryStatus.TOMBSTONE) {
                         read(member.identity(), entry, members, consumers);
                         if (entry.key().equals(ReservedKeys.GROUP)) {
-                            GroupKey.read(entry.value())
-                                    .filter(GroupKey::votes)
+                            RaftGroupKey.read(entry.value())
+                                    .filter(RaftGroupKey::votes)
                                     .ifPresent(said ->
                                             voters.add(new Voter(member.identity(), said.group(), said.leads())));
                         }

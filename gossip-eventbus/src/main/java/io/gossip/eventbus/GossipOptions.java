@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.config.internal.value.OptionValues;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
 import io.gossip.transport.option.OptionTable;
-import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -63,17 +63,17 @@ public class GossipOptions {
             Map.of(),
             "service types beside the known ones: whether each is sharded");
 
-    private final Settings values;
+    private final OptionValues values;
 
     /** The defaults. */
     public GossipOptions() {
-        values = new Settings(OPTIONS);
+        values = new OptionValues(OPTIONS);
         setNode(new GossipNodeOptions());
     }
 
     /** A copy. */
     public GossipOptions(GossipOptions other) {
-        values = new Settings(other.values);
+        values = new OptionValues(other.values);
         setNode(new GossipNodeOptions(other.getNode()));
     }
 
@@ -83,7 +83,7 @@ public class GossipOptions {
      * @throws IllegalArgumentException naming the field, for an unknown one or a bad value
      */
     public GossipOptions(JsonObject json) {
-        values = new Settings(OPTIONS);
+        values = new OptionValues(OPTIONS);
         values.read(json);
         if (!values.isSet(NODE)) {
             setNode(new GossipNodeOptions());

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.internal.service.CallingService;
-import io.gossip.transport.bus.ClusterManagerStatus;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.vertx.core.Future;

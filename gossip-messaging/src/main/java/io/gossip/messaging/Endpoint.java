@@ -29,8 +29,8 @@ import io.gossip.messaging.internal.peers.PeerDirectory;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.StreamTransport;
-import io.gossip.transport.file.TlsPair;
 import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.security.TlsKeyPair;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Context;
@@ -73,7 +73,7 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
     private int port;
     private boolean advertised;
     private @Nullable PortClaim claim;
-    private @Nullable TlsPair certificate;
+    private @Nullable TlsKeyPair certificate;
     private @Nullable Meters meters;
 
     /** Where an endpoint runs: on the event loop of a verticle, beside a member that gossips. */
@@ -133,7 +133,7 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
     final Future<Void> open() {
         MessagingTls files = options.getTls();
         // What is wrong with the files is said when they are used.
-        return (files == null ? Future.<TlsPair>succeededFuture() : certificate(files))
+        return (files == null ? Future.<TlsKeyPair>succeededFuture() : certificate(files))
                 .transform(read -> {
                     claim = PortClaim.of(vertx, address, "messages of '" + self.nodeId() + "'");
                     return server.listen(address);
@@ -284,9 +284,9 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
                 : certificate(files).compose(pair -> sockets.renew(new Sockets.Keys(pair.keyCert(), files.trust())));
     }
 
-    private Future<TlsPair> certificate(MessagingTls files) {
-        TlsPair former = certificate;
-        return vertx.executeBlocking(() -> TlsPair.read(vertx, files.certificatePath(), files.keyPath(), former))
+    private Future<TlsKeyPair> certificate(MessagingTls files) {
+        TlsKeyPair former = certificate;
+        return vertx.executeBlocking(() -> TlsKeyPair.read(vertx, files.certificatePath(), files.keyPath(), former))
                 .onSuccess(read -> certificate = read);
     }
 

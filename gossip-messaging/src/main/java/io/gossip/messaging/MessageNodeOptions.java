@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import io.gossip.config.internal.value.OptionValues;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
-import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -104,7 +104,7 @@ public record MessageNodeOptions(GossipOptions gossip, MessagingOptions messagin
      * @throws IllegalArgumentException naming the field, for an unknown one or a bad value
      */
     public static MessageNodeOptions fromJson(JsonObject json) {
-        Settings halves = new Settings(HALVES);
+        OptionValues halves = new OptionValues(HALVES);
         halves.read(json);
         return new MessageNodeOptions(halves.get(GOSSIP), halves.get(MESSAGING));
     }

@@ -3,9 +3,9 @@ package io.gossip.messaging;
 
 import static io.gossip.messaging.MessagingOptionTable.*;
 
+import io.gossip.config.internal.value.OptionValues;
 import io.gossip.messaging.internal.connection.Limits;
 import io.gossip.transport.option.Option;
-import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -56,16 +56,16 @@ public class MessagingOptions {
     /** Time that closing waits for confirmations unless set otherwise. */
     public static final Duration DEFAULT_CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Settings values;
+    private final OptionValues values;
 
     /** The defaults. */
     public MessagingOptions() {
-        values = new Settings(OPTIONS);
+        values = new OptionValues(OPTIONS);
     }
 
     /** A copy. */
     public MessagingOptions(MessagingOptions other) {
-        values = new Settings(other.values);
+        values = new OptionValues(other.values);
     }
 
     /**
@@ -89,7 +89,7 @@ public class MessagingOptions {
     }
 
     /** The values themselves, for those who compare options one by one. */
-    Settings values() {
+    OptionValues values() {
         return values;
     }
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import io.gossip.config.internal.value.OptionValues;
 import io.gossip.messaging.internal.connection.Sockets;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
-import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -81,7 +81,7 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
         this(read(json));
     }
 
-    private MessagingTls(Settings fields) {
+    private MessagingTls(OptionValues fields) {
         this(
                 needed(fields, CERTIFICATE_PATH),
                 needed(fields, KEY_PATH),
@@ -89,8 +89,8 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
                 Set.copyOf(fields.get(TRUSTED_KEYS)));
     }
 
-    private static Settings read(JsonObject json) {
-        Settings fields = new Settings(FIELDS);
+    private static OptionValues read(JsonObject json) {
+        OptionValues fields = new OptionValues(FIELDS);
         fields.read(json);
         return fields;
     }
@@ -99,7 +99,7 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
         return FIELDS.live(name, Form.text((path, value) -> {}), null, says);
     }
 
-    private static String needed(Settings fields, Option<String> path) {
+    private static String needed(OptionValues fields, Option<String> path) {
         String value = fields.find(path);
         if (value == null) {
             throw new IllegalArgumentException("tls needs '" + path.name() + "', the path of a PEM file");

@@ -3,15 +3,15 @@ package io.gossip.transport;
 
 import static io.gossip.transport.NodeOptionTable.*;
 
+import io.gossip.config.internal.value.OptionValues;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.engine.Profile;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.transport.file.ProcessSettings;
+import io.gossip.transport.internal.settings.ProcessSettings;
 import io.gossip.transport.option.Option;
-import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,12 +31,12 @@ import org.jspecify.annotations.Nullable;
 public class GossipNodeOptions extends NodeSettings {
     /** The defaults. */
     public GossipNodeOptions() {
-        super(new Settings(OPTIONS));
+        super(new OptionValues(OPTIONS));
     }
 
     /** A copy. */
     public GossipNodeOptions(GossipNodeOptions other) {
-        super(new Settings(other.values));
+        super(new OptionValues(other.values));
         livenessPredicate = other.livenessPredicate;
         seedSource = other.seedSource;
         chosenAddresses = other.chosenAddresses;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.Gossiper;
@@ -15,13 +16,12 @@ import io.gossip.transport.internal.event.ClusterLog;
 import io.gossip.transport.internal.event.Goodbye;
 import io.gossip.transport.internal.event.Listeners;
 import io.gossip.transport.internal.event.OtherMembers;
-import io.gossip.transport.internal.logging.Failures;
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.persistence.NodeMemory;
 import io.gossip.transport.internal.timer.PendingTimers;
-import io.gossip.transport.internal.timer.RoundScheduler;
 import io.gossip.transport.internal.vertx.NodeContext;
+import io.gossip.transport.internal.vertx.RoundScheduler;
 import io.gossip.transport.lifeline.LifeLine;
 import io.gossip.transport.lifeline.LifePort;
 import io.vertx.core.Future;
@@ -307,7 +307,7 @@ final class NodeLoop {
         } else if (effect instanceof Effect.Refused refused) {
             limited.log(Level.WARNING, refused.malformed().error(), () -> ClusterLog.text(refused));
         } else if (effect instanceof Effect.Notice notice) {
-            logger.log(Level.WARNING, Failures.oneLine(notice.text()));
+            logger.log(Level.WARNING, ErrorText.oneLine(notice.text()));
             listeners.noticed(notice);
         } else {
             throw new AssertionError("unhandled effect: " + effect);

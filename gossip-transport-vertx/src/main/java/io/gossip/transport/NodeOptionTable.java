@@ -3,6 +3,9 @@ package io.gossip.transport;
 
 import static io.gossip.transport.GossipNodeOptions.*;
 
+import io.gossip.config.internal.type.OptionalTimeoutType;
+import io.gossip.config.internal.type.PathType;
+import io.gossip.config.internal.type.UnsignedLongType;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.engine.Profile;
 import io.gossip.core.engine.ProtocolChoice;
@@ -10,13 +13,10 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.core.identity.Zones;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.signature.TrustedSigner;
-import io.gossip.transport.option.FileName;
 import io.gossip.transport.option.Form;
-import io.gossip.transport.option.MillisOrNever;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
 import io.gossip.transport.option.OptionTable;
-import io.gossip.transport.option.Unsigned;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -61,7 +61,10 @@ public final class NodeOptionTable {
             "identifier of the member, at most 1,024 bytes of ASCII without control characters"
                     + " (default: generated, server:ADDR-three-readable-words)");
     static final Option<Long> GENERATION = OPTIONS.fixed(
-            "generation", new Unsigned(), null, "must grow at each restart (default: start time in milliseconds)");
+            "generation",
+            new UnsignedLongType(),
+            null,
+            "must grow at each restart (default: start time in milliseconds)");
     static final Option<String> CLUSTER_ID = OPTIONS.fixed(
             "clusterId",
             Form.text(NodeOptionTable::checkClusterId),
@@ -74,7 +77,7 @@ public final class NodeOptionTable {
             "failure domain of the member, such as an availability zone or a rack; Raft voters are spread over zones");
     static final Option<String> SECRET_FILE = OPTIONS.fixed(
             "secretFile",
-            new FileName(),
+            new PathType(),
             null,
             "secrets, one a line: the first seals what is sent, all open what comes, and nobody without one can join;"
                     + " read again when it changes (default: none, gossip is open to all)");
@@ -85,7 +88,7 @@ public final class NodeOptionTable {
             "with secrets, datagrams that are not sealed: refuse them, accept them, or send them, too (default: refuse)");
     static final Option<String> IDENTITY_KEY = OPTIONS.fixed(
             "identityKey",
-            new FileName(),
+            new PathType(),
             null,
             "Ed25519 key with which the member signs its state; 'gossip identity new' makes one (default: none)");
     static final Option<List<String>> TRUSTED_SIGNERS = OPTIONS.live(
@@ -239,7 +242,7 @@ public final class NodeOptionTable {
             "how long this member keeps its locks while it is silent");
     static final Option<Long> BOOTSTRAP_TIMEOUT = OPTIONS.fixed(
             "bootstrapTimeoutMillis",
-            new MillisOrNever(Form.millis(0, YEAR), NEVER.toMillis()),
+            new OptionalTimeoutType(Form.millis(0, YEAR), NEVER.toMillis()),
             DEFAULT_BOOTSTRAP_TIMEOUT.toMillis(),
             "how long the Raft bootstrap waits for silent seed nodes, or never");
     static final Option<QuorumRecovery> QUORUM_RECOVERY = OPTIONS.fixed(

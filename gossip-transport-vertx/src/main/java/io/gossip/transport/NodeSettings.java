@@ -3,13 +3,13 @@ package io.gossip.transport;
 
 import static io.gossip.transport.NodeOptionTable.*;
 
+import io.gossip.config.internal.value.OptionValues;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.engine.Profile;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.NodeSnapshot;
-import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ abstract class NodeSettings {
      */
     public static final Duration NEVER = Duration.ofDays(36_500);
 
-    final Settings values;
+    final OptionValues values;
 
     @Nullable
     Predicate<NodeSnapshot> livenessPredicate;
@@ -101,7 +101,7 @@ abstract class NodeSettings {
     @Nullable
     List<String> chosenAddresses;
 
-    NodeSettings(Settings values) {
+    NodeSettings(OptionValues values) {
         this.values = values;
     }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.engine.Gossiper;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.Step;
@@ -13,7 +14,6 @@ import io.gossip.transport.internal.address.StartupAddresses;
 import io.gossip.transport.internal.address.SystemRoutes;
 import io.gossip.transport.internal.dns.HostResolver;
 import io.gossip.transport.internal.dns.PatientResolver;
-import io.gossip.transport.internal.logging.Failures;
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.internal.persistence.NodeMemory;
 import io.gossip.transport.internal.persistence.OldPeers;
@@ -202,7 +202,7 @@ final class NodeStart {
             if (step.failure() != null) {
                 logger.log(
                         Level.WARNING,
-                        Failures.oneLine("a remembered key is left out: " + Failures.oneLine(step.failure())));
+                        ErrorText.oneLine("a remembered key is left out: " + ErrorText.oneLine(step.failure())));
             }
         }
     }
@@ -239,7 +239,7 @@ final class NodeStart {
                 .<@Nullable LifePort>map(port -> port)
                 .recover(failure -> {
                     String reason =
-                            "cannot listen on TCP " + address + " (the peer port): " + Failures.oneLine(failure);
+                            "cannot listen on TCP " + address + " (the peer port): " + ErrorText.oneLine(failure);
                     if (number != 0) {
                         return Future.failedFuture(new BindException(reason + "; set another peerPort (--peer-port)"));
                     }

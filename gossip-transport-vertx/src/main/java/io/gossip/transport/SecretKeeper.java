@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.config.internal.source.FileWatch;
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
-import io.gossip.transport.file.FileWatch;
-import io.gossip.transport.internal.logging.Failures;
 import io.gossip.transport.internal.security.DatagramEncryption;
 import io.gossip.transport.internal.security.SecretFile;
 import io.gossip.transport.internal.security.SharedSecret;
@@ -190,7 +190,7 @@ final class SecretKeeper {
     /** The next looks try again, since a mode may be mended without a change of the content; the log says it once. */
     private void complain(Throwable failure) {
         watch.retry();
-        String reason = Failures.oneLine(failure);
+        String reason = ErrorText.oneLine(failure);
         if (!reason.equals(complaint)) {
             complaint = reason;
             logger.log(Level.WARNING, "the secrets stay as they are: " + reason);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.dns.HostResolver;
-import io.gossip.transport.internal.logging.Failures;
 import io.gossip.transport.internal.timer.Backoff;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.Timers;
@@ -196,7 +196,7 @@ final class SeedRefresh {
     private Future<Void> lookUp(Map<HostPort, Set<GossipAddress>> asked, HostPort name) {
         return resolver.resolve(name.host()).transform(answer -> {
             if (answer.failed()) {
-                failed(name, Failures.oneLine(answer.cause()));
+                failed(name, ErrorText.oneLine(answer.cause()));
             } else if (answer.result().isEmpty()) {
                 failed(name, "no addresses");
             } else {

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.engine.Effect.Purpose;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.TransportHealth.State;
-import io.gossip.transport.internal.logging.Failures;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.timer.Backoff;
 import io.gossip.transport.internal.timer.Timers;
@@ -150,7 +150,7 @@ final class SocketKeeper {
             return;
         }
         socket = null;
-        String reason = Failures.oneLine(failure);
+        String reason = ErrorText.oneLine(failure);
         lastError = Optional.of(reason);
         become(State.REOPENING);
         logger.log(Level.WARNING, "the socket on " + address + " broke, re-opening it: " + reason);
@@ -191,7 +191,7 @@ final class SocketKeeper {
 
     private void reopenFailed(Throwable failure) {
         if (!isClosed()) {
-            String reason = Failures.oneLine(failure);
+            String reason = ErrorText.oneLine(failure);
             lastError = Optional.of(reason);
             publishHealth();
             limited.log(
@@ -203,7 +203,7 @@ final class SocketKeeper {
     }
 
     private void sendFailed(GossipAddress target, Purpose purpose, Throwable failure) {
-        String line = "cannot send " + text(purpose) + " at " + target + ": " + Failures.oneLine(failure);
+        String line = "cannot send " + text(purpose) + " at " + target + ": " + ErrorText.oneLine(failure);
         sendFailures++;
         lastError = Optional.of(line);
         publishHealth();

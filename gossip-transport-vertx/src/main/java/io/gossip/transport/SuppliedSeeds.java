@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.transport.internal.logging.Failures;
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.Timers;
 import io.gossip.transport.internal.vertx.NodeContext;
@@ -68,7 +68,8 @@ final class SuppliedSeeds {
                 }
             } else if (!isFailing) {
                 logger.log(
-                        Level.WARNING, "The seed source failed, will keep trying: " + Failures.oneLine(parsed.cause()));
+                        Level.WARNING,
+                        "The seed source failed, will keep trying: " + ErrorText.oneLine(parsed.cause()));
             }
             isFailing = parsed.failed();
             return Future.succeededFuture(latest);
@@ -84,7 +85,7 @@ final class SuppliedSeeds {
                 NodeOptionTable.checkSeedNode("a seed", String.valueOf(text));
                 seeds.add(HostPort.parse("a seed", text));
             } catch (IllegalArgumentException malformed) {
-                problem = Failures.oneLine(malformed);
+                problem = ErrorText.oneLine(malformed);
             }
         }
         if (problem != null && !hasMalformed) {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.logging.Failures;
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.internal.udp.LoopBuffers;
 import io.vertx.core.Future;
@@ -102,7 +102,7 @@ public final class UdpTransport implements Transport {
 
     private static BindException named(GossipAddress listenAddress, Throwable failure) {
         BindException named = new BindException("cannot listen on UDP " + listenAddress + ": "
-                + Failures.oneLine(failure) + "; set another listenAddress");
+                + ErrorText.oneLine(failure) + "; set another listenAddress");
         named.initCause(failure);
         return named;
     }

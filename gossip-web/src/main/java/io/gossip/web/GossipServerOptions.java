@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
+import io.gossip.config.internal.value.OptionValues;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
-import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonObject;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ public class GossipServerOptions {
      * @throws IllegalArgumentException naming the field, for an unknown one or a bad value
      */
     public GossipServerOptions(JsonObject json) {
-        Settings values = new Settings(OPTIONS);
+        OptionValues values = new OptionValues(OPTIONS);
         values.read(json);
         gossip = Objects.requireNonNullElse(values.find(GOSSIP), gossip);
         web = Objects.requireNonNullElse(values.find(WEB), web);

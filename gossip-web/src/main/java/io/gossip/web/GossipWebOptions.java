@@ -3,10 +3,10 @@ package io.gossip.web;
 
 import static io.gossip.web.WebOptionTable.*;
 
+import io.gossip.config.internal.value.OptionValues;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.option.Option;
-import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -45,17 +45,17 @@ public class GossipWebOptions {
     /** Default: about how many bytes of past events are kept for streams to resume from and slow readers to catch up. */
     public static final long DEFAULT_EVENT_LOG_BYTES = 16L * 1024 * 1024;
 
-    private final Settings values;
+    private final OptionValues values;
 
     /** The defaults. */
     public GossipWebOptions() {
-        values = new Settings(OPTIONS);
+        values = new OptionValues(OPTIONS);
         setSecurity(new WebSecurityOptions());
     }
 
     /** A copy. */
     public GossipWebOptions(GossipWebOptions other) {
-        values = new Settings(other.values);
+        values = new OptionValues(other.values);
         setSecurity(new WebSecurityOptions(other.getSecurity()));
     }
 
@@ -65,7 +65,7 @@ public class GossipWebOptions {
      * @throws IllegalArgumentException naming the field, for an unknown one or a bad value
      */
     public GossipWebOptions(JsonObject json) {
-        values = new Settings(OPTIONS);
+        values = new OptionValues(OPTIONS);
         values.read(json);
         if (!values.isSet(SECURITY)) {
             setSecurity(new WebSecurityOptions());
@@ -78,7 +78,7 @@ public class GossipWebOptions {
     }
 
     /** The values themselves, for those who compare options one by one. */
-    Settings values() {
+    OptionValues values() {
         return values;
     }
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
+import io.gossip.config.internal.value.OptionValues;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.option.Option;
-import io.gossip.transport.option.Settings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +36,7 @@ record WebPlan(GossipWebOptions options, Reconfiguration outcome) {
         return outcome.applied().contains("security.tokens");
     }
 
-    private static Reconfiguration take(Settings now, Settings wanted, Predicate<Option<?>> changes) {
+    private static Reconfiguration take(OptionValues now, OptionValues wanted, Predicate<Option<?>> changes) {
         List<String> applied = new ArrayList<>();
         List<String> needRestart = new ArrayList<>();
         List<Option<?>> differing = new ArrayList<>(now.differences(wanted));

@@ -3,8 +3,8 @@ package io.gossip.web;
 
 import static io.gossip.web.WebOptionTable.*;
 
+import io.gossip.config.internal.value.OptionValues;
 import io.gossip.transport.option.Option;
-import io.gossip.transport.option.Settings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -21,16 +21,16 @@ public class WebSecurityOptions {
     /** Default: how many connections may be open at a time. */
     public static final int DEFAULT_MAX_CONNECTIONS = 4_096;
 
-    private final Settings values;
+    private final OptionValues values;
 
     /** The defaults: no tokens, no TLS, no foreign origins. */
     public WebSecurityOptions() {
-        values = new Settings(SECURITY_OPTIONS);
+        values = new OptionValues(SECURITY_OPTIONS);
     }
 
     /** A copy. */
     public WebSecurityOptions(WebSecurityOptions other) {
-        values = new Settings(other.values);
+        values = new OptionValues(other.values);
     }
 
     /**
@@ -57,7 +57,7 @@ public class WebSecurityOptions {
     }
 
     /** The values themselves, for those who compare options one by one. */
-    Settings values() {
+    OptionValues values() {
         return values;
     }
 

@@ -4,6 +4,7 @@ package io.gossip.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.ClusterView;
@@ -13,7 +14,6 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
-import io.gossip.transport.bus.BusKeys;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

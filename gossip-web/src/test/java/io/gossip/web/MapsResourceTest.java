@@ -3,15 +3,15 @@ package io.gossip.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
+import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
+import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
-import io.gossip.transport.bus.ClusterManagerMonitor;
-import io.gossip.transport.bus.ClusterManagerStatus;
-import io.gossip.transport.bus.ClusterManagerStatus.Kind;
-import io.gossip.transport.bus.ClusterManagerStatus.MapUsage;
-import io.gossip.transport.bus.ClusterManagerStatus.Operation;
-import io.gossip.transport.bus.ClusterManagerStatus.Problem;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;

@@ -3,11 +3,11 @@ package io.gossip.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
-import io.gossip.transport.bus.ClusterManagerMonitor;
-import io.gossip.transport.bus.ClusterManagerStatus;
 import io.gossip.web.internal.monitoring.MetricsResource;
 import io.gossip.web.internal.routing.Resources;
 import io.micrometer.core.instrument.Gauge;

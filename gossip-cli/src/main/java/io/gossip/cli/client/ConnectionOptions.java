@@ -3,9 +3,9 @@ package io.gossip.cli.client;
 
 import io.gossip.cli.console.Failures;
 import io.gossip.cli.console.RunException;
-import io.gossip.transport.file.MarkedText;
-import io.gossip.transport.option.EnvironmentText;
-import io.gossip.transport.option.Redaction;
+import io.gossip.config.internal.source.MarkedText;
+import io.gossip.config.internal.text.EnvironmentText;
+import io.gossip.config.internal.text.Redaction;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

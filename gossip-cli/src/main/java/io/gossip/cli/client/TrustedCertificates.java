@@ -3,7 +3,7 @@ package io.gossip.cli.client;
 
 import io.gossip.cli.console.Failures;
 import io.gossip.cli.console.RunException;
-import io.gossip.transport.file.MarkedText;
+import io.gossip.config.internal.source.MarkedText;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.transport.file.ConfigKey;
-import io.gossip.transport.file.ConfigKeys;
-import io.gossip.transport.file.Origin;
-import io.gossip.transport.file.Setting;
-import io.gossip.transport.file.TypedText;
-import io.gossip.transport.option.NearestName;
+import io.gossip.config.internal.source.ConfigKey;
+import io.gossip.config.internal.source.ConfigKeys;
+import io.gossip.config.internal.source.Origin;
+import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.source.TypedText;
+import io.gossip.config.internal.text.NameSuggester;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,7 @@ public record ConfigEnvironment(List<Setting> settings, List<String> warnings) {
 
     private static String warning(String name, Set<String> known) {
         return name + " in the environment means nothing to this program and is ignored"
-                + NearestName.of(name.substring(PREFIX.length()), withoutPrefix(known))
+                + NameSuggester.of(name.substring(PREFIX.length()), withoutPrefix(known))
                         .map(nearest -> ", did you mean " + PREFIX + nearest + "?")
                         .orElse("");
     }

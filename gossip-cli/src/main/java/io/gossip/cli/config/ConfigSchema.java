@@ -3,9 +3,9 @@ package io.gossip.cli.config;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gossip.transport.file.ConfigKey;
-import io.gossip.transport.file.ConfigKeys;
-import io.gossip.transport.option.EnvironmentText;
+import io.gossip.config.internal.source.ConfigKey;
+import io.gossip.config.internal.source.ConfigKeys;
+import io.gossip.config.internal.text.EnvironmentText;
 import java.math.BigDecimal;
 import java.util.Locale;
 

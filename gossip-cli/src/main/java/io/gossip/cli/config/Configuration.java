@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.transport.file.ConfigKey;
-import io.gossip.transport.file.ConfigKeys;
-import io.gossip.transport.file.FileContent;
-import io.gossip.transport.file.Origin;
-import io.gossip.transport.file.Setting;
+import io.gossip.config.internal.source.ConfigKey;
+import io.gossip.config.internal.source.ConfigKeys;
+import io.gossip.config.internal.source.FileContent;
+import io.gossip.config.internal.source.Origin;
+import io.gossip.config.internal.source.Setting;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

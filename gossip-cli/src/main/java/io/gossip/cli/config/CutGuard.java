@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.transport.file.ConfigKey;
-import io.gossip.transport.file.FileContent;
-import io.gossip.transport.file.Setting;
-import io.gossip.transport.file.TypedText;
+import io.gossip.config.internal.source.ConfigKey;
+import io.gossip.config.internal.source.FileContent;
+import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.source.TypedText;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.transport.file.ConfigKey;
-import io.gossip.transport.file.ConfigKey.Shape;
-import io.gossip.transport.file.ConfigKeys;
-import io.gossip.transport.file.ValueForm;
+import io.gossip.config.internal.source.ConfigKey;
+import io.gossip.config.internal.source.ConfigKey.Shape;
+import io.gossip.config.internal.source.ConfigKeys;
+import io.gossip.config.internal.source.ValueForm;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

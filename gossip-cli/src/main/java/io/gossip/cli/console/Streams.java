@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.console;
 
-import io.gossip.transport.option.Redaction;
+import io.gossip.config.internal.text.Redaction;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;

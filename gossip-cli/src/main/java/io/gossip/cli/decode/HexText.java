@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.decode;
 
-import io.gossip.transport.file.MarkedText;
+import io.gossip.config.internal.source.MarkedText;
 import java.io.ByteArrayOutputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -2,7 +2,7 @@
 package io.gossip.cli.decode;
 
 import io.gossip.cli.console.StandardOutput;
-import io.gossip.transport.file.MarkedText;
+import io.gossip.config.internal.source.MarkedText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,7 +6,7 @@ import io.gossip.cli.config.ConfigSchema;
 import io.gossip.cli.config.ConfigTable;
 import io.gossip.cli.console.RunException;
 import io.gossip.cli.console.Streams;
-import io.gossip.transport.file.ConfigException;
+import io.gossip.config.internal.source.ConfigException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

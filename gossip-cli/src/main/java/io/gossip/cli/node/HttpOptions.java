@@ -2,9 +2,9 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.console.Failures;
+import io.gossip.config.internal.source.RegularFile;
+import io.gossip.config.internal.text.Redaction;
 import io.gossip.transport.HostPort;
-import io.gossip.transport.file.RegularFile;
-import io.gossip.transport.option.Redaction;
 import io.gossip.web.AccessToken;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.TokenRole;

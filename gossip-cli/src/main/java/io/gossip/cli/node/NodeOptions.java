@@ -2,10 +2,10 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.value.InitialKey;
+import io.gossip.config.internal.source.TypedText;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.NodeOptionTable;
-import io.gossip.transport.file.TypedText;
 import io.gossip.web.internal.monitoring.HttpAnnouncement;
 import java.nio.file.Path;
 import java.time.Duration;

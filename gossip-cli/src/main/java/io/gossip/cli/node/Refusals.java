@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
-import io.gossip.transport.option.DurationText;
+import io.gossip.config.internal.text.DurationText;
 import io.gossip.transport.option.OptionException;
 import java.util.ArrayList;
 import java.util.List;

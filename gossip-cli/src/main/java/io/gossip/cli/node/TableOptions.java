@@ -2,16 +2,16 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.value.Converters;
+import io.gossip.config.internal.source.TypedText;
+import io.gossip.config.internal.source.ValueForm;
+import io.gossip.config.internal.text.DurationText;
+import io.gossip.config.internal.text.SizeText;
+import io.gossip.config.internal.type.EnumType;
+import io.gossip.config.internal.type.IntegerType;
 import io.gossip.transport.NodeOptionTable;
-import io.gossip.transport.file.TypedText;
-import io.gossip.transport.file.ValueForm;
-import io.gossip.transport.option.DurationText;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
-import io.gossip.transport.option.SizeText;
-import io.gossip.transport.option.Whole;
-import io.gossip.transport.option.Word;
 import io.gossip.web.WebOptionTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -125,7 +125,7 @@ final class TableOptions {
 
     /** Of a text what its name ends with. */
     private static String label(Form<?> form, String name) {
-        return form instanceof Word<?> word
+        return form instanceof EnumType<?> word
                 ? String.join("|", word.constants().keySet())
                 : ValueForm.of(form)
                         .label()
@@ -133,7 +133,7 @@ final class TableOptions {
     }
 
     private static <T> String shown(Option<T> option, @Nullable T value) {
-        if (option.form() instanceof Whole<?> whole && value instanceof Number number) {
+        if (option.form() instanceof IntegerType<?> whole && value instanceof Number number) {
             return switch (whole.unit()) {
                 case NONE -> number.toString();
                 case MILLIS -> DurationText.ofMillis(number.longValue());

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
-import io.gossip.transport.file.ConfigKey;
-import io.gossip.transport.file.ConfigKeys;
-import io.gossip.transport.file.Origin;
-import io.gossip.transport.file.Setting;
-import io.gossip.transport.file.TypedText;
-import io.gossip.transport.option.NearestName;
+import io.gossip.config.internal.source.ConfigKey;
+import io.gossip.config.internal.source.ConfigKeys;
+import io.gossip.config.internal.source.Origin;
+import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.source.TypedText;
+import io.gossip.config.internal.text.NameSuggester;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -107,7 +107,9 @@ public final class TypedOptions {
             return;
         }
         mistakes.add("unknown option '" + argument + "'" + suggestion.apply(argument));
-        NearestName.of(name(argument), options.keySet()).flatMap(keys::ofOption).ifPresent(misspelt::add);
+        NameSuggester.of(name(argument), options.keySet())
+                .flatMap(keys::ofOption)
+                .ifPresent(misspelt::add);
     }
 
     private void take(OptionSpec option, String text) {

@@ -3,8 +3,8 @@ package io.gossip.cli.operator;
 
 import io.gossip.cli.console.RunException;
 import io.gossip.cli.console.Streams;
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.signature.TrustedSigner;
-import io.gossip.transport.internal.logging.Failures;
 import io.gossip.transport.internal.security.IdentityKeyFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ public final class IdentityCommand implements Callable<Integer> {
         try {
             IdentityKeyFile.create(file);
         } catch (IOException unwritable) {
-            throw new RunException("cannot write " + file + ": " + Failures.ofFile(unwritable), unwritable);
+            throw new RunException("cannot write " + file + ": " + ErrorText.ofFile(unwritable), unwritable);
         }
         return show(file);
     }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.simulate;
 
+import io.gossip.config.internal.text.DurationText;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.study.DetectionPlan;
 import io.gossip.simulator.study.Event;
-import io.gossip.transport.option.DurationText;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

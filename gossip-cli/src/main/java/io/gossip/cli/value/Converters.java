@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.value;
 
+import io.gossip.config.internal.text.DurationText;
+import io.gossip.config.internal.text.NumberText;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.HostPort;
-import io.gossip.transport.option.DurationText;
 import io.gossip.transport.option.Form;
-import io.gossip.transport.option.TypedNumber;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
@@ -37,7 +37,7 @@ public final class Converters {
                 .registerConverter(
                         double.class,
                         text -> convert(
-                                text, typed -> TypedNumber.parse(typed, TypedNumber.ANY, BigDecimal::doubleValue)));
+                                text, typed -> NumberText.parse(typed, NumberText.ANY, BigDecimal::doubleValue)));
     }
 
     /** {@return the text of an option as JSON holds it, not yet checked for bounds: all that is wrong is told at once} */
@@ -57,7 +57,7 @@ public final class Converters {
     }
 
     private static <T> T whole(String text, Function<BigDecimal, T> exact) {
-        return convert(text, typed -> TypedNumber.parse(typed, TypedNumber.WHOLE, exact));
+        return convert(text, typed -> NumberText.parse(typed, NumberText.WHOLE, exact));
     }
 
     private static HostPort hostPort(String text) {

@@ -3,7 +3,7 @@ package io.gossip.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.transport.file.Setting;
+import io.gossip.config.internal.source.Setting;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gossip.transport.file.ConfigFile;
-import io.gossip.transport.file.FileContent;
-import io.gossip.transport.file.Setting;
+import io.gossip.config.internal.source.ConfigFile;
+import io.gossip.config.internal.source.FileContent;
+import io.gossip.config.internal.source.Setting;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -3,10 +3,10 @@ package io.gossip.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.transport.file.ConfigKey;
-import io.gossip.transport.file.ConfigKeys;
-import io.gossip.transport.file.Origin;
-import io.gossip.transport.file.Setting;
+import io.gossip.config.internal.source.ConfigKey;
+import io.gossip.config.internal.source.ConfigKeys;
+import io.gossip.config.internal.source.Origin;
+import io.gossip.config.internal.source.Setting;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

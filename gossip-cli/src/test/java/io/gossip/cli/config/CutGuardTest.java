@@ -4,8 +4,8 @@ package io.gossip.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cli.node.NodeSources;
-import io.gossip.transport.file.ConfigFile;
-import io.gossip.transport.file.FileContent;
+import io.gossip.config.internal.source.ConfigFile;
+import io.gossip.config.internal.source.FileContent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cli.ChildProcess;
 import io.gossip.cli.config.Configuration;
+import io.gossip.config.internal.source.ConfigKey;
+import io.gossip.config.internal.source.Origin;
+import io.gossip.config.internal.source.Setting;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.transport.file.ConfigKey;
-import io.gossip.transport.file.Origin;
-import io.gossip.transport.file.Setting;
 import io.gossip.web.GossipServer;
 import io.vertx.core.Future;
 import java.io.IOException;

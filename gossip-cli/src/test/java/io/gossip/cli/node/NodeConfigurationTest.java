@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.gossip.cli.CommandTree;
 import io.gossip.cli.console.Streams;
+import io.gossip.config.internal.source.ConfigException;
+import io.gossip.config.internal.source.ConfigKey;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.file.ConfigException;
-import io.gossip.transport.file.ConfigKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.gossip.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.transport.bus.ClusterManagerMonitor;
-import io.gossip.transport.bus.ClusterManagerStatus;
-import io.gossip.transport.bus.ClusterManagerStatus.Kind;
-import io.gossip.transport.bus.ClusterManagerStatus.MapUsage;
-import io.gossip.transport.bus.ClusterManagerStatus.Operation;
-import io.gossip.transport.bus.ClusterManagerStatus.Problem;
+import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
+import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
+import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

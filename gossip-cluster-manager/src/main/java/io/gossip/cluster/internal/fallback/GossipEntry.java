@@ -3,8 +3,8 @@ package io.gossip.cluster.internal.fallback;
 
 import io.gossip.cluster.internal.store.Entry;
 import io.gossip.cluster.internal.store.MapKey;
+import io.gossip.common.internal.serialization.MapSerializer;
 import io.gossip.core.engine.ReservedKeys;
-import io.gossip.transport.bus.SharedObjects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +51,7 @@ record GossipEntry(String text, long timestamp, long expiresAtWallMillis, int va
         long expiry = Entry.expiry(wallMillis, entry.remainingMillis(nowMillis));
         String header = Long.toString(entry.timestamp(), RADIX) + " "
                 + (expiry == Entry.NEVER ? "" : Long.toString(expiry, RADIX)) + " =";
-        return new GossipEntry(header + SharedObjects.toText(value), entry.timestamp(), expiry, header.length());
+        return new GossipEntry(header + MapSerializer.toText(value), entry.timestamp(), expiry, header.length());
     }
 
     /** {@return the entry; null if the text is malformed} */
@@ -86,7 +86,7 @@ record GossipEntry(String text, long timestamp, long expiresAtWallMillis, int va
      * @throws IllegalArgumentException if it is malformed
      */
     byte @Nullable [] value() {
-        return isRemoval() ? null : SharedObjects.fromText(text.substring(valueIndex));
+        return isRemoval() ? null : MapSerializer.fromText(text.substring(valueIndex));
     }
 
     /** {@return whether this entry wins against another one, without comparing two values of the same timestamp} */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.kind;
 
+import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
@@ -8,7 +9,6 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
-import io.gossip.transport.bus.BusKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

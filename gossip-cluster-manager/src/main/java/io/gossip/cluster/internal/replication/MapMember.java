@@ -2,8 +2,8 @@
 package io.gossip.cluster.internal.replication;
 
 import io.gossip.cluster.internal.store.Hashing;
+import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.bus.BusKeys;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Set;

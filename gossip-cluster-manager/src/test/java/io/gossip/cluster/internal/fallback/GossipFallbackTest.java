@@ -10,10 +10,10 @@ import io.gossip.cluster.internal.replication.Replica;
 import io.gossip.cluster.internal.store.Entry;
 import io.gossip.cluster.internal.store.EntryStore;
 import io.gossip.cluster.internal.store.MapKey;
+import io.gossip.common.internal.keys.BusKeys;
+import io.gossip.common.internal.serialization.MapSerializer;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.bus.BusKeys;
-import io.gossip.transport.bus.SharedObjects;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +69,7 @@ class GossipFallbackTest implements Environment, GossipState {
     }
 
     private Entry write(MapKey key, @Nullable String value) {
-        Entry entry = replica.prepare(key, value == null ? null : SharedObjects.encode(value), Entry.NEVER);
+        Entry entry = replica.prepare(key, value == null ? null : MapSerializer.encode(value), Entry.NEVER);
         if (fallback.isActive()) {
             fallback.publish(entry, this);
         }
@@ -80,7 +80,7 @@ class GossipFallbackTest implements Environment, GossipState {
     private @Nullable String value() {
         Entry entry = store.get(KEY);
         byte[] value = entry == null ? null : entry.valueAt(now);
-        return value == null ? null : SharedObjects.toText(value).substring(1);
+        return value == null ? null : MapSerializer.toText(value).substring(1);
     }
 
     @Test

@@ -6,12 +6,12 @@ import static io.gossip.cluster.internal.kind.MapKinds.EVENTUAL_KEY_PREFIX;
 import static io.gossip.cluster.internal.kind.MapKinds.WEB_SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
-import io.gossip.transport.bus.BusKeys;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

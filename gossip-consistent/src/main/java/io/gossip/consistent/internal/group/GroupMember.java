@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.group;
 
+import io.gossip.common.internal.keys.RaftGroupKey;
 import io.gossip.consistent.internal.message.Founders;
 import io.gossip.consistent.internal.message.Message;
 import io.gossip.consistent.internal.message.Message.Outcome;
@@ -8,7 +9,6 @@ import io.gossip.consistent.internal.message.Voter;
 import io.gossip.consistent.internal.state.Answer;
 import io.gossip.consistent.internal.state.Command;
 import io.gossip.consistent.internal.state.Fact;
-import io.gossip.transport.bus.GroupKey;
 import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.List;
 import java.util.Map;
@@ -256,8 +256,9 @@ public final class GroupMember {
 
     private void publish() {
         VoterNode node = voter;
-        String role =
-                node == null || !node.votes() ? "" : self.equals(node.leader()) ? GroupKey.LEADER : GroupKey.VOTER;
+        String role = node == null || !node.votes()
+                ? ""
+                : self.equals(node.leader()) ? RaftGroupKey.LEADER : RaftGroupKey.VOTER;
         String text = group == null ? "" : group + role;
         if (!text.equals(published)) {
             published = text;

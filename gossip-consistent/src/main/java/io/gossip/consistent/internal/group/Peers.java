@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.group;
 
-import io.gossip.transport.bus.GroupKey;
+import io.gossip.common.internal.keys.RaftGroupKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ record Peers(Map<String, String> live, Set<String> gone) {
     /** {@return the groups that they belong to} */
     List<String> groups() {
         return live.values().stream()
-                .map(GroupKey::groupOf)
+                .map(RaftGroupKey::groupOf)
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .toList();
@@ -41,7 +41,7 @@ record Peers(Map<String, String> live, Set<String> gone) {
     /** {@return a member that announces that it leads a group; null if none does} */
     @Nullable
     String leader(@Nullable String group) {
-        return announcing(group, GroupKey.LEADER).stream().findFirst().orElse(null);
+        return announcing(group, RaftGroupKey.LEADER).stream().findFirst().orElse(null);
     }
 
     private List<String> announcing(@Nullable String group, String role) {

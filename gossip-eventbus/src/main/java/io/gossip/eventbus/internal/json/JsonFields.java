@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.json;
 
+import io.gossip.config.internal.type.UnsignedLongType;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.StatusName;
-import io.gossip.transport.option.Unsigned;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
@@ -28,7 +28,7 @@ public final class JsonFields {
 
     /** A number that JSON shows as an unsigned integer. */
     public static Number unsigned(long value) {
-        return Unsigned.number(value);
+        return UnsignedLongType.number(value);
     }
 
     public static long unsigned(JsonObject json, String field) {

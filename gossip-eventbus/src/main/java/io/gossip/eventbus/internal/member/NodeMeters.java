@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.member;
 
+import io.gossip.common.internal.keys.RaftGroupKey;
+import io.gossip.common.internal.status.ClusterManagerMeters;
+import io.gossip.common.internal.status.ClusterManagerMonitor;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.EngineStats.DatagramType;
@@ -11,9 +14,6 @@ import io.gossip.core.wire.DecodeError;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
-import io.gossip.transport.bus.ClusterManagerMeters;
-import io.gossip.transport.bus.ClusterManagerMonitor;
-import io.gossip.transport.bus.GroupKey;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonKey;
 import io.gossip.transport.internal.timer.TimerHandle;
@@ -70,16 +70,16 @@ public final class NodeMeters {
      * @param ready whether the node is ready
      * @param group what live members say of their part in consistent data
      */
-    public record Sample(EngineStats stats, long publications, double[] phis, boolean ready, List<GroupKey> group) {
+    public record Sample(EngineStats stats, long publications, double[] phis, boolean ready, List<RaftGroupKey> group) {
         public static Sample of(ClusterAccess access, long publications, boolean ready) {
             double[] phis = access.vitals().stream()
                     .filter(member -> member.state() == MemberState.LIVE)
                     .flatMapToDouble(member -> member.phi().stream())
                     .sorted()
                     .toArray();
-            List<GroupKey> group = access.liveNodes().stream()
+            List<RaftGroupKey> group = access.liveNodes().stream()
                     .flatMap(member -> access.getVersioned(member, ReservedKeys.GROUP).stream())
-                    .flatMap(said -> GroupKey.read(said.value()).stream())
+                    .flatMap(said -> RaftGroupKey.read(said.value()).stream())
                     .toList();
             return new Sample(access.stats(), publications, phis, ready, group);
         }
@@ -207,12 +207,12 @@ public final class NodeMeters {
                 "gossip.consistent.voters",
                 "Live members that vote on consistent data",
                 null,
-                it -> it.sample.group().stream().filter(GroupKey::votes).count());
+                it -> it.sample.group().stream().filter(RaftGroupKey::votes).count());
         gauge(
                 "gossip.consistent.leaders",
                 "Live members that lead there, one as a rule",
                 null,
-                it -> it.sample.group().stream().filter(GroupKey::leads).count());
+                it -> it.sample.group().stream().filter(RaftGroupKey::leads).count());
     }
 
     private void store() {

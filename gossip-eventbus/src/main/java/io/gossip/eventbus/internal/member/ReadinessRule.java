@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.member;
 
+import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.Readiness;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.TransportHealth;
-import io.gossip.transport.bus.ClusterManagerStatus;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

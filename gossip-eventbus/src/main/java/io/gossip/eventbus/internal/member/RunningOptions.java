@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.member;
 
+import io.gossip.common.internal.status.ClusterManagerMonitor;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
@@ -13,7 +14,6 @@ import io.gossip.eventbus.internal.local.Rollback;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.transport.bus.ClusterManagerMonitor;
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.store.NotStoredException;

@@ -5,6 +5,8 @@ import static io.gossip.eventbus.internal.service.Arguments.requireKey;
 import static io.gossip.eventbus.internal.service.Arguments.target;
 import static io.gossip.eventbus.internal.service.Arguments.text;
 
+import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
@@ -31,8 +33,6 @@ import io.gossip.eventbus.internal.member.RunningOptions;
 import io.gossip.eventbus.internal.table.KeyTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
-import io.gossip.transport.bus.ClusterManagerMonitor;
-import io.gossip.transport.bus.ClusterManagerStatus;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonKey;
 import io.gossip.transport.group.SingletonStatus;

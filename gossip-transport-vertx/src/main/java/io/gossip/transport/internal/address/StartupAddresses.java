@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.address;
 
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.logging.Failures;
 import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ public record StartupAddresses(
     public String line(@Nullable String bus, int members) {
         StringJoiner line = new StringJoiner(
                 ", ",
-                "Member " + Failures.oneLine(self.nodeId()) + " of cluster '" + Failures.oneLine(clusterId)
+                "Member " + ErrorText.oneLine(self.nodeId()) + " of cluster '" + ErrorText.oneLine(clusterId)
                         + "' started: ",
                 "");
         line.add("gossip " + listen + "/udp"
@@ -58,7 +58,7 @@ public record StartupAddresses(
         if (bus != null) {
             line.add("event bus " + bus + "/tcp");
         }
-        line.add(seeds.isEmpty() ? "no seeds" : "seeds " + Failures.oneLine(String.join(" ", seeds)));
+        line.add(seeds.isEmpty() ? "no seeds" : "seeds " + ErrorText.oneLine(String.join(" ", seeds)));
         if (!localRange.isEmpty()) {
             line.add("local discovery on ports " + localRange.get(0).port() + "-"
                     + localRange.get(localRange.size() - 1).port());

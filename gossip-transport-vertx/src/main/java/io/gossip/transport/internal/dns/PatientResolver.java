@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.dns;
 
-import io.gossip.transport.internal.logging.Failures;
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.transport.internal.timer.Backoff;
 import io.gossip.transport.internal.timer.Timers;
 import io.vertx.core.Future;
@@ -42,7 +42,7 @@ public final class PatientResolver implements HostResolver {
             logger.log(
                     Level.WARNING,
                     "cannot resolve " + what + " " + host + ", the node starts when it can: "
-                            + Failures.oneLine(failure));
+                            + ErrorText.oneLine(failure));
             Promise<List<byte[]>> found = Promise.promise();
             retryLater(host, new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS), found);
             return found.future();

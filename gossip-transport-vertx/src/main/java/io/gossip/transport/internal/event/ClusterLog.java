@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.event;
 
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
-import io.gossip.transport.internal.logging.Failures;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
@@ -158,7 +158,7 @@ public final class ClusterLog {
 
     private void write(Level level, String text) {
         if (logger.isLoggable(level)) {
-            logger.log(level, Failures.oneLine(self.nodeId() + ": " + text));
+            logger.log(level, ErrorText.oneLine(self.nodeId() + ": " + text));
         }
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.persistence;
 
-import io.gossip.transport.internal.logging.Failures;
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.NodeContext;
@@ -202,7 +202,7 @@ public final class StoreWriter {
         if (failure == null) {
             done.complete();
         } else {
-            done.fail(new NotStoredException(NOT_STORED + Failures.oneLine(failure), failure));
+            done.fail(new NotStoredException(NOT_STORED + ErrorText.oneLine(failure), failure));
         }
     }
 
@@ -221,7 +221,7 @@ public final class StoreWriter {
         boolean wasFailing = state == State.FAILING || (overdueSinceNanos != null && state == State.STORING);
         overdueSinceNanos = null;
         if (failure != null) {
-            failed(Failures.oneLine(failure));
+            failed(ErrorText.oneLine(failure));
         } else if (wasFailing) {
             state = State.STORING;
             logger.log(Level.INFO, "the store works again" + (waiting.isEmpty() ? ", everything is stored" : ""));

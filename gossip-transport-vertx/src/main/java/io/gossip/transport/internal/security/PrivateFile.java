@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.transport.file.RegularFile;
-import io.gossip.transport.internal.logging.Failures;
-import io.gossip.transport.option.Redaction;
+import io.gossip.config.internal.source.RegularFile;
+import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.Redaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ record PrivateFile(String text, Optional<String> warning) {
             text = RegularFile.text(file);
         } catch (IOException unreadable) {
             // Without the cause, whose message repeats the name.
-            throw new IOException(Redaction.ofFile(file, "cannot read " + file + ": " + Failures.ofFile(unreadable)));
+            throw new IOException(Redaction.ofFile(file, "cannot read " + file + ": " + ErrorText.ofFile(unreadable)));
         }
         if (isWorldWritable(permissions, Files.isWritable(file))) {
             throw new IllegalArgumentException("everybody may write " + file + " and so gain access: chmod 600 " + file

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.transport.internal.logging.Failures;
+import io.gossip.config.internal.text.ErrorText;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.channel.Channel;
@@ -113,6 +113,6 @@ public final class SharedSecretTls implements ConnectionSecurity {
         log.log(
                 Level.WARNING,
                 this,
-                () -> Failures.oneLine("refused the connection with " + channel.remoteAddress() + ": " + reason));
+                () -> ErrorText.oneLine("refused the connection with " + channel.remoteAddress() + ": " + reason));
     }
 }

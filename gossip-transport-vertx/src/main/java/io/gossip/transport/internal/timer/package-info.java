@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Cancellable timers, exponential backoff, and the schedule of gossip rounds. */
+/** Cancellable timers and exponential backoff. */
 @NullMarked
 package io.gossip.transport.internal.timer;
 

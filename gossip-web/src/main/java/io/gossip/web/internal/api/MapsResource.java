@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.common.internal.status.ClusterManagerJson;
+import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
 import io.gossip.core.identity.Utf8;
-import io.gossip.transport.bus.ClusterManagerJson;
-import io.gossip.transport.bus.ClusterManagerStatus;
-import io.gossip.transport.bus.ClusterManagerStatus.MapUsage;
 import io.gossip.web.internal.cluster.RecentAnswer;
 import io.gossip.web.internal.rendering.JsonAnswer;
 import io.gossip.web.internal.routing.Parameters;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.routing;
 
+import io.gossip.config.internal.text.DurationText;
 import io.gossip.core.identity.Utf8;
-import io.gossip.transport.option.DurationText;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
-import io.gossip.transport.file.TlsPair;
 import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.security.TlsKeyPair;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -23,7 +23,7 @@ public final class TlsReload {
     private final Vertx vertx;
     private String certificatePath;
     private String keyPath;
-    private @Nullable TlsPair used;
+    private @Nullable TlsKeyPair used;
     private @Nullable HttpServer server;
     private String lastFailure = "";
 
@@ -34,7 +34,7 @@ public final class TlsReload {
     }
 
     /** What to listen with. */
-    public Future<TlsPair> first() {
+    public Future<TlsKeyPair> first() {
         return read().onSuccess(pair -> used = pair);
     }
 
@@ -63,7 +63,7 @@ public final class TlsReload {
                 });
     }
 
-    private Future<Boolean> use(TlsPair pair) {
+    private Future<Boolean> use(TlsKeyPair pair) {
         if (pair.equals(used)) {
             lastFailure = "";
             return Future.succeededFuture(false);
@@ -81,13 +81,13 @@ public final class TlsReload {
                 });
     }
 
-    private Future<TlsPair> read() {
+    private Future<TlsKeyPair> read() {
         return read(certificatePath, keyPath);
     }
 
-    private Future<TlsPair> read(String certificate, String key) {
-        TlsPair former = used;
-        return vertx.executeBlocking(() -> TlsPair.read(vertx, certificate, key, former));
+    private Future<TlsKeyPair> read(String certificate, String key) {
+        TlsKeyPair former = used;
+        return vertx.executeBlocking(() -> TlsKeyPair.read(vertx, certificate, key, former));
     }
 
     private void tell(Throwable failure) {

@@ -1,0 +1,6 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** Parsers and formatters for durations, sizes, numbers and error messages. */
+@NullMarked
+package io.gossip.config.internal.text;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,6 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** The value types of options. */
+@NullMarked
+package io.gossip.config.internal.type;
+
+import org.jspecify.annotations.NullMarked;
