@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /** The gossip protocol as a pure state machine: no sockets, no threads, no clocks. */
+@SuppressWarnings("module") // the target of the qualified export is compiled after this module
 module io.gossip.core {
     requires static transitive org.jspecify;
     requires com.github.luben.zstd_jni;
@@ -16,4 +17,5 @@ module io.gossip.core {
     exports io.gossip.core.wire;
     exports io.gossip.core.signature;
     exports io.gossip.core.engine;
+    exports io.gossip.core.internal.membership to io.gossip.consistent;
 }

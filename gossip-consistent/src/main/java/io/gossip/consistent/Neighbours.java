@@ -9,6 +9,7 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.membership.Successors;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import java.util.HashMap;
@@ -56,8 +57,7 @@ final class Neighbours {
         /** An address belongs to one process at a time. A node id that the user has chosen must match too. */
         boolean isSuccessorOf(Member former) {
             String formerId = former.identity.nodeId();
-            return identity.gossipAddress().equals(former.identity.gossipAddress())
-                    && Long.compareUnsigned(identity.generation(), former.identity.generation()) > 0
+            return Successors.hasTakenAddress(identity, former.identity)
                     && (formerId.equals(identity.nodeId()) || formerId.startsWith(GENERATED_ID_PREFIX));
         }
     }

@@ -4,6 +4,7 @@ package io.gossip.core.engine;
 import io.gossip.core.compact.Reading;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.membership.Successors;
 import io.gossip.core.life.Hearsay;
 import io.gossip.core.life.Members;
 import io.gossip.core.life.SignsOfLife;
@@ -255,9 +256,7 @@ final class DigestIntake {
     }
 
     private boolean isSuccessor(NodeIdentity named, Member gone) {
-        return named.gossipAddress().equals(gone.identity().gossipAddress())
-                && !named.equals(gone.identity())
-                && !endedBefore(gone, members.find(named));
+        return Successors.mayHaveTakenAddress(named, gone.identity()) && !endedBefore(gone, members.find(named));
     }
 
     private static boolean endedBefore(Member gone, @Nullable Member other) {

@@ -3,6 +3,7 @@ package io.gossip.core.life;
 
 import io.gossip.core.engine.Effect;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.membership.Successors;
 import io.gossip.core.member.Member;
 import io.gossip.core.report.Effects;
 import java.util.ArrayList;
@@ -53,7 +54,9 @@ public final class LivenessSweep {
             Member member = inOrder.get(i);
             NodeIdentity identity = member.identity();
             boolean mayBeOld = member.sharesNodeId;
-            boolean retired = mayBeOld && (isOlderThan(identity, successor) || isOlderThan(identity, self));
+            boolean retired = mayBeOld
+                    && ((successor != null && Successors.hasTakenNodeId(successor, identity))
+                            || Successors.hasTakenNodeId(self, identity));
             if (member.retired != retired) {
                 member.retired = retired;
                 members.index.update(member);
@@ -61,16 +64,12 @@ public final class LivenessSweep {
             judge(member, phi, phi <= phiThreshold, nowNanos);
             if (mayBeOld && member.isLive() && member.maySucceed()) {
                 successor = identity;
-                successorOfSelf |= isOlderThan(self, identity);
+                successorOfSelf |= Successors.hasTakenNodeId(identity, self);
             }
         }
         over.forEach(members::remove);
         over.clear();
         noticeSuccessor(successorOfSelf);
-    }
-
-    private static boolean isOlderThan(NodeIdentity identity, @Nullable NodeIdentity successor) {
-        return successor != null && Namesakes.isOlder(identity, successor);
     }
 
     private void judge(Member member, double phi, boolean beats, long nowNanos) {
@@ -104,15 +103,11 @@ public final class LivenessSweep {
         }
         NodeIdentity identity = member.identity();
         return member.retired
-                || hasTakenAddress(members.self.identity(), identity)
+                || Successors.hasTakenAddress(members.self.identity(), identity)
                 || (members.trust.isLiveMember(identity.gossipAddress())
                         && members.inOrder().stream()
-                                .anyMatch(other -> other.isLive() && hasTakenAddress(other.identity(), identity)));
-    }
-
-    private static boolean hasTakenAddress(NodeIdentity later, NodeIdentity earlier) {
-        return later.gossipAddress().equals(earlier.gossipAddress())
-                && Long.compareUnsigned(earlier.generation(), later.generation()) < 0;
+                                .anyMatch(other ->
+                                        other.isLive() && Successors.hasTakenAddress(other.identity(), identity)));
     }
 
     private void age(Member member, long deadNanos) {

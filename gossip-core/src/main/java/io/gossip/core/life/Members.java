@@ -12,6 +12,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.membership.Successors;
 import io.gossip.core.member.Member;
 import io.gossip.core.member.MemberIndex;
 import io.gossip.core.report.Effects;
@@ -213,16 +214,18 @@ public final class Members implements Admission.Roster {
             return;
         }
         List<Member> others = namesakes.of(member);
-        boolean isReplaced = Namesakes.isOlder(member.identity(), self.identity())
+        boolean isReplaced = Successors.hasTakenNodeId(self.identity(), member.identity())
                 || others.stream()
                         .anyMatch(other -> other.isLive()
                                 && other.maySucceed()
-                                && Namesakes.isOlder(member.identity(), other.identity()));
+                                && Successors.hasTakenNodeId(other.identity(), member.identity()));
         if (isReplaced) {
             return;
         }
         for (Member other : others) {
-            if (other.isLive() && member.maySucceed() && Namesakes.isOlder(other.identity(), member.identity())) {
+            if (other.isLive()
+                    && member.maySucceed()
+                    && Successors.hasTakenNodeId(member.identity(), other.identity())) {
                 other.retired = true;
                 becomeDead(other, nowNanos);
             }

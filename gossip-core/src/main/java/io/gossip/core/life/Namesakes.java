@@ -52,12 +52,6 @@ final class Namesakes {
         return node.identity().nodeId().equals(member.identity().nodeId());
     }
 
-    /** Whether an identity is that of an earlier run of another's node. */
-    static boolean isOlder(NodeIdentity identity, NodeIdentity other) {
-        return Long.compareUnsigned(identity.generation(), other.generation()) < 0
-                && identity.nodeId().equals(other.nodeId());
-    }
-
     void warnOfTwin(NodeIdentity identity, Effects effects) {
         NodeIdentity other = twinOf(identity);
         if (other != null) {

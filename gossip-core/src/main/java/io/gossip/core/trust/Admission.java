@@ -8,6 +8,7 @@ import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.membership.Successors;
 import io.gossip.core.member.Member;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.report.Counters;
@@ -128,8 +129,8 @@ public final class Admission {
     private boolean namesSuccessor(Digest digest, NodeIdentity identity) {
         for (int i = 0; i < digest.size(); i++) {
             NodeIdentity named = digest.identity(i);
-            if (named.gossipAddress().equals(identity.gossipAddress())
-                    && (Long.compareUnsigned(named.generation(), identity.generation()) > 0 || members.isLive(named))) {
+            if (Successors.hasTakenAddress(named, identity)
+                    || (Successors.mayHaveTakenAddress(named, identity) && members.isLive(named))) {
                 return true;
             }
         }
