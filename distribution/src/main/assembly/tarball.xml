@@ -23,7 +23,7 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
-    <!-- Beside the program that reads them. -->
+    <!-- The sample configuration is kept in the module that reads and tests it. -->
     <fileSet>
       <directory>../gossip-cli/src/main/dist</directory>
       <outputDirectory>.</outputDirectory>
@@ -46,7 +46,7 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
-    <!-- The bill of materials. Not among the files below, which must exist: an offline build (mvn -o) cannot write it. -->
+    <!-- The SBOM is in a file set, which may be empty, because an offline build (mvn -o) cannot generate it. -->
     <fileSet>
       <directory>${project.build.directory}/sbom</directory>
       <outputDirectory>.</outputDirectory>
@@ -77,6 +77,11 @@
     </file>
     <file>
       <source>../CHANGELOG.md</source>
+      <outputDirectory>.</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../SECURITY.md</source>
       <outputDirectory>.</outputDirectory>
       <fileMode>0644</fileMode>
     </file>

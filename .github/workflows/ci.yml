@@ -1,0 +1,63 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Runs .ci/run for every pull request and every push to main. Add new checks to that script, so that they also run locally.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  ci:
+    name: .ci/run
+    runs-on: ubuntu-24.04
+    timeout-minutes: 75
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # The compatibility checks build the releases from their commits.
+          persist-credentials: false
+
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+
+      # Root is needed to create network namespaces and to install missing packages. Root keeps the runner's home directory,
+      # which holds the Rust toolchain and the cached Maven repository. Java ignores HOME, so Maven gets user.home as well.
+      - name: Build and test
+        timeout-minutes: 65 # Below the job's limit, so that the reports are still uploaded.
+        shell: bash
+        run: |
+          sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Duser.home=$HOME" \
+            .ci/run 2>&1 | tee "$RUNNER_TEMP/ci.log"
+
+      - name: Make the files readable for the upload and the cache
+        if: ${{ !cancelled() }}
+        run: |
+          mkdir -p "$HOME/.m2"
+          sudo chown -R "$(id -u):$(id -g)" . "$HOME/.m2"
+          cp "$RUNNER_TEMP/ci.log" .
+
+      - name: Upload the reports
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: reports-${{ github.run_attempt }}
+          retention-days: 14
+          path: |
+            ci.log
+            **/target/*-reports/
+            **/target/screenshots/
+            gossip-cluster-manager/target/consistent/
+            gossip-cluster-manager/target/sessions/

@@ -1,0 +1,241 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Runs the randomized tests with a fresh random seed, and the long tests that CONTRIBUTING.md lists.
+#
+# To reproduce a failure, start this workflow by hand with the seed from the summary of the failed run, or run the commands that
+# the failed job prints. A seed reproduces a simulation exactly. With real processes, it repeats the choices but not their timing.
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+    inputs:
+      random-seed:
+        description: Random seed, up to 15 digits. Leave it empty for a fresh one.
+        type: string
+        required: false
+
+permissions: {}
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  # A separate job, so that "Re-run failed jobs" keeps the seed.
+  seed:
+    name: random seed
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      value: ${{ steps.choose.outputs.value }}
+    steps:
+      - name: Choose the random seed
+        id: choose
+        env:
+          REQUESTED: ${{ inputs.random-seed }}
+        run: |
+          seed=${REQUESTED:-$(shuf -i 1-999999999999 -n 1)}
+          if [[ ! $seed =~ ^(0|[1-9][0-9]{0,14})$ ]]; then
+            echo "::error::The random seed must be a number of up to 15 digits, without leading zeros."
+            exit 1
+          fi
+          echo "value=$seed" >>"$GITHUB_OUTPUT"
+          echo "Random seed: $seed" | tee -a "$GITHUB_STEP_SUMMARY"
+
+  test:
+    name: ${{ matrix.name }}
+    needs: seed
+    permissions:
+      contents: read
+    runs-on: ubuntu-24.04
+    timeout-minutes: 200
+    strategy:
+      fail-fast: false
+      matrix:
+        # build     Maven arguments of the build that the command needs. Scripts that run Maven offline need "verify".
+        # command   the test, which can read $RANDOM_SEED
+        # seeds     how many times the command runs, with consecutive seeds (default: 1)
+        # minutes   the time limit of all these runs together
+        include:
+          # Fresh random seeds. With -Dgossip.randomSeed, a test runs only that seed instead of its fixed range of seeds.
+          - name: random-all-modules
+            command: mvn -Pquick verify -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 45
+          - name: random-interop
+            command: mvn -Pquick,interop verify -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 60
+          - name: random-scenarios
+            command: ./gossip simulate --explore --count 10000 --random-seed $RANDOM_SEED
+            minutes: 150
+          - name: random-raft-simulation
+            command: >-
+              mvn -Pquick,kills -pl gossip-consistent -am test -Dtest=GroupSimulationTest
+              -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.randomSeed=$RANDOM_SEED
+            seeds: 40
+            minutes: 90
+          - name: random-replica-simulation
+            command: >-
+              mvn -Pquick -pl gossip-cluster-manager -am test -Dtest=ReplicaSimulationTest
+              -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.randomSeed=$RANDOM_SEED
+            seeds: 40
+            minutes: 60
+
+          # Long tests that take the fresh seed.
+          - name: consistent-data
+            build: -Pquick verify
+            command: .ci/consistent long -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 150
+          - name: web-sessions
+            build: -Pquick verify
+            command: .ci/sessions long -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 120
+          - name: cluster-manager-kills
+            command: mvn -Pquick,kills -pl gossip-cluster-manager -am verify -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 150
+          - name: large-clusters
+            command: mvn -Pquick,simulation -pl gossip-simulator -am verify -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 120
+          - name: malformed-datagrams
+            command: >-
+              mvn -Pquick -pl gossip-core -am test -Dtest=MutationStormTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.storm.datagrams=1000000 -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 30
+          - name: unauthenticated-datagrams
+            command: >-
+              mvn -Pquick -pl gossip-transport-vertx -am test -Dtest=SealedClusterTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.seal.datagrams=1000000 -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 30
+
+          # Long tests with a fixed range of seeds, or without one.
+          - name: raft-kills
+            command: mvn -Pquick,kills -pl gossip-consistent -am verify
+            minutes: 150
+          - name: singleton-simulation
+            command: >-
+              mvn -Pquick -pl gossip-consistent -am test -Dtest=SingletonSimulationTest
+              -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.runs=200
+            minutes: 60
+          - name: replica-simulation
+            command: >-
+              mvn -Pquick -pl gossip-cluster-manager -am test -Dtest=ReplicaSimulationTest
+              -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.replica.runs=1000
+            minutes: 60
+          - name: secret-rotation
+            command: >-
+              mvn -Pquick -pl gossip-cli -am test -Dtest=SecretRolloutIT -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.seal.members=10 -Dgossip.seal.phi=8
+            minutes: 30
+          - name: vertx-suite-v0
+            command: mvn -Pquick -pl gossip-cluster-manager -am verify -Dsuite.protocol=V0
+            minutes: 45
+          - name: vertx-suite-v1
+            command: mvn -Pquick -pl gossip-cluster-manager -am verify -Dsuite.protocol=V1
+            minutes: 45
+          - name: discovery
+            build: -Pquick -DskipTests package
+            command: .ci/discovery long
+            minutes: 45
+          - name: lossy-catch-up
+            build: -Pquick -DskipTests package
+            command: .ci/lossy-catch-up long
+            minutes: 45
+          - name: bad-network
+            build: -Pquick -DskipTests package
+            command: .ci/bad-network 20
+            minutes: 60
+          - name: small-datagrams
+            build: -Pquick -DskipTests package
+            command: .ci/small-datagrams
+            minutes: 30
+          - name: kubernetes
+            command: .ci/kubernetes
+            minutes: 30
+          - name: reproducible-javadoc
+            command: .ci/reproducible --javadoc
+            minutes: 45
+    env:
+      COMMAND: ${{ matrix.command }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # The upgrade tests build the releases from their commits.
+          persist-credentials: false
+
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+
+      - name: Prepare the runner
+        timeout-minutes: 5
+        run: |
+          sudo apt-get -qq update
+          sudo apt-get -qq -y install --no-install-recommends iproute2 nftables
+          # .ci/discovery runs in a user namespace, where root has no special access to the runner's home directory.
+          chmod o+x "$HOME"
+
+      - name: Install micromamba, with which .ci/kubernetes installs its tools
+        if: matrix.name == 'kubernetes'
+        timeout-minutes: 5
+        run: |
+          "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
+          echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
+
+      - name: Build
+        if: matrix.build
+        timeout-minutes: 35
+        env:
+          BUILD: ${{ matrix.build }}
+        run: |
+          read -ra arguments <<<"$BUILD"
+          mvn -B -ntp "${arguments[@]}"
+
+      # Root is needed to create network namespaces. It keeps the runner's home directory, as in ci.yml.
+      - name: Test, starting with the random seed ${{ needs.seed.outputs.value }}
+        timeout-minutes: ${{ matrix.minutes }}
+        env:
+          FIRST_SEED: ${{ needs.seed.outputs.value }}
+          SEEDS: ${{ matrix.seeds || 1 }}
+        run: |
+          for ((seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++)); do
+            echo "=== ${COMMAND//\$RANDOM_SEED/$seed}"
+            sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Duser.home=$HOME" "MAVEN_ARGS=-B -ntp" \
+              "RANDOM_SEED=$seed" bash -c "$COMMAND"
+          done 2>&1 | tee "$RUNNER_TEMP/nightly.log"
+
+      - name: Make the files readable for the upload and the cache
+        if: ${{ !cancelled() }}
+        run: |
+          mkdir -p "$HOME/.m2"
+          sudo chown -R "$(id -u):$(id -g)" . "$HOME/.m2"
+          [[ ! -e $RUNNER_TEMP/nightly.log ]] || cp "$RUNNER_TEMP/nightly.log" .
+
+      # The scripts succeed when they lack a prerequisite, and Maven succeeds when the selected test was renamed.
+      - name: Check that the test ran
+        run: |
+          if grep -e '--- SKIPPED' nightly.log; then
+            echo "::error::A test was skipped. Install what it needs in the step 'Prepare the runner'."
+            exit 1
+          fi
+          if [[ $COMMAND =~ -Dtest=([A-Za-z]+) && -z $(find . -name "TEST-*.${BASH_REMATCH[1]}.xml") ]]; then
+            echo "::error::${BASH_REMATCH[1]} did not run. If it was renamed, update the matrix."
+            exit 1
+          fi
+
+      - name: Upload the reports
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: ${{ matrix.name }}-seed-${{ needs.seed.outputs.value }}-${{ github.run_attempt }}
+          retention-days: 30
+          path: |
+            nightly.log
+            **/target/*-reports/
+            gossip-cluster-manager/target/consistent/
+            gossip-cluster-manager/target/sessions/
