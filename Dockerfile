@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# docker build -t gossip .        docs/operations/installation.md tells how to run it.
+# Build the image with "docker build -t gossip .". See docs/operations/installation.md for how to run it.
 ARG BUILD_IMAGE=maven:3.9-eclipse-temurin-17
 ARG BASE_IMAGE=debian:bookworm-slim
 
@@ -8,7 +8,7 @@ FROM ${BUILD_IMAGE} AS build
 WORKDIR /source
 COPY . .
 RUN mvn -B -ntp -Pquick -Dmaven.test.skip=true -pl gossip-cli -am package
-# Where they will run from: the archive of classes knows the path of its jar.
+# The class data sharing (CDS) archive records the path of the jar, so it is built at the final location.
 WORKDIR /opt/gossip
 RUN mkdir lib && cp /source/gossip-cli/target/gossip.jar lib/ \
  && /source/deploy/docker/build-runtime /opt/gossip/lib/gossip.jar /opt/gossip/runtime \
@@ -22,10 +22,10 @@ LABEL org.opencontainers.image.title="gossip" \
 COPY --from=build /opt/gossip /opt/gossip
 COPY --from=build --chown=10001:10001 /data /var/lib/gossip
 WORKDIR /opt/gossip
-# Half of the container's memory for the heap; the rest is for buffers, classes, compression and threads. Replace it to
-# change it: -XX options given twice, the last wins.
+# The heap gets half of the container's memory. The rest is for buffers, classes, compression and threads. To change an option,
+# override the whole variable. If an -XX option appears twice, the last one takes effect.
 ENV JDK_JAVA_OPTIONS="-XX:MaxRAMPercentage=50 -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError -XX:SharedArchiveFile=/opt/gossip/runtime.jsa -Xlog:cds*=off"
-# So glibc gives back what the JVM's compiler has freed.
+# This makes glibc return the memory that the JIT compiler has freed to the operating system.
 ENV MALLOC_MMAP_THRESHOLD_=30000
 ENV LC_ALL=C.UTF-8
 USER 10001:10001
@@ -33,5 +33,5 @@ VOLUME /var/lib/gossip
 EXPOSE 8080/tcp 7280/udp
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=10s --timeout=4s --start-period=20s --retries=3 CMD ["/opt/gossip/healthcheck"]
-# The script execs the JVM, so SIGTERM reaches the member. What follows the image's name are the program's arguments.
+# The script execs the JVM, so SIGTERM reaches the member. Arguments after the image name go to the program.
 ENTRYPOINT ["/opt/gossip/entrypoint"]

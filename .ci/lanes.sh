@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# Runs shell functions side by side, for .ci/run. Each lane has its own process group, so that everything it started can be
+# Runs shell functions in parallel, for .ci/run. Each lane has its own process group, so that everything it started can be
 # stopped. The caller must call stop_lanes when it exits.
 
 declare -A LANE_PIDS=()
@@ -17,7 +17,7 @@ start_lane() { # LOG_DIRECTORY FUNCTION
   ) </dev/null >>"$log" 2>&1 &
   LANE_PIDS[$2]=$!
   set +m
-  # Through a file, because a process that outlives the lane would keep a pipe open.
+  # The output goes through a file, because a process that outlives the lane would keep a pipe open.
   tail -n +1 -f --pid="${LANE_PIDS[$2]}" "$log" | sed -u "s/^/[$2] /" &
 }
 

@@ -12,7 +12,7 @@ def member_ports:
   {port: option("gossip-addr"), protocol: "UDP"},
   {port: (option("life-line-port"), option("peer-port")), protocol: "TCP"};
 
-# The numbers that a port number or name stands for in a container.
+# Resolves a port number or port name to the container's port numbers.
 def resolve($container; $protocol):
   . as $port | if type == "number" then . else $container.ports[]? | select(.name == $port and protocol == $protocol).containerPort end;
 

@@ -7,87 +7,87 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} is not ready, ask its /health/ready why"
+          summary: "{{ $labels.instance }} is not ready. Its /health/ready endpoint gives the reason."
       - alert: GossipViewsDiffer
         expr: max by (cluster) (gossip_members{state="live"}) - min by (cluster) (gossip_members{state="live"}) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "members of {{ $labels.cluster }} see different numbers of live members: a partition, or one that flaps"
+          summary: "Members of {{ $labels.cluster }} disagree on the number of live members. Look for a network partition or a flapping member."
       - alert: GossipAlone
         expr: gossip_members{state="live"} == 1 and on (cluster) count by (cluster) (gossip_members{state="live"}) > 1
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} sees no other live member"
+          summary: "{{ $labels.instance }} sees no other live member. Check its seed nodes and network with gossip doctor."
       - alert: GossipWithoutLeader
         expr: max by (cluster) (gossip_consistent_leaders) != 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "locks, counters and consistent maps of {{ $labels.cluster }} have no leader, or two"
+          summary: "The Raft group of {{ $labels.cluster }} has no leader or more than one, which affects locks, counters and consistent maps. Run gossip group status."
       - alert: GossipClusterManagerProblem
         expr: gossip_manager_problem == 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "the cluster manager of {{ $labels.instance }} reports {{ $labels.kind }}; its health check has the details"
+          summary: "The cluster manager of {{ $labels.instance }} reports {{ $labels.kind }}. Its health check has the details."
       - alert: GossipMapsAlmostFull
         expr: gossip_maps_used_bytes > 0.8 * gossip_maps_limit_bytes
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "the maps of {{ $labels.cluster }} use more than 80 % of max-map-bytes; at the limit, new sessions fail"
+          summary: "The maps of {{ $labels.cluster }} use more than 80 % of max-map-bytes. At the limit, new sessions fail. Raise the limit or store less."
       - alert: GossipRoundsStopped
         expr: rate(gossip_rounds_total[5m]) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} runs no gossip rounds"
+          summary: "{{ $labels.instance }} has stopped running gossip rounds. Check its log for a blocked event loop."
       - alert: GossipRoundsSlow
         expr: gossip_round_duration_seconds_max > 0.1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "a gossip round keeps the event loop of {{ $labels.instance }} for more than 100 ms"
+          summary: "Gossip rounds block the event loop of {{ $labels.instance }} for more than 100 ms. Check for CPU throttling and garbage collection pauses."
       - alert: GossipDigestFillsDatagram
         expr: gossip_digest_bytes > 0.7 * 65507
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "the digest of {{ $labels.instance }} takes more than 70 % of a datagram: shorten the dead-node grace period"
+          summary: "The digest of {{ $labels.instance }} fills more than 70 % of a datagram. Shorten dead-node-grace-period."
       - alert: GossipDigestPartial
         expr: rate(gossip_digest_partial_total[5m]) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} can no longer send whole digests"
+          summary: "The digest of {{ $labels.instance }} no longer fits into a datagram. Shorten dead-node-grace-period, or check max-datagram."
       - alert: GossipFull
         expr: rate(gossip_members_capped_total[5m]) > 0 or rate(gossip_state_capped_total[5m]) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has no room for members or state that others have"
+          summary: "{{ $labels.instance }} has reached its limit of members or state, so its view is incomplete. Raise max-members or max-state-bytes."
       - alert: GossipOtherCluster
         expr: rate(gossip_bad_cluster_total[5m]) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} and members of another cluster try to talk to each other"
+          summary: "{{ $labels.instance }} is in contact with members that have a different cluster id. Check cluster-id and the seed nodes."
       - alert: GossipDatagramsRefused
         expr: sum by (cluster, instance) (rate(gossip_datagrams_refused_total[5m])) > 1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} refuses datagrams: something else sends to its port"
+          summary: "{{ $labels.instance }} rejects incoming datagrams. Check what else sends to its gossip port."
       - alert: GossipSendFailures
         expr: rate(gossip_send_failures_total[5m]) > 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot send: no route, or a firewall that answers"
+          summary: "{{ $labels.instance }} fails to send datagrams. Check for a missing route or a firewall that rejects them."
       - alert: GossipEngineFailure
         expr: increase(gossip_engine_failures_total[1h]) > 0
         labels: {severity: critical}
         annotations:
-          summary: "the engine of {{ $labels.instance }} failed, which is a bug: please report it with the log"
+          summary: "The protocol engine of {{ $labels.instance }} threw an exception. This is a bug. Please report it with the log."

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# Five members in one network:   docker compose -f deploy/docker/docker-compose.yml up --build --wait
-# The first one answers at http://127.0.0.1:8081/members, the last one at 8085. "down" says goodbye and ends them.
+# Starts a cluster of five members:   docker compose -f deploy/docker/docker-compose.yml up --build --wait
+# Their HTTP APIs are on ports 8081 to 8085, for example http://127.0.0.1:8081/members. On "down", the members leave gracefully.
 name: gossip
 
 x-environment: &environment
-  # In the network of the containers, where nobody else is; the ports below are published at the loopback only.
+  # The members listen on the private Compose network. The ports below are published only on the host's loopback interface.
   GOSSIP_LISTEN_ADDR: 0.0.0.0:8080
   GOSSIP_GOSSIP_ADDR: 0.0.0.0:7280
   GOSSIP_CLUSTER_ID: compose
@@ -26,7 +26,7 @@ x-member: &member
     start_period: 20s
   read_only: true
   tmpfs:
-    # Netty and zstd unpack native code there, and load it.
+    # Netty and zstd unpack their native libraries into /tmp and load them from there.
     - /tmp:exec,mode=1777,size=64m
   cap_drop: [ALL]
   security_opt:

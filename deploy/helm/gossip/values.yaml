@@ -1,61 +1,80 @@
 # SPDX-License-Identifier: Apache-2.0
+#
+# The default values of the gossip chart. See docs/operations/kubernetes.md for a guide.
 
-# Members. One is not highly available, and two cannot tell which of them is cut off.
+# The number of members. Default: 3. One member is not highly available, and two cannot tell which of them is isolated by a network
+# partition. Every member holds the whole cluster state, so more members add availability but not capacity.
 replicas: 3
 
 image:
+  # The image name. Default: "gossip", as built from the Dockerfile. Add the registry to which you pushed it.
   repository: gossip
-  # The version of the chart, if empty.
+  # The image tag. Default: empty, which selects the chart's appVersion. A fixed tag does not follow upgrades of the chart.
   tag: ""
+  # When the image is pulled. Default: IfNotPresent. "Always" picks up a moved tag, but needs the registry at every start.
   pullPolicy: IfNotPresent
-  # Names of secrets.
+  # The names of the Secrets that hold registry credentials. Default: none.
   pullSecrets: []
 
-# Members with another id are refused. The name of release and namespace, if empty.
+# The cluster id. Members with different ids reject each other. Default: empty, which selects "NAMESPACE.RELEASE". Set it to join
+# members outside this release. Changing it splits the cluster until all pods have restarted. It is not an access control.
 clusterId: ""
 
-# What others use to reach a member. In a cluster of IPv6 only: "[$(POD_IP)]:7280".
+# The address at which other members reach a member. Default: the pod's IP address. In an IPv6-only cluster, use "[$(POD_IP)]:7280".
 advertiseAddress: "$(POD_IP):7280"
 
-# Further first contacts, like members outside of this release. The network policy then lets gossip through to and from anywhere.
+# Additional seed nodes as HOST:PORT, such as members outside this release. Default: none, so only the headless Service is a seed.
+# With extra seeds, the network policy admits gossip from any source and allows all outgoing UDP and TCP, so set gossipSecret too.
 extraSeeds: []
 
-# Names by which clients may call besides those of the service, like that of an ingress.
+# Additional host names that HTTP clients may use, such as that of an Ingress. Default: none. The names of the chart's Services and
+# of the pod are always allowed. Other names are rejected with status 403, which prevents DNS rebinding.
 extraAllowedHosts: []
 
-# The domain of the Kubernetes cluster, with which the names of services end.
+# The DNS domain of the Kubernetes cluster. Default: cluster.local. If it is wrong, HTTP requests that use the fully qualified name
+# of a Service are rejected.
 clusterDomain: cluster.local
 
-# Further options of "gossip node", as they stand on its command line: ["--gossip-interval=500ms"].
+# Additional options of "gossip node", each as --name=value: ["--gossip-interval=500ms"]. Default: none.
+# docs/reference/configuration.md lists the options. Changing them restarts the pods.
 extraArgs: []
 
-# Additional environment variables, as name: value. They replace those that the chart sets, such as GOSSIP_LOG.
+# Additional environment variables, as name: value. Default: none. They replace those that the chart sets, such as GOSSIP_LOG.
 # Command-line options take precedence, so use the values above for addresses, seeds, allowed hosts and the cluster id.
 env: {}
 
-# Level of the log; info,json has each line written as a JSON object.
+# The log level: error, warn, info, debug, trace or off. Default: info. "info,json" writes each line as a JSON object.
+# The level debug adds key names, and trace adds every datagram, which produces a large log.
 log: info
 
-# How long a member waits for another one before it says that it is ready.
+# How long a member waits for a peer before it reports ready without one. Default: 60s. A longer timeout keeps an isolated member
+# out of the Service for longer, but also delays a member that really is the only one.
 readyTimeout: 60s
 
-# A secret with the keys "read" and "write", each with a token a line; from then on HTTP wants one. None, if empty.
+# The name of a Secret with the keys "read" and "write", each of which holds one bearer token per line. If it is set, HTTP clients
+# need a token. Default: empty, so every client that reaches the Service can read and write.
 tokenSecret: ""
 
-# A secret with the key "secrets", a secret of 'gossip secret new' a line: only members that have it can join. None, if empty.
+# The name of a Secret with the key "secrets", which holds one secret from "gossip secret new" per line. If it is set, traffic between
+# members is encrypted, and only members with the secret can join, which excludes Rust members. Default: empty, so gossip is neither
+# encrypted nor authenticated. To enable it in a running cluster, follow docs/operations/encryption.md.
 gossipSecret: ""
 
-# Keys and known members are kept over restarts.
 persistence:
+  # Whether a member keeps its own keys and its known peers across restarts. Default: false, so a restarted member loses the keys
+  # that it wrote. It needs one PersistentVolumeClaim per pod. Kubernetes does not allow changing the claims of an existing StatefulSet.
   enabled: false
+  # The size of each volume. Default: 1Gi.
   size: 1Gi
-  # The default class, if empty.
+  # The StorageClass of the volumes. Default: empty, which selects the cluster's default class.
   storageClass: ""
 
-# Heap of half the memory, SerialGC. Replaces what the image says, if not empty.
+# JVM options. Default: empty, which keeps those of the image: half of the memory limit for the heap, the serial collector, an exit on
+# OutOfMemoryError, and class data sharing. A value replaces all of them, so repeat those that you want to keep (see the Dockerfile).
 javaOptions: ""
 
-# No limit of CPU: a member that is throttled looks dead to the others.
+# The container's resources. Default: 50m of CPU and 256Mi of memory. Raise the memory for a large cluster state.
+# There is no CPU limit, because a throttled member sends its heartbeats late and can be declared dead.
 resources:
   requests:
     cpu: 50m
@@ -63,23 +82,33 @@ resources:
   limits:
     memory: 256Mi
 
-# User and group that a member runs as. null: those that the platform chooses, as OpenShift wants.
+# The user and group id of a member. Default: 10001, as in the image. Use null to let the platform choose, as OpenShift requires.
 user: 10001
 
 disruptionBudget:
+  # Whether to create a PodDisruptionBudget. Default: true. Without it, draining nodes can evict all members at the same time.
   enabled: true
+  # How many members may be evicted at a time, as a number or a percentage. Default: 1. More makes drains faster, but leaves fewer
+  # members to serve requests.
   maxUnavailable: 1
 
-# Members talk to members only, HTTP is open to the namespace.
 networkPolicy:
+  # Whether to create a NetworkPolicy that limits gossip to this release's pods and HTTP to the namespace. Default: true. It takes
+  # effect only if the network plugin enforces policies. Without it and without gossipSecret, any pod can join the cluster.
   enabled: true
-  # Further sources of HTTP, as in a NetworkPolicy: [{namespaceSelector: {matchLabels: {name: monitoring}}}]
+  # Additional sources of HTTP requests, as NetworkPolicy peers. Default: none. Without tokenSecret, they can also write.
+  # Example: [{namespaceSelector: {matchLabels: {name: monitoring}}}]
   httpFrom: []
-  # Where names are resolved; an empty selector is every namespace.
+  # The labels of the namespace that runs the cluster's DNS. Default: kube-system. An empty selector matches every namespace.
+  # If the selector does not match, members cannot resolve their seed nodes.
   dnsNamespace:
     kubernetes.io/metadata.name: kube-system
 
+# Annotations of the pods, for example for Prometheus or a service mesh. Default: none.
 podAnnotations: {}
+
+# Scheduling constraints, which are copied to the pod specification. Default: none. The chart already prefers to spread members over
+# nodes. Strict constraints can leave pods pending, or put all members into one failure domain.
 nodeSelector: {}
 tolerations: []
 affinity: {}

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# One member at a time: the others need some seconds to notice, and whoever restarts comes back empty.
+# Evict one member at a time. The others need a few seconds to notice, and a restarted member starts with an empty state.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -6,14 +6,14 @@ metadata:
 spec:
   serviceName: gossip-members
   replicas: 3
-  # Members need one another to become ready, so none waits for the one before.
+  # Pods start in parallel, because a member needs a peer to become ready.
   podManagementPolicy: Parallel
   template:
     spec:
       automountServiceAccountToken: false
-      # The variables that Kubernetes makes of services begin with GOSSIP_ as well.
+      # Service link variables would start with GOSSIP_, like the member's own settings.
       enableServiceLinks: false
-      # The goodbye takes at most five seconds.
+      # A graceful leave takes at most five seconds.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -36,7 +36,7 @@ spec:
           args:
             - node
             - --node-id=$(POD_NAME)
-            # HTTP and gossip at the pod's address: probes, clients and the other members ask from outside.
+            # Listen on all interfaces, because probes, clients and other members connect from outside the pod.
             - --listen-addr=0.0.0.0:8080
             - --gossip-addr=0.0.0.0:7280
             - --advertise-addr=$(POD_IP):7280
@@ -44,7 +44,7 @@ spec:
             - --cluster-id=$(POD_NAMESPACE)
             - --seed=gossip-members:7280
             - --ready-timeout=60s
-            # Names by which browsers and clients may call; pages that resolve to this address by another are refused.
+            # The host names that HTTP clients may use. Other names are rejected, which prevents DNS rebinding.
             - --allowed-host=gossip,gossip.$(POD_NAMESPACE),gossip.$(POD_NAMESPACE).svc,gossip.$(POD_NAMESPACE).svc.cluster.local
             - --allowed-host=gossip-members,gossip-members.$(POD_NAMESPACE),gossip-members.$(POD_NAMESPACE).svc,gossip-members.$(POD_NAMESPACE).svc.cluster.local
             - --allowed-host=$(POD_NAME).gossip-members,$(POD_NAME).gossip-members.$(POD_NAMESPACE),$(POD_NAME).gossip-members.$(POD_NAMESPACE).svc,$(POD_NAME).gossip-members.$(POD_NAMESPACE).svc.cluster.local
@@ -97,7 +97,7 @@ spec:
             requests:
               cpu: 50m
               memory: 256Mi
-            # No limit of CPU: a member that is throttled looks dead to the others.
+            # There is no CPU limit, because a throttled member sends its heartbeats late and can be declared dead.
             limits:
               memory: 256Mi
           securityContext:
@@ -109,7 +109,7 @@ spec:
             - name: tmp
               mountPath: /tmp
       volumes:
-        # Netty and zstd unpack native code there, and load it.
+        # Netty and zstd unpack their native libraries into /tmp and load them from there.
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi

@@ -41,7 +41,7 @@ spec:
           protocol: TCP
         - port: http
           protocol: TCP
-    # Names of seed nodes.
+    # DNS, to resolve the seed nodes.
     - to:
         - namespaceSelector:
             matchLabels:

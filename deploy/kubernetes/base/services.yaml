@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# For the members: one name for the addresses of all of them, those that are not ready yet included, since they must find
-# each other to become ready. This name is the seed node.
+# The headless Service whose name is the seed. It resolves to all pods, including those that are not ready, because members must
+# discover each other to become ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -24,7 +24,7 @@ spec:
       port: 8080
       targetPort: http
 ---
-# For clients: HTTP at any member that is ready.
+# The Service for HTTP clients. It routes to any member that is ready.
 apiVersion: v1
 kind: Service
 metadata:

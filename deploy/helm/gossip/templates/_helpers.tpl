@@ -1,6 +1,6 @@
 {{/* SPDX-License-Identifier: Apache-2.0 */}}
 
-{{/* The name of all that is made here. Not longer than what a label of a pod of it may be. */}}
+{{/* The base name of all resources. It is truncated so that the pod labels derived from it stay within their length limit. */}}
 {{- define "gossip.name" -}}
 {{- if contains .Chart.Name .Release.Name -}}
 {{- .Release.Name | trunc 40 | trimSuffix "-" -}}
@@ -21,12 +21,12 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end -}}
 
-{{/* A value as it was typed, quoted: Helm reads each number of a file as a float, and would print 1000000 as 1e+06. */}}
+{{/* Quotes a value as it was written. Helm reads every number in a values file as a float, and would print 1000000 as 1e+06. */}}
 {{- define "gossip.text" -}}
 {{- if kindIs "string" . }}{{ . | quote }}{{ else }}{{ toJson . | quote }}{{ end -}}
 {{- end -}}
 
-{{/* Every name that Kubernetes gives to the services, and to the pod itself. */}}
+{{/* The host names that HTTP clients may use: all DNS names of the Services and of the pod, and extraAllowedHosts. */}}
 {{- define "gossip.allowedHosts" -}}
 {{- $name := include "gossip.name" . -}}
 {{- $members := printf "%s-members" $name -}}

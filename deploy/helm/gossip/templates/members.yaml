@@ -7,7 +7,7 @@ metadata:
 spec:
   serviceName: {{ include "gossip.name" . }}-members
   replicas: {{ toJson .Values.replicas }}
-  # Members need one another to become ready, so none waits for the one before.
+  # Pods start in parallel, because a member needs a peer to become ready.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {{- include "gossip.selector" . | nindent 6 }}
@@ -19,7 +19,7 @@ spec:
       {{- end }}
     spec:
       automountServiceAccountToken: false
-      # The variables that Kubernetes makes of services begin with GOSSIP_ as well.
+      # Service link variables would start with GOSSIP_, like the member's own settings.
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
       {{- with .Values.image.pullSecrets }}
@@ -61,7 +61,7 @@ spec:
           args:
             - node
             - --node-id=$(POD_NAME)
-            # HTTP and gossip at the pod's address: probes, clients and the other members ask from outside.
+            # Listen on all interfaces, because probes, clients and other members connect from outside the pod.
             - --listen-addr=0.0.0.0:8080
             - --gossip-addr=0.0.0.0:7280
             - {{ printf "--advertise-addr=%s" .Values.advertiseAddress | quote }}
@@ -145,7 +145,7 @@ spec:
               mountPath: /var/lib/gossip
             {{- end }}
       volumes:
-        # Netty and zstd unpack native code there, and load it.
+        # Netty and zstd unpack their native libraries into /tmp and load them from there.
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi

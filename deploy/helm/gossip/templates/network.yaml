@@ -22,7 +22,7 @@ spec:
         - port: 7280 # the peer port of 0.2.0, during an upgrade
           protocol: TCP
     {{- if .Values.extraSeeds }}
-    # Members outside of this release, wherever they are.
+    # With extraSeeds, members outside this release may connect from any address.
     - ports:
         - port: 7280
           protocol: UDP

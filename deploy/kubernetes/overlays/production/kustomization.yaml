@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# Five members that keep their place over restarts, and HTTP for bearers of a token only. Needs a secret:
+# Runs five members with persistent volumes, and requires a bearer token for HTTP. Create the Secret with the tokens first:
 #
 #   kubectl create secret generic gossip-tokens --from-literal=read="$(openssl rand -hex 24)" \
 #     --from-literal=write="$(openssl rand -hex 24)"
