@@ -106,7 +106,7 @@ public final class FileMemberStore implements MemberStore {
             throw new IOException(this + " is not open");
         }
         try {
-            byte[] lines = RecordLine.write(takeIn(records));
+            byte[] lines = RecordLineCodec.write(takeIn(records));
             held.keep(log::holdsNoOther);
             if (!log.isOpen() || log.isLongerThan(GROWTH, SMALL_BYTES)) {
                 compact();
@@ -206,11 +206,11 @@ public final class FileMemberStore implements MemberStore {
             }
             return new MemoryImage();
         }
-        LogReading reading;
+        ParsedLog reading;
         try (InputStream in = Files.newInputStream(file)) {
-            reading = LogReading.of(in);
+            reading = ParsedLog.of(in);
         }
-        if (reading.format() == LogReading.Format.LATER) {
+        if (reading.format() == ParsedLog.Format.LATER) {
             throw new IOException(file.getFileName() + " was written by a later version: run that version again, "
                     + "or name another directory to begin anew");
         }
@@ -228,10 +228,10 @@ public final class FileMemberStore implements MemberStore {
 
     // A copy, not the file itself: until the next one is in place, this is the best there is.
     // It is on the disk before the next one takes the place of the file.
-    private void setAside(LogReading reading) throws IOException {
+    private void setAside(ParsedLog reading) throws IOException {
         Path aside = file.resolveSibling("member.log.damaged-" + STAMP.format(Instant.now()));
         DurableFiles.copy(file, aside);
-        String what = reading.format() == LogReading.Format.KNOWN
+        String what = reading.format() == ParsedLog.Format.KNOWN
                 ? reading.damagedLines() + " lines are damaged; starting with all others"
                 : "does not begin like a log of a member; starting with the lines that are whole";
         logger.log(Level.WARNING, file + ": " + what + ". Set aside as " + aside);
@@ -239,8 +239,8 @@ public final class FileMemberStore implements MemberStore {
 
     private void compact() throws IOException {
         log.replace(out -> {
-            out.write(LogReading.HEADER);
-            RecordLine.write(image.records(), out);
+            out.write(ParsedLog.HEADER);
+            RecordLineCodec.write(image.records(), out);
         });
     }
 

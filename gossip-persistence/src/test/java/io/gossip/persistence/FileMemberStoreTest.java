@@ -67,7 +67,7 @@ class FileMemberStoreTest {
         store.close();
 
         assertThat(most)
-                .isLessThan(FileMemberStore.SMALL_BYTES + 2L * RecordLine.write(batch).length)
+                .isLessThan(FileMemberStore.SMALL_BYTES + 2L * RecordLineCodec.write(batch).length)
                 .isGreaterThan(FileMemberStore.SMALL_BYTES);
         assertThat(store().open().keys()).extracting(MemberMemory.Key::key).containsExactly("k", "last");
     }
@@ -124,9 +124,9 @@ class FileMemberStoreTest {
         first.open();
         assertThatThrownBy(() -> store().open()).isInstanceOf(IOException.class);
 
-        assertThat(OtherProcess.open(directory())).contains("is in use by another member of another process");
+        assertThat(StoreOpenerProcess.open(directory())).contains("is in use by another member of another process");
         first.close();
-        assertThat(OtherProcess.open(directory())).contains("opened");
+        assertThat(StoreOpenerProcess.open(directory())).contains("opened");
     }
 
     @Test
@@ -166,7 +166,7 @@ class FileMemberStoreTest {
     @Test
     void readsALogWithoutItsFirstLineAndNoiseWithoutEnd() throws IOException {
         Files.createDirectory(directory());
-        byte[] line = RecordLine.write(List.of(set("k", "v")));
+        byte[] line = RecordLineCodec.write(List.of(set("k", "v")));
         Files.writeString(log(), "noise\n" + new String(line, UTF_8) + "ffffffff {}\n" + "\u0000".repeat(5_000));
 
         assertThat(store().open().keys()).extracting(MemberMemory.Key::key).containsExactly("k");

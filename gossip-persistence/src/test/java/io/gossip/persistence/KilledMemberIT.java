@@ -74,7 +74,7 @@ class KilledMemberIT {
                         "-Xmx128m",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        KilledMember.class.getName(),
+                        WritingMemberProcess.class.getName(),
                         data.toString(),
                         Long.toString(first))
                 .redirectError(errors(data).toFile()) // not mixed into the lines that are counted
@@ -116,7 +116,7 @@ class KilledMemberIT {
                 if (number >= first) {
                     assertThat(number).as("in order, " + errors).isEqualTo(last + 1);
                     last = number;
-                    expected.put(KilledMember.key(number), effect(number));
+                    expected.put(WritingMemberProcess.key(number), effect(number));
                     writes++;
                 }
             }
@@ -125,7 +125,7 @@ class KilledMemberIT {
     }
 
     private static String effect(long number) {
-        return KilledMember.isDelete(number) ? DELETED : Long.toString(number);
+        return WritingMemberProcess.isDelete(number) ? DELETED : Long.toString(number);
     }
 
     private static Path errors(Path data) {
@@ -153,8 +153,8 @@ class KilledMemberIT {
         memory.keys().forEach(key -> values.put(key.key(), key.value()));
         assertThat(values).containsEntry("configured", "once");
         Map<String, String> underWay = new HashMap<>();
-        for (long number = last + 1; number <= last + KilledMember.UNDER_WAY; number++) {
-            underWay.put(KilledMember.key(number), effect(number));
+        for (long number = last + 1; number <= last + WritingMemberProcess.UNDER_WAY; number++) {
+            underWay.put(WritingMemberProcess.key(number), effect(number));
         }
         expected.replaceAll((key, acknowledged) -> {
             String value = values.getOrDefault(key, DELETED);

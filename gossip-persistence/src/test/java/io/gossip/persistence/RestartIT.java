@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Members that stop and come back, over real sockets. */
 @Timeout(600)
 class RestartIT {
-    private static final List<String> FIVE = Members.names(5);
+    private static final List<String> FIVE = PersistentCluster.names(5);
 
     /** Long enough for a restart, short enough to wait for. */
     private static final long DEAD_NODE_GRACE_MILLIS = 3_000;
@@ -35,11 +35,11 @@ class RestartIT {
     @TempDir
     Path directory;
 
-    private Members members = new Members(Path.of(""));
+    private PersistentCluster members = new PersistentCluster(Path.of(""));
 
     @BeforeEach
     void open() {
-        members = new Members(directory);
+        members = new PersistentCluster(directory);
     }
 
     @AfterEach

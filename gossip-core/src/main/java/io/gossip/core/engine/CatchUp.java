@@ -3,7 +3,7 @@ package io.gossip.core.engine;
 
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.encoding.WireNumbers;
+import io.gossip.core.internal.encoding.WireFormat;
 import io.gossip.core.life.Members;
 import io.gossip.core.outgoing.Outgoing;
 import io.gossip.core.reconcile.Delta;
@@ -67,7 +67,7 @@ final class CatchUp {
     void roundBegins() {
         round++;
         int maxBytes = members.config().maxDatagramBytes();
-        bytesLeft = DATAGRAMS_PER_ROUND * (WireNumbers.MAX_DATAGRAM_BYTES / maxBytes) * maxBytes;
+        bytesLeft = DATAGRAMS_PER_ROUND * (WireFormat.MAX_DATAGRAM_BYTES / maxBytes) * maxBytes;
         retries.roundBegins();
         if (!transfers.isEmpty()) {
             transfers.values().removeIf(transfer -> transfer.isAbandoned(round));

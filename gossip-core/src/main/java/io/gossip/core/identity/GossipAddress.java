@@ -54,7 +54,7 @@ public final class GossipAddress implements Comparable<GossipAddress> {
      * @throws IllegalArgumentException if the text is not a literal address with a port
      */
     public static GossipAddress parse(String text) {
-        return AddressText.parse(text);
+        return AddressFormat.parse(text);
     }
 
     /** {@return the 4 or 16 address bytes in network order, a fresh copy} */
@@ -88,7 +88,7 @@ public final class GossipAddress implements Comparable<GossipAddress> {
 
     /** {@return the IP address as text without the port: {@code 127.0.0.1}, {@code ::1}} */
     public String host() {
-        return AddressText.host(ip());
+        return AddressFormat.host(ip());
     }
 
     @Override

@@ -39,8 +39,8 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
         this.nodeId = nodeId;
         this.generation = generation;
         this.gossipAddress = gossipAddress;
-        this.wireForm = IdentityWireForm.write(nodeId, generation, gossipAddress, MAX_NODE_ID_BYTES);
-        this.hash = IdentityWireForm.hash(wireForm, 0, wireForm.length);
+        this.wireForm = IdentityEncoding.write(nodeId, generation, gossipAddress, MAX_NODE_ID_BYTES);
+        this.hash = IdentityEncoding.hash(wireForm, 0, wireForm.length);
         this.fingerprint = Fingerprints.of(wireForm);
     }
 
@@ -100,7 +100,7 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
      * @return what {@link #hashCode()} of that identity returns
      */
     public static int hashOfWireForm(byte[] bytes, int from, int to) {
-        return IdentityWireForm.hash(bytes, from, to);
+        return IdentityEncoding.hash(bytes, from, to);
     }
 
     @Override

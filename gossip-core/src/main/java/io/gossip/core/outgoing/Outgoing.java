@@ -6,7 +6,7 @@ import io.gossip.core.compact.Reading;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
-import io.gossip.core.internal.encoding.WireNumbers;
+import io.gossip.core.internal.encoding.WireFormat;
 import io.gossip.core.life.Members;
 import io.gossip.core.member.Member;
 import io.gossip.core.reconcile.Buckets;
@@ -179,7 +179,7 @@ public final class Outgoing {
     }
 
     private static int digestRoom(int maxBytes) {
-        return maxBytes - WireNumbers.HEADER_BYTES - EMPTY_DELTA_BYTES;
+        return maxBytes - WireFormat.HEADER_BYTES - EMPTY_DELTA_BYTES;
     }
 
     private byte[] compactAnswer(@Nullable Digest own, Reading peer, GossipAddress target, int maxBytes) {

@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  * <p><b>Threads:</b> confined; keeps its working lists between calls.
  */
 public final class DeltaBuilder {
-    private final StaleNodes staleNodes = new StaleNodes();
+    private final StaleNodeQueue staleNodes = new StaleNodeQueue();
     private final List<NodeDelta> filled = new ArrayList<>();
     private final List<OversizedEntry> oversized = new ArrayList<>();
     private boolean wasCut;
@@ -86,7 +86,7 @@ public final class DeltaBuilder {
      * @return the version, unsigned; 0 if the peer has to reset its copy
      */
     public static long fromVersion(long lastGcVersion, NodeDigest known) {
-        return PeerKnowledge.fromVersion(lastGcVersion, known.lastGcVersion(), known.maxVersion());
+        return PeerDigestIndex.fromVersion(lastGcVersion, known.lastGcVersion(), known.maxVersion());
     }
 
     /** {@return whether the last delta lacks anything because the budget did not suffice} */
@@ -101,10 +101,10 @@ public final class DeltaBuilder {
 
     private void collect(NodeStates nodes, Digest peer, DeltaPolicy policy, RandomGenerator random) {
         staleNodes.clear();
-        if (PeerKnowledge.lacksNothing(nodes, peer)) {
+        if (PeerDigestIndex.lacksNothing(nodes, peer)) {
             return;
         }
-        PeerKnowledge knowledge = new PeerKnowledge(nodes, peer);
+        PeerDigestIndex knowledge = new PeerDigestIndex(nodes, peer);
         for (int at = 0; at < nodes.size(); at++) {
             if (knowledge.lacksSomething(at, nodes)) {
                 offer(nodes.get(at), knowledge.fromVersion(at, nodes), policy, random);
@@ -139,7 +139,7 @@ public final class DeltaBuilder {
 
     /** Tells of one member; returns whether there may be room for another. */
     private boolean fill(NodeState node, long fromVersion, ByteBudget budget, DeltaPolicy policy) {
-        NodeDeltaFilling filling = new NodeDeltaFilling(node, fromVersion, budget, policy);
+        NodeDeltaBuilder filling = new NodeDeltaBuilder(node, fromVersion, budget, policy);
         NodeDelta nodeDelta = filling.fill();
         if (nodeDelta != null) {
             filled.add(nodeDelta);

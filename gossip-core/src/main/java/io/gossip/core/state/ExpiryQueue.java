@@ -12,13 +12,13 @@ final class ExpiryQueue {
     /** One waiting entry. */
     static final class Ticket {
         final NodeState owner;
-        final Entry entry;
+        final StoredEntry entry;
         final long sinceNanos;
         private @Nullable ExpiryQueue queue;
         private @Nullable Ticket earlier;
         private @Nullable Ticket later;
 
-        Ticket(NodeState owner, Entry entry, long sinceNanos) {
+        Ticket(NodeState owner, StoredEntry entry, long sinceNanos) {
             this.owner = owner;
             this.entry = entry;
             this.sinceNanos = sinceNanos;

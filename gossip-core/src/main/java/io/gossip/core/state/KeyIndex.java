@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 final class KeyIndex {
     static final int MOST_FLAT = 16;
 
-    private static final Entry[] NONE = {};
+    private static final StoredEntry[] NONE = {};
 
-    private Entry[] flat = NONE;
+    private StoredEntry[] flat = NONE;
     private int size;
-    private @Nullable TreeMap<String, Entry> tree;
+    private @Nullable TreeMap<String, StoredEntry> tree;
 
     @Nullable
-    Entry find(String key) {
+    StoredEntry find(String key) {
         if (tree != null) {
             return tree.get(key);
         }
@@ -32,7 +32,7 @@ final class KeyIndex {
     }
 
     /** Adds an entry whose key is not there yet. */
-    void add(Entry entry) {
+    void add(StoredEntry entry) {
         if (tree == null && size == MOST_FLAT) {
             moveToTree();
         }
@@ -72,19 +72,19 @@ final class KeyIndex {
     }
 
     /** All entries, in order; a view, void after the next change. */
-    Collection<Entry> all() {
+    Collection<StoredEntry> all() {
         return tree == null ? Arrays.asList(flat).subList(0, size) : tree.values();
     }
 
     /** The entries whose keys are not less than {@code key}, in order; a view, void after the next change. */
-    Collection<Entry> from(String key) {
+    Collection<StoredEntry> from(String key) {
         return tree == null
                 ? Arrays.asList(flat).subList(position(key), size)
                 : tree.tailMap(key, true).values();
     }
 
     private void moveToTree() {
-        TreeMap<String, Entry> moved = new TreeMap<>(Utf8::compare);
+        TreeMap<String, StoredEntry> moved = new TreeMap<>(Utf8::compare);
         for (int i = 0; i < size; i++) {
             moved.put(flat[i].mutation.key(), flat[i]);
         }
@@ -92,7 +92,7 @@ final class KeyIndex {
         tree = moved;
     }
 
-    private void insert(int at, Entry entry) {
+    private void insert(int at, StoredEntry entry) {
         if (size == flat.length) {
             flat = Arrays.copyOf(flat, Math.min(MOST_FLAT, size + size / 2 + 1));
         }

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeState {
     private final NodeIdentity identity;
-    private final Entries entries;
+    private final EntryTable entries;
     private final int slot;
-    private @Nullable Backlog backlog;
-    private NodeNumbers numbers;
+    private @Nullable SkippedVersions backlog;
+    private NodeStateColumns numbers;
     private int row; // of the numbers: the slot, until it leaves its cluster state
 
     /** An empty state that belongs to no cluster state. */
@@ -39,7 +39,7 @@ public final class NodeState {
     NodeState(NodeIdentity identity, int slot, SharedTables tables) {
         this.identity = identity;
         this.slot = slot;
-        this.entries = new Entries(this, tables);
+        this.entries = new EntryTable(this, tables);
         this.numbers = tables.numbers();
         this.row = slot;
         numbers.begin(row);
@@ -103,7 +103,7 @@ public final class NodeState {
 
     /** Deletes a key: a tombstone takes its place. Nothing happens to an absent or a deleted key. */
     public Optional<KeyChange> delete(String key, long nowNanos) {
-        Entry entry = findVisible(key);
+        StoredEntry entry = findVisible(key);
         return entry == null ? Optional.empty() : write(entry, key, "", EntryStatus.TOMBSTONE, nowNanos);
     }
 
@@ -112,7 +112,7 @@ public final class NodeState {
      * absent or a deleted key.
      */
     public Optional<KeyChange> deleteAfterTtl(String key, long nowNanos) {
-        Entry entry = findVisible(key);
+        StoredEntry entry = findVisible(key);
         return entry == null
                 ? Optional.empty()
                 : write(entry, key, entry.mutation.value(), EntryStatus.DELETE_AFTER_TTL, nowNanos);
@@ -123,7 +123,7 @@ public final class NodeState {
      * happens to an absent or a deleted key.
      */
     public Optional<KeyChange> touch(String key, long nowNanos) {
-        Entry entry = findVisible(key);
+        StoredEntry entry = findVisible(key);
         return entry == null
                 ? Optional.empty()
                 : write(entry, key, entry.mutation.value(), entry.mutation.status(), nowNanos);
@@ -153,7 +153,7 @@ public final class NodeState {
     }
 
     private Optional<KeyChange> write(String key, String value, EntryStatus status, long nowNanos) {
-        Entry entry = entries.find(key);
+        StoredEntry entry = entries.find(key);
         boolean isThere = entry != null
                 && entry.mutation.status() == status
                 && entry.mutation.value().equals(value);
@@ -161,7 +161,7 @@ public final class NodeState {
     }
 
     private Optional<KeyChange> write(
-            @Nullable Entry entry, String key, String value, EntryStatus status, long nowNanos) {
+            @Nullable StoredEntry entry, String key, String value, EntryStatus status, long nowNanos) {
         long latest = maxVersion();
         if (latest < 0 || latest == Long.MAX_VALUE) {
             throw versionsUsedUp();
@@ -176,8 +176,8 @@ public final class NodeState {
                 + identity + "; own versions end at " + Long.MAX_VALUE);
     }
 
-    private @Nullable Entry findVisible(String key) {
-        Entry entry = entries.find(key);
+    private @Nullable StoredEntry findVisible(String key) {
+        StoredEntry entry = entries.find(key);
         return entry != null && entry.isVisible() ? entry : null;
     }
 
@@ -216,7 +216,7 @@ public final class NodeState {
      * @return the verdict and what changed
      */
     public AppliedDelta applyWithin(NodeDelta delta, Capacity capacity, long nowNanos) {
-        Backlog open = backlog == null ? new Backlog(this, entries) : backlog;
+        SkippedVersions open = backlog == null ? new SkippedVersions(this, entries) : backlog;
         AppliedDelta applied = open.apply(delta, capacity, nowNanos);
         backlog = open.isEmpty() ? null : open;
         return applied;
@@ -237,7 +237,7 @@ public final class NodeState {
         // A sender may repeat a key, and what it replaces must be subtracted only once.
         Map<String, Long> replaced = new HashMap<>();
         for (KeyMutation mutation : delta.mutations()) {
-            Entry held = resets ? null : entries.find(mutation.key());
+            StoredEntry held = resets ? null : entries.find(mutation.key());
             if (resets ? !isCollected(mutation, delta.lastGcVersion()) : supersedes(mutation, held)) {
                 long bytes = Footprint.of(mutation);
                 Long earlier = replaced.put(mutation.key(), bytes);
@@ -294,7 +294,7 @@ public final class NodeState {
         long reached = delta.maxVersion();
         for (KeyMutation mutation : delta.mutations()) {
             boolean isNews = isNews(mutation);
-            Entry entry = isNews ? entries.find(mutation.key()) : null;
+            StoredEntry entry = isNews ? entries.find(mutation.key()) : null;
             if (isNews && (entry == null || !isAtLeast(entry.version(), mutation.version()))) {
                 changes.add(store(entry, mutation, nowNanos));
                 reached = isAbove(mutation.version(), reached) ? mutation.version() : reached;
@@ -314,11 +314,11 @@ public final class NodeState {
     }
 
     /** Whether a received mutation takes the place of {@code held}, the present entry of its key. */
-    boolean supersedes(KeyMutation mutation, @Nullable Entry held) {
+    boolean supersedes(KeyMutation mutation, @Nullable StoredEntry held) {
         return isNews(mutation) && (held == null || isAbove(mutation.version(), held.version()));
     }
 
-    KeyChange store(@Nullable Entry entry, KeyMutation mutation, long nowNanos) {
+    KeyChange store(@Nullable StoredEntry entry, KeyMutation mutation, long nowNanos) {
         // A tombstone has no value, whatever was sent with it.
         KeyMutation clean =
                 mutation.status() == EntryStatus.TOMBSTONE && !mutation.value().isEmpty()
@@ -339,7 +339,7 @@ public final class NodeState {
      */
     public Optional<AppliedDelta> replaceIfNewer(
             List<KeyMutation> replacement, long newMaxVersion, long newLastGcVersion, long nowNanos) {
-        List<KeyMutation> inOrder = Replacement.inVersionOrder(replacement, newMaxVersion);
+        List<KeyMutation> inOrder = ReplacementValidator.inVersionOrder(replacement, newMaxVersion);
         int byGc = Long.compareUnsigned(newLastGcVersion, lastGcVersion());
         if (byGc < 0 || (byGc == 0 && !isAbove(newMaxVersion, maxVersion()))) {
             return Optional.empty();
@@ -376,7 +376,7 @@ public final class NodeState {
         return dropped;
     }
 
-    KeyChange collect(Entry entry) {
+    KeyChange collect(StoredEntry entry) {
         // During a rescan, an entry may lie beyond deletions that have yet to be read again.
         if (isAbove(entry.version(), lastGcVersion()) && !isAbove(entry.version(), scannedVersion())) {
             lastGcVersion(entry.version());
@@ -384,7 +384,7 @@ public final class NodeState {
         return drop(entry);
     }
 
-    KeyChange drop(Entry entry) {
+    KeyChange drop(StoredEntry entry) {
         KeyMutation old = entry.mutation;
         entries.remove(entry);
         return new KeyChange(old.key(), old.value(), old.version(), KeyChange.Kind.EXPIRED);
@@ -398,7 +398,7 @@ public final class NodeState {
         row = 0;
     }
 
-    NodeNumbers numbers() {
+    NodeStateColumns numbers() {
         return numbers;
     }
 
@@ -411,7 +411,7 @@ public final class NodeState {
 
     /** {@return the latest version of a key, tombstones included; null if there is none} */
     public @Nullable VersionedValue get(String key) {
-        Entry entry = entries.find(key);
+        StoredEntry entry = entries.find(key);
         if (entry == null) {
             return null;
         }
@@ -485,7 +485,7 @@ public final class NodeState {
      * @return whether the visitor saw them all and wanted to go on
      */
     public boolean visitNewerThan(long floor, EntryVisitor visitor) {
-        for (Entry entry = entries.byVersion().firstNewerThan(floor); entry != null; entry = entry.newer) {
+        for (StoredEntry entry = entries.byVersion().firstNewerThan(floor); entry != null; entry = entry.newer) {
             if (!visitor.visit(entry.mutation, entry.keyBytes(), entry.valueBytes)) {
                 return false;
             }

@@ -22,10 +22,10 @@ public final class NodeStates extends AbstractList<NodeState> implements RandomA
     private final NodeState[] nodes;
     private final NodeIdentity[] identities;
     private final int[] rows;
-    private final NodeNumbers numbers;
+    private final NodeStateColumns numbers;
 
     @SuppressWarnings("ReferenceEquality") // one cluster state has one table
-    private NodeStates(NodeState[] nodes, NodeNumbers numbers) {
+    private NodeStates(NodeState[] nodes, NodeStateColumns numbers) {
         this.nodes = nodes;
         this.numbers = numbers;
         this.identities = new NodeIdentity[nodes.length];
@@ -48,7 +48,8 @@ public final class NodeStates extends AbstractList<NodeState> implements RandomA
      * @throws IllegalArgumentException if they do not all belong to the same
      */
     public static NodeStates copyOf(List<NodeState> nodes) {
-        NodeNumbers numbers = nodes.isEmpty() ? new NodeNumbers() : nodes.get(0).numbers();
+        NodeStateColumns numbers =
+                nodes.isEmpty() ? new NodeStateColumns() : nodes.get(0).numbers();
         return new NodeStates(nodes.toArray(new NodeState[0]), numbers);
     }
 

@@ -9,11 +9,11 @@ package io.gossip.core.state;
  * @param expiry where their tombstones wait to be collected
  * @param instances where to look for instances that others keep already
  */
-record SharedTables(NodeNumbers numbers, StateSize size, ExpiryQueue expiry, SharedInstances instances) {
+record SharedTables(NodeStateColumns numbers, StateSizeCounter size, ExpiryQueue expiry, SharedInstances instances) {
     private static final int OWN_PLACES = 2;
 
     static SharedTables with(SharedInstances instances) {
-        return new SharedTables(new NodeNumbers(), new StateSize(), new ExpiryQueue(), instances);
+        return new SharedTables(new NodeStateColumns(), new StateSizeCounter(), new ExpiryQueue(), instances);
     }
 
     static SharedTables ofOne() {
@@ -22,6 +22,6 @@ record SharedTables(NodeNumbers numbers, StateSize size, ExpiryQueue expiry, Sha
 
     /** What a node state takes along that goes: its numbers, at row 0, and nothing that it shares with those who stay. */
     SharedTables left(int row) {
-        return new SharedTables(numbers.only(row), new StateSize(), new ExpiryQueue(), instances);
+        return new SharedTables(numbers.only(row), new StateSizeCounter(), new ExpiryQueue(), instances);
     }
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import io.gossip.core.internal.encoding.WireNumbers;
-import io.gossip.core.internal.encoding.ZstdDecompressor;
+import io.gossip.core.internal.compression.ZstdDecompressor;
+import io.gossip.core.internal.encoding.WireFormat;
 import java.util.Arrays;
 
 /**
@@ -37,13 +37,13 @@ final class BlockStreamReader {
             int offset = datagram.position();
             int type = datagram.u8("the block type");
             switch (type) {
-                case WireNumbers.END_OF_STREAM -> {
+                case WireFormat.END_OF_STREAM -> {
                     endOffset = offset;
                     observer.streamEnd(buffer, length);
                     content.reset(buffer, 0, length);
                     return content;
                 }
-                case WireNumbers.ZSTD_BLOCK, WireNumbers.RAW_BLOCK -> block(datagram, offset, type, observer);
+                case WireFormat.ZSTD_BLOCK, WireFormat.RAW_BLOCK -> block(datagram, offset, type, observer);
                 default ->
                     throw datagram.malformed(
                             DecodeError.BAD_BLOCK_TYPE, offset, "block type must be 0, 1 or 2, was " + type);
@@ -57,7 +57,7 @@ final class BlockStreamReader {
             throw datagram.malformed(DecodeError.TRUNCATED, datagram.position(), "ends inside the block payload");
         }
         remember(offset);
-        int added = type == WireNumbers.RAW_BLOCK ? raw(datagram, wireLength) : zstd(datagram, offset, wireLength);
+        int added = type == WireFormat.RAW_BLOCK ? raw(datagram, wireLength) : zstd(datagram, offset, wireLength);
         if (added > maxStreamBytes - length) {
             throw datagram.malformed(
                     DecodeError.STREAM_TOO_LARGE, offset, "stream content exceeds " + maxStreamBytes + " bytes");
@@ -87,7 +87,7 @@ final class BlockStreamReader {
     private void makeRoom(int bytes) {
         if (bytes > buffer.length - length) {
             // Twice as much as before, but never more than the limit and the block which exceeds it.
-            long doubled = Math.min(2L * buffer.length, (long) maxStreamBytes + WireNumbers.MAX_BLOCK_BYTES);
+            long doubled = Math.min(2L * buffer.length, (long) maxStreamBytes + WireFormat.MAX_BLOCK_BYTES);
             buffer = Arrays.copyOf(buffer, (int) Math.max(doubled, length + bytes));
         }
     }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import io.gossip.core.internal.encoding.WireNumbers;
-import io.gossip.core.internal.encoding.ZstdCompressor;
+import io.gossip.core.internal.compression.ZstdCompressor;
+import io.gossip.core.internal.encoding.WireFormat;
 
 /**
  * Writes content as a block stream. Since a block is cut whenever more than 16,384 bytes are pending, all blocks but
@@ -13,7 +13,7 @@ final class BlockStreamWriter {
     static final int DOES_NOT_FIT = -1;
 
     /** Room behind the limit that {@link #write} may use while it works: a block before it is known to fit. */
-    static final int SLACK_BYTES = WireNumbers.BLOCK_HEADER_BYTES + ZstdCompressor.BLOCK_BOUND;
+    static final int SLACK_BYTES = WireFormat.BLOCK_HEADER_BYTES + ZstdCompressor.BLOCK_BOUND;
 
     private BlockStreamWriter() {}
 
@@ -29,7 +29,7 @@ final class BlockStreamWriter {
      * @return where it ends, or {@link #DOES_NOT_FIT}
      */
     static int writeDigest(byte[] content, int length, byte[] target, int at, int limit) {
-        int end = length <= WireNumbers.BLOCK_BYTES
+        int end = length <= WireFormat.BLOCK_BYTES
                 ? write(ZstdCompressor.QUICK_DIGESTS, content, length, target, at, limit)
                 : DOES_NOT_FIT;
         return end == DOES_NOT_FIT ? write(ZstdCompressor.DIGESTS, content, length, target, at, limit) : end;
@@ -51,12 +51,12 @@ final class BlockStreamWriter {
 
     private static int write(ZstdCompressor compressor, byte[] content, int length, byte[] target, int at, int limit) {
         int end = at;
-        for (int from = 0; from < length; from += WireNumbers.BLOCK_BYTES) {
-            end = block(compressor, content, from, Math.min(WireNumbers.BLOCK_BYTES, length - from), target, end);
+        for (int from = 0; from < length; from += WireFormat.BLOCK_BYTES) {
+            end = block(compressor, content, from, Math.min(WireFormat.BLOCK_BYTES, length - from), target, end);
             if (end >= limit) return DOES_NOT_FIT;
         }
         if (end >= limit) return DOES_NOT_FIT;
-        target[end] = WireNumbers.END_OF_STREAM;
+        target[end] = WireFormat.END_OF_STREAM;
         return end + 1;
     }
 
@@ -68,25 +68,25 @@ final class BlockStreamWriter {
     // The library gets more room than the reference gives it, and its result is compared afterwards: running out of
     // room would be an exception for every block that does not compress.
     private static int block(ZstdCompressor compressor, byte[] content, int from, int length, byte[] target, int at) {
-        int payload = at + WireNumbers.BLOCK_HEADER_BYTES;
+        int payload = at + WireFormat.BLOCK_HEADER_BYTES;
         int wireLength = compressor.compress(content, from, length, target, payload);
         if (wireLength >= length) {
             return plainBlock(content, from, length, target, at);
         }
-        header(WireNumbers.ZSTD_BLOCK, wireLength, target, at);
+        header(WireFormat.ZSTD_BLOCK, wireLength, target, at);
         return payload + wireLength;
     }
 
     /** Writes a block as it is; returns where it ends. */
     static int plainBlock(byte[] content, int from, int length, byte[] target, int at) {
-        int payload = at + WireNumbers.BLOCK_HEADER_BYTES;
+        int payload = at + WireFormat.BLOCK_HEADER_BYTES;
         System.arraycopy(content, from, target, payload, length);
-        header(WireNumbers.RAW_BLOCK, length, target, at);
+        header(WireFormat.RAW_BLOCK, length, target, at);
         return payload + length;
     }
 
     private static void header(int tag, int wireLength, byte[] target, int at) {
         target[at] = (byte) tag;
-        WireNumbers.putU16(target, at + 1, wireLength);
+        WireFormat.putU16(target, at + 1, wireLength);
     }
 }

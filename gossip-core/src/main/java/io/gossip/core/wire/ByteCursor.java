@@ -3,7 +3,7 @@ package io.gossip.core.wire;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireNumbers;
+import io.gossip.core.internal.encoding.WireFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
@@ -56,7 +56,7 @@ final class ByteCursor {
 
     int u16(String field) throws MalformedException {
         require(Short.BYTES, field);
-        int value = WireNumbers.u16(bytes, position);
+        int value = WireFormat.u16(bytes, position);
         position += Short.BYTES;
         return value;
     }
@@ -65,7 +65,7 @@ final class ByteCursor {
         require(count * Short.BYTES, field);
         char[] values = new char[count];
         for (int i = 0; i < count; i++) {
-            values[i] = (char) WireNumbers.u16(bytes, position + i * Short.BYTES);
+            values[i] = (char) WireFormat.u16(bytes, position + i * Short.BYTES);
         }
         position += count * Short.BYTES;
         return values;
@@ -73,7 +73,7 @@ final class ByteCursor {
 
     int i32(String field) throws MalformedException {
         require(Integer.BYTES, field);
-        int value = WireNumbers.i32(bytes, position);
+        int value = WireFormat.i32(bytes, position);
         position += Integer.BYTES;
         return value;
     }
@@ -94,7 +94,7 @@ final class ByteCursor {
 
     long u64(String field) throws MalformedException {
         require(Long.BYTES, field);
-        long value = WireNumbers.u64(bytes, position);
+        long value = WireFormat.u64(bytes, position);
         position += Long.BYTES;
         return value;
     }
@@ -149,7 +149,7 @@ final class ByteCursor {
     /** Where the identity that begins here ends, or -1 if it is cut off or has no such address family. */
     private int identityEnd() {
         if (remaining() < Short.BYTES) return -1;
-        int family = position + Short.BYTES + WireNumbers.u16(bytes, position) + Long.BYTES;
+        int family = position + Short.BYTES + WireFormat.u16(bytes, position) + Long.BYTES;
         if (family >= limit) return -1;
         int addressBytes = switch (bytes[family]) {
             case 4 -> 7;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import io.gossip.core.internal.encoding.ZstdLibrary;
+import io.gossip.core.internal.compression.ZstdLibrary;
 import java.util.Optional;
 
 /** The state of zstd in this JVM. A slower implementation in pure Java replaces the native one where that cannot be loaded. */

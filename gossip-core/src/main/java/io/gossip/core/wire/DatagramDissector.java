@@ -35,7 +35,7 @@ public final class DatagramDissector {
      * @return what it holds, or why it is refused
      */
     public Dissection dissect(byte[] datagram) {
-        DissectionNotes notes = new DissectionNotes();
+        DissectionRecorder notes = new DissectionRecorder();
         try {
             return anatomy(reader.read(datagram, notes), notes);
         } catch (MalformedException e) {
@@ -43,7 +43,7 @@ public final class DatagramDissector {
         }
     }
 
-    private static Dissection anatomy(Envelope envelope, DissectionNotes notes) {
+    private static Dissection anatomy(Envelope envelope, DissectionRecorder notes) {
         ProtocolVersion version = envelope.version();
         Message message = envelope.message();
         if (message instanceof Message.Syn syn) {
@@ -63,7 +63,7 @@ public final class DatagramDissector {
         throw new AssertionError("unhandled message: " + message);
     }
 
-    private static Dissection.DigestPart digest(ProtocolVersion version, Digest entries, DissectionNotes notes) {
+    private static Dissection.DigestPart digest(ProtocolVersion version, Digest entries, DissectionRecorder notes) {
         Dissection.@Nullable Stream stream = switch (version) {
             case V0, V2 -> null;
             case V1 -> notes.nextStream();
@@ -75,7 +75,7 @@ public final class DatagramDissector {
         return new Dissection.DigestPart(entries, distinct.size(), stream);
     }
 
-    private static Dissection.DeltaPart delta(Delta delta, DissectionNotes notes) {
+    private static Dissection.DeltaPart delta(Delta delta, DissectionRecorder notes) {
         return new Dissection.DeltaPart(notes.nextStream(), notes.ops(), delta.nodeDeltas());
     }
 }

@@ -4,7 +4,7 @@ package io.gossip.core.wire;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.encoding.CompactDigestWriter;
-import io.gossip.core.internal.encoding.WireNumbers;
+import io.gossip.core.internal.encoding.WireFormat;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
@@ -21,13 +21,13 @@ import java.util.Arrays;
  */
 public final class DatagramWriter {
     private static final ThreadLocal<Scratch> OF_THREAD =
-            ThreadLocal.withInitial(() -> new Scratch(WireNumbers.MAX_DATAGRAM_BYTES));
+            ThreadLocal.withInitial(() -> new Scratch(WireFormat.MAX_DATAGRAM_BYTES));
 
     /** What is needed from the beginning of a message to its end, and no longer. */
     private static final class Scratch {
         final byte[] buffer;
-        final OpWriter ops = new OpWriter();
-        final DeltaStream delta = new DeltaStream();
+        final DeltaOpWriter ops = new DeltaOpWriter();
+        final DeltaStreamWriter delta = new DeltaStreamWriter();
 
         Scratch(int datagramBytes) {
             buffer = new byte[datagramBytes + BlockStreamWriter.SLACK_BYTES];
@@ -63,7 +63,7 @@ public final class DatagramWriter {
     }
 
     private DatagramWriter(int maxDatagramBytes, boolean borrows) {
-        if (maxDatagramBytes < WireNumbers.HEADER_BYTES || maxDatagramBytes > WireNumbers.MAX_DATAGRAM_BYTES) {
+        if (maxDatagramBytes < WireFormat.HEADER_BYTES || maxDatagramBytes > WireFormat.MAX_DATAGRAM_BYTES) {
             throw new IllegalArgumentException("maxDatagramBytes must be between 4 and 65507, was " + maxDatagramBytes);
         }
         this.maxDatagramBytes = maxDatagramBytes;
@@ -82,10 +82,10 @@ public final class DatagramWriter {
             scratch = OF_THREAD.get();
         }
         this.version = version;
-        WireNumbers.putU16(scratch.buffer, 0, WireNumbers.MAGIC);
+        WireFormat.putU16(scratch.buffer, 0, WireFormat.MAGIC);
         scratch.buffer[2] = (byte) version.code();
         scratch.buffer[3] = (byte) type.code();
-        length = WireNumbers.HEADER_BYTES;
+        length = WireFormat.HEADER_BYTES;
         digestBytes = 0;
     }
 
@@ -140,7 +140,7 @@ public final class DatagramWriter {
             throw new IllegalArgumentException(
                     "a cluster id of " + bytes + " bytes does not fit the " + remaining() + " bytes left");
         }
-        length = OpWriter.string(clusterId, bytes, scratch.buffer, length);
+        length = DeltaOpWriter.string(clusterId, bytes, scratch.buffer, length);
     }
 
     /**
@@ -162,7 +162,8 @@ public final class DatagramWriter {
      * @return bytes
      */
     public static int deltaBytes(NodeIdentity owner, int entryBytes) {
-        return (int) DeltaStream.encodedBound(DeltaStream.nodeOp(owner) + DeltaStream.keyValueOp(entryBytes, 0));
+        return (int) DeltaStreamWriter.encodedBound(
+                DeltaStreamWriter.nodeOp(owner) + DeltaStreamWriter.keyValueOp(entryBytes, 0));
     }
 
     /** Ends the delta that was begun. At least one byte must have been left for it. */
@@ -204,7 +205,7 @@ public final class DatagramWriter {
     private int plainDigest(DigestImage image, int limit) {
         long end = (long) length + Short.BYTES + image.plainBytes();
         if (end > limit) return BlockStreamWriter.DOES_NOT_FIT;
-        WireNumbers.putU16(scratch.buffer, length, image.size());
+        WireFormat.putU16(scratch.buffer, length, image.size());
         System.arraycopy(image.bytes(), 0, scratch.buffer, length + Short.BYTES, image.plainBytes());
         return (int) end;
     }

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireNumbers;
+import io.gossip.core.internal.encoding.WireFormat;
 import io.gossip.core.reconcile.Digest;
 import java.util.Arrays;
 import java.util.List;
@@ -39,8 +39,8 @@ public final class DigestImage {
             identity.writeTo(bytes, at);
             at += identity.wireLength();
             numbersAt[i] = at;
-            Arrays.fill(bytes, at, at + WireNumbers.DIGEST_NUMBERS_BYTES, (byte) 0);
-            at += WireNumbers.DIGEST_NUMBERS_BYTES;
+            Arrays.fill(bytes, at, at + WireFormat.DIGEST_NUMBERS_BYTES, (byte) 0);
+            at += WireFormat.DIGEST_NUMBERS_BYTES;
         }
         length = at;
     }
@@ -59,9 +59,9 @@ public final class DigestImage {
             throw new IndexOutOfBoundsException(index);
         }
         int at = numbersAt[index];
-        WireNumbers.putU64(bytes, at, heartbeat);
-        WireNumbers.putU64(bytes, at + Long.BYTES, lastGcVersion);
-        WireNumbers.putU64(bytes, at + 2 * Long.BYTES, maxVersion);
+        WireFormat.putU64(bytes, at, heartbeat);
+        WireFormat.putU64(bytes, at + Long.BYTES, lastGcVersion);
+        WireFormat.putU64(bytes, at + 2 * Long.BYTES, maxVersion);
     }
 
     /** {@return the number of entries} */
@@ -82,7 +82,7 @@ public final class DigestImage {
     private void makeRoom(List<NodeIdentity> sorted) {
         long needed = 0;
         for (NodeIdentity identity : sorted) {
-            needed += identity.wireLength() + WireNumbers.DIGEST_NUMBERS_BYTES;
+            needed += identity.wireLength() + WireFormat.DIGEST_NUMBERS_BYTES;
         }
         if (needed > Integer.MAX_VALUE / 2) {
             throw new IllegalArgumentException("a digest image has at most 2^30 bytes, needs " + needed);

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireNumbers;
+import io.gossip.core.internal.encoding.WireFormat;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Delta;
@@ -92,7 +92,7 @@ public final class MessageCodec {
      */
     public byte[] encode(Envelope envelope) {
         if (writer == null) {
-            writer = new DatagramWriter(WireNumbers.MAX_DATAGRAM_BYTES);
+            writer = new DatagramWriter(WireFormat.MAX_DATAGRAM_BYTES);
         }
         write(envelope, writer);
         return writer.finish();

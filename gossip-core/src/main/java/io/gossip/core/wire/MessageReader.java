@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireNumbers;
+import io.gossip.core.internal.encoding.WireFormat;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
@@ -34,7 +34,7 @@ final class MessageReader {
 
     /** One that {@code borrows} has its buffers in common with all others that do on the thread where it reads. */
     MessageReader(int maxStreamBytes, IdentityTable known, boolean borrows) {
-        if (maxStreamBytes < 0 || maxStreamBytes > Integer.MAX_VALUE - 2 * WireNumbers.MAX_BLOCK_BYTES) {
+        if (maxStreamBytes < 0 || maxStreamBytes > Integer.MAX_VALUE - 2 * WireFormat.MAX_BLOCK_BYTES) {
             throw new IllegalArgumentException(
                     "maxStreamBytes must be between 0 and 2147352577, was " + maxStreamBytes);
         }
@@ -58,11 +58,11 @@ final class MessageReader {
             scratch = OF_THREAD.get();
         }
         datagram.reset(bytes, 0, bytes.length);
-        if (bytes.length < WireNumbers.HEADER_BYTES) {
+        if (bytes.length < WireFormat.HEADER_BYTES) {
             throw datagram.malformed(DecodeError.SHORT_HEADER, 0, "a header has 4 bytes, got " + bytes.length);
         }
         int magic = datagram.u16("magic");
-        if (magic != WireNumbers.MAGIC) {
+        if (magic != WireFormat.MAGIC) {
             throw datagram.malformed(
                     DecodeError.BAD_MAGIC,
                     0,
@@ -126,7 +126,7 @@ final class MessageReader {
     private Digest countedDigest() throws MalformedException {
         int at = datagram.position();
         int count = datagram.u16("the node count");
-        if ((long) count * WireNumbers.MIN_DIGEST_ENTRY_BYTES > datagram.remaining()) {
+        if ((long) count * WireFormat.MIN_DIGEST_ENTRY_BYTES > datagram.remaining()) {
             throw datagram.malformed(DecodeError.TRUNCATED, at, "too short for " + count + " digest entries");
         }
         Digest.Builder entries = builder(count);
@@ -175,19 +175,19 @@ final class MessageReader {
         int at = content.position();
         int tag = content.u8("op tag");
         switch (tag) {
-            case WireNumbers.NODE_OP -> {
+            case WireFormat.NODE_OP -> {
                 NodeIdentity identity = content.identity(known);
                 long lastGcVersion = content.u64("last gc version");
                 long fromVersionExcluded = content.u64("from version");
                 observer.node(identity, lastGcVersion, fromVersionExcluded);
                 assembler.node(content, at, identity, lastGcVersion, fromVersionExcluded);
             }
-            case WireNumbers.KEY_VALUE_OP -> {
+            case WireFormat.KEY_VALUE_OP -> {
                 KeyMutation mutation = mutation(content);
                 observer.keyValue(mutation);
                 assembler.keyValue(content, at, mutation);
             }
-            case WireNumbers.MAX_VERSION_OP -> {
+            case WireFormat.MAX_VERSION_OP -> {
                 long maxVersion = content.u64("max version");
                 observer.maxVersion(maxVersion);
                 assembler.maxVersion(content, at, maxVersion);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.reconcile;
 
-import static io.gossip.core.state.StateSamples.identity;
+import static io.gossip.core.state.StateFixtures.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
@@ -91,7 +91,8 @@ class ConvergencePropertyTest {
 
     private void pull(int to, int from, int budget, Random random) {
         Digest digest = Digest.of(replicas.get(to), node -> true);
-        Delta delta = builder.build(replicas.get(from), digest, new CountingBudget(budget), new TestPolicy(), random);
+        Delta delta =
+                builder.build(replicas.get(from), digest, new CountingBudget(budget), new StubDeltaPolicy(), random);
         if (random.nextInt(4) == 0) {
             late.addAll(delta.nodeDeltas());
         }

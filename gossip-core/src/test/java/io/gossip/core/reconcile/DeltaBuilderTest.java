@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.reconcile;
 
-import static io.gossip.core.state.StateSamples.filled;
-import static io.gossip.core.state.StateSamples.identity;
-import static io.gossip.core.state.StateSamples.set;
-import static io.gossip.core.state.StateSamples.tombstone;
+import static io.gossip.core.state.StateFixtures.filled;
+import static io.gossip.core.state.StateFixtures.identity;
+import static io.gossip.core.state.StateFixtures.set;
+import static io.gossip.core.state.StateFixtures.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.reconcile.DeltaPolicy.Standing;
@@ -12,7 +12,7 @@ import io.gossip.core.state.ClusterState;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.state.NodeState;
-import io.gossip.core.state.StateSamples;
+import io.gossip.core.state.StateFixtures;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a delta holds, in which order. */
 class DeltaBuilderTest {
     private final ClusterState cluster = new ClusterState();
-    private final TestPolicy policy = new TestPolicy();
+    private final StubDeltaPolicy policy = new StubDeltaPolicy();
     private final DeltaBuilder builder = new DeltaBuilder();
     private final Random random = new Random(1);
 
@@ -91,8 +91,8 @@ class DeltaBuilderTest {
         Delta delta = build(known("node1", 0, 1));
         assertThat(delta.nodeDeltas())
                 .containsExactly(
-                        StateSamples.delta("node2", 0, 0, set("key1", "v1", 1), set("key2", "v2", 2)),
-                        StateSamples.delta("node1", 0, 1, set("key2", "v2", 2), set("key3", "v3", 3)));
+                        StateFixtures.delta("node2", 0, 0, set("key1", "v1", 1), set("key2", "v2", 2)),
+                        StateFixtures.delta("node1", 0, 1, set("key2", "v2", 2), set("key3", "v3", 3)));
     }
 
     @Test
@@ -111,14 +111,14 @@ class DeltaBuilderTest {
         node.set("key_a", "1", 0);
         node.set("key_b", "2", 0);
         NodeDigest peer = known("node1", 0, 1);
-        assertThat(build(peer).nodeDeltas()).containsExactly(StateSamples.delta("node1", 0, 1, set("key_b", "2", 2)));
+        assertThat(build(peer).nodeDeltas()).containsExactly(StateFixtures.delta("node1", 0, 1, set("key_b", "2", 2)));
         node.delete("key_a", 0);
         assertThat(build(peer).nodeDeltas())
-                .containsExactly(StateSamples.delta("node1", 0, 1, set("key_b", "2", 2), tombstone("key_a", 3)));
+                .containsExactly(StateFixtures.delta("node1", 0, 1, set("key_b", "2", 2), tombstone("key_a", 3)));
         node.set("key_c", "3", 0);
         node.gcKeysMarkedForDeletion(10, 10);
         assertThat(build(peer).nodeDeltas())
-                .containsExactly(StateSamples.delta("node1", 3, 0, set("key_b", "2", 2), set("key_c", "3", 4)));
+                .containsExactly(StateFixtures.delta("node1", 3, 0, set("key_b", "2", 2), set("key_c", "3", 4)));
     }
 
     @Test
@@ -169,16 +169,16 @@ class DeltaBuilderTest {
         withKeys("c", 3);
         Delta delta =
                 build(known("c", 0, 3), known("stranger", 0, 9), known("a", 0, 3), known("b", 0, 3), known("a", 0, 2));
-        assertThat(delta.nodeDeltas()).containsExactly(StateSamples.delta("a", 0, 2, set("key3", "v3", 3)));
+        assertThat(delta.nodeDeltas()).containsExactly(StateFixtures.delta("a", 0, 2, set("key3", "v3", 3)));
     }
 
     @Test
     @DisplayName("of equal versions only one is sent: receivers refuse versions that do not rise")
     void equalVersions() {
         NodeState node = cluster.create(identity("n1"));
-        node.apply(StateSamples.delta("n1", 0, 0, set("a", "", 2), set("b", "", 2), set("c", "", 3)), 0);
+        node.apply(StateFixtures.delta("n1", 0, 0, set("a", "", 2), set("b", "", 2), set("c", "", 3)), 0);
         assertThat(build().nodeDeltas())
-                .containsExactly(StateSamples.delta("n1", 0, 0, set("a", "", 2), set("c", "", 3)));
+                .containsExactly(StateFixtures.delta("n1", 0, 0, set("a", "", 2), set("c", "", 3)));
     }
 
     @Test
@@ -188,10 +188,10 @@ class DeltaBuilderTest {
         node("next", 0, 4, set("d", "v", 4));
         assertThat(build(new CountingBudget(200)).nodeDeltas())
                 .containsExactly(
-                        StateSamples.delta("blocked", 0, 0, set("a", "v", 1)),
-                        StateSamples.delta("next", 0, 0, set("d", "v", 4)));
+                        StateFixtures.delta("blocked", 0, 0, set("a", "v", 1)),
+                        StateFixtures.delta("next", 0, 0, set("d", "v", 4)));
         assertThat(build(new CountingBudget(200), known("blocked", 0, 1)).nodeDeltas())
-                .containsExactly(StateSamples.delta("next", 0, 0, set("d", "v", 4)));
+                .containsExactly(StateFixtures.delta("next", 0, 0, set("d", "v", 4)));
     }
 
     @Test
@@ -199,7 +199,7 @@ class DeltaBuilderTest {
         node("a", 0, 2, set("k", "v", 1), set("l", "x".repeat(100), 2));
         node("b", 0, 3, set("m", "v", 3));
         assertThat(build(new CountingBudget(165)).nodeDeltas())
-                .containsExactly(StateSamples.delta("a", 0, 0, set("k", "v", 1)));
+                .containsExactly(StateFixtures.delta("a", 0, 0, set("k", "v", 1)));
     }
 
     @Test
@@ -224,11 +224,11 @@ class DeltaBuilderTest {
         assertThat(build().nodeDeltas())
                 .containsExactly(
                         new NodeDelta(identity("end"), 0, 0, List.of(set("a", "", 3)), 5),
-                        StateSamples.delta("middle", 0, 0, set("a", "", 2), set("b", "", 6)),
-                        StateSamples.delta("only", 0, 0, 7));
+                        StateFixtures.delta("middle", 0, 0, set("a", "", 2), set("b", "", 6)),
+                        StateFixtures.delta("only", 0, 0, 7));
         assertThat(build(known("end", 0, 3), known("middle", 0, 6), known("only", 0, 1))
                         .nodeDeltas())
-                .containsExactlyInAnyOrder(StateSamples.delta("end", 0, 3, 5), StateSamples.delta("only", 0, 1, 7));
+                .containsExactlyInAnyOrder(StateFixtures.delta("end", 0, 3, 5), StateFixtures.delta("only", 0, 1, 7));
     }
 
     @Test
@@ -236,7 +236,7 @@ class DeltaBuilderTest {
         node("n1", 0, 3, set("a", "", 1), set("hidden", "", 2), set("b", "x".repeat(50), 3));
         policy.withheld.add("hidden");
         assertThat(build(new CountingBudget(100)).nodeDeltas())
-                .containsExactly(StateSamples.delta("n1", 0, 0, set("a", "", 1)));
+                .containsExactly(StateFixtures.delta("n1", 0, 0, set("a", "", 1)));
     }
 
     @Test

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
-import static io.gossip.core.state.StateSamples.delta;
-import static io.gossip.core.state.StateSamples.filled;
-import static io.gossip.core.state.StateSamples.identity;
-import static io.gossip.core.state.StateSamples.set;
-import static io.gossip.core.state.StateSamples.stored;
-import static io.gossip.core.state.StateSamples.tombstone;
-import static io.gossip.core.state.StateSamples.ttl;
+import static io.gossip.core.state.StateFixtures.delta;
+import static io.gossip.core.state.StateFixtures.filled;
+import static io.gossip.core.state.StateFixtures.identity;
+import static io.gossip.core.state.StateFixtures.set;
+import static io.gossip.core.state.StateFixtures.stored;
+import static io.gossip.core.state.StateFixtures.tombstone;
+import static io.gossip.core.state.StateFixtures.ttl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;

@@ -15,7 +15,7 @@ class KeyIndexTest {
     void agreesWithASortedMap(long randomSeed) {
         Random random = new Random(randomSeed);
         var index = new KeyIndex();
-        var model = new TreeMap<String, Entry>(Utf8::compare);
+        var model = new TreeMap<String, StoredEntry>(Utf8::compare);
         int keys = 1 + random.nextInt(3 * KeyIndex.MOST_FLAT);
         for (int i = 0; i < 3_000; i++) {
             String key = key(random, keys);
@@ -30,7 +30,7 @@ class KeyIndexTest {
                 }
                 default -> {
                     if (!model.containsKey(key)) {
-                        Entry entry = new Entry(new KeyMutation(key, "", i, EntryStatus.SET));
+                        StoredEntry entry = new StoredEntry(new KeyMutation(key, "", i, EntryStatus.SET));
                         index.add(entry);
                         model.put(key, entry);
                     }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
-import static io.gossip.core.state.StateSamples.filled;
-import static io.gossip.core.state.StateSamples.identity;
-import static io.gossip.core.state.StateSamples.set;
-import static io.gossip.core.state.StateSamples.tombstone;
+import static io.gossip.core.state.StateFixtures.filled;
+import static io.gossip.core.state.StateFixtures.identity;
+import static io.gossip.core.state.StateFixtures.set;
+import static io.gossip.core.state.StateFixtures.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -131,7 +131,7 @@ class HostileDatagramTest {
         // Header 4, four block heads 12, Node op 36, KeyValue op 14, end byte 1: 67 bytes around the value.
         KeyMutation mutation = new KeyMutation("", "x".repeat(65_507 - 67), 1, EntryStatus.SET);
         Delta delta = new Delta(List.of(new NodeDelta(identity, 0, 0, List.of(mutation), 1)));
-        OpWriter ops = new OpWriter();
+        DeltaOpWriter ops = new DeltaOpWriter();
         ops.write(delta);
         byte[][] blocks = new byte[4][];
         for (int i = 0; i < 4; i++) {

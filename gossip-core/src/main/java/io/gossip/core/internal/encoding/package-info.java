@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * How numbers lie in a datagram, and how the blocks in it are compressed. What they mean is the business of {@code wire}.
- */
+/** The constants and the little-endian number encoding of the wire format. */
 @NullMarked
 package io.gossip.core.internal.encoding;
 

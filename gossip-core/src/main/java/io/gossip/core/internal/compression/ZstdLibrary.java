@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.compression;
+
+import com.github.luben.zstd.util.Native;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The choice between the two implementations of zstd, made once per JVM. The native one is faster, but its jar has to unpack it into
+ * the temporary directory and run it from there. Where that fails, {@link PureJavaZstd} takes over.
+ */
+public final class ZstdLibrary {
+    private static final @Nullable String FAILURE = loadNative();
+
+    private ZstdLibrary() {}
+
+    private static @Nullable String loadNative() {
+        try {
+            Native.load();
+            return null;
+        } catch (LinkageError | RuntimeException e) { // the latter if the JVM denies native access
+            return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+        }
+    }
+
+    static boolean isNative() {
+        return FAILURE == null;
+    }
+
+    /** Throws an {@link IllegalStateException} if neither implementation can be loaded. */
+    public static void requireAvailable() {
+        if (!isNative()) {
+            try {
+                PureJavaZstd unused = new PureJavaZstd();
+            } catch (LinkageError missing) {
+                throw new IllegalStateException(missing.getMessage(), missing);
+            }
+        }
+    }
+
+    /** Returns why the native library could not be loaded, or nothing if it was. */
+    public static Optional<String> nativeFailure() {
+        return Optional.ofNullable(FAILURE);
+    }
+}

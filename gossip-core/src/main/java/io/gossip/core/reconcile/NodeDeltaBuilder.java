@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.reconcile;
+
+import io.gossip.core.state.EntryVisitor;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.core.state.NodeDelta;
+import io.gossip.core.state.NodeState;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fills one node delta as far as the budget goes. Entries go in version order, so a cut node delta is still correct:
+ * it covers everything up to its last version.
+ */
+final class NodeDeltaBuilder implements EntryVisitor {
+    private final NodeState node;
+    private final NodeHead head;
+    private final ByteBudget budget;
+    private final DeltaPolicy policy;
+    private final List<KeyMutation> mutations = new ArrayList<>();
+    private boolean endsWithheld;
+    private boolean isBudgetSpent;
+    private boolean isCut;
+    private long maxVersion;
+    private @Nullable OversizedEntry oversized;
+
+    NodeDeltaBuilder(NodeState node, long fromVersion, ByteBudget budget, DeltaPolicy policy) {
+        this.node = node;
+        this.head = new NodeHead(node.identity(), node.lastGcVersion(), fromVersion);
+        this.budget = budget;
+        this.policy = policy;
+    }
+
+    /** {@return the node delta; null if nothing of it fits} */
+    @Nullable
+    NodeDelta fill() {
+        if (node.visitNewerThan(head.fromVersionExcluded(), this) && (mutations.isEmpty() || endsWithheld)) {
+            addMaxVersion();
+        }
+        return maxVersion == 0
+                ? null
+                : new NodeDelta(
+                        head.identity(), head.lastGcVersion(), head.fromVersionExcluded(), mutations, maxVersion);
+    }
+
+    /** {@return whether the delta is complete: something was refused that would fit another time} */
+    boolean isBudgetSpent() {
+        return isBudgetSpent;
+    }
+
+    /** {@return whether anything was refused, be it for this time or for ever} */
+    boolean isCut() {
+        return isCut;
+    }
+
+    /** {@return the first entry, if it is too large for the whole budget} */
+    @Nullable
+    OversizedEntry oversized() {
+        return oversized;
+    }
+
+    @Override
+    public boolean visit(KeyMutation mutation, int keyBytes, int valueBytes) {
+        if (Long.compareUnsigned(mutation.version(), node.maxVersion()) > 0) {
+            // It was read ahead. Relaying it would claim the versions before it, which are not stored here.
+            endsWithheld = maxVersion != node.maxVersion();
+            return true;
+        }
+        endsWithheld = policy.withholds(mutation.key());
+        // Receivers refuse a whole message in which versions do not rise.
+        if (endsWithheld || Long.compareUnsigned(mutation.version(), maxVersion) <= 0) {
+            return true;
+        }
+        if (!add(mutation, keyBytes, valueBytes)) {
+            isCut = true;
+            // What can never fit must not block other members, and its own later keys must not overtake it.
+            isBudgetSpent = budget.fitsAlone(head.identity(), keyBytes, valueBytes);
+            if (!isBudgetSpent && mutations.isEmpty()) {
+                oversized = new OversizedEntry(node, head.fromVersionExcluded(), mutation, keyBytes + valueBytes);
+            }
+            return false;
+        }
+        mutations.add(mutation);
+        maxVersion = mutation.version();
+        return true;
+    }
+
+    private boolean add(KeyMutation mutation, int keyBytes, int valueBytes) {
+        return mutations.isEmpty()
+                ? budget.addNodeWithKeyValue(head, mutation, keyBytes, valueBytes)
+                : budget.addKeyValue(mutation, keyBytes, valueBytes);
+    }
+
+    private void addMaxVersion() {
+        boolean added = mutations.isEmpty()
+                ? budget.addNodeWithMaxVersion(head, node.maxVersion())
+                : budget.addMaxVersion(node.maxVersion());
+        if (added) {
+            maxVersion = node.maxVersion();
+        } else {
+            isCut = true;
+            isBudgetSpent = true;
+        }
+    }
+}

@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The versions of a copy that have been seen but not stored in full, for lack of capacity.
+ *
+ * <p>The max version of the copy stays below the first entry that was skipped, so it still means "everything up to here is
+ * stored". A second position, the scanned version, moves on. Between the two, the copy takes control keys and whatever does not
+ * grow it.
+ *
+ * <p>Invariant: the copy holds no value that its owner deleted, or replaced by an expiring one, at or below the scanned version.
+ * So the last GC version may rise to the scanned version without a reset, which would drop the control keys.
+ */
+final class SkippedVersions {
+    private final NodeState node;
+    private final EntryTable entries;
+    private long scannedVersion;
+
+    /** The highest version seen. It is above the scanned version during a rescan. */
+    private long endVersion;
+
+    /** The latest deletion that left no entry here. A sender that is not that far may still offer the deleted key. */
+    private long skippedDeletionVersion;
+
+    private boolean lacksControlKeys;
+
+    SkippedVersions(NodeState node, EntryTable entries) {
+        this.node = node;
+        this.entries = entries;
+    }
+
+    long scannedVersion() {
+        return max(scannedVersion, node.maxVersion());
+    }
+
+    boolean lacksControlKeys() {
+        return lacksControlKeys;
+    }
+
+    boolean isEmpty() {
+        return !isAbove(endVersion, node.maxVersion());
+    }
+
+    void rescan() {
+        scannedVersion = 0;
+        skippedDeletionVersion = 0;
+        lacksControlKeys = false;
+    }
+
+    AppliedDelta apply(NodeDelta delta, Capacity capacity, long nowNanos) {
+        DeltaVerdict verdict = DeltaVerdict.of(delta, node.lastGcVersion(), scannedVersion());
+        boolean reset = verdict == DeltaVerdict.APPLY_AFTER_RESET;
+        if (reset) {
+            node.reset(delta.lastGcVersion());
+            rescan();
+            endVersion = 0;
+        } else if (verdict != DeltaVerdict.APPLY && verdict != DeltaVerdict.REJECT_ALREADY_KNOWN) {
+            return AppliedDelta.rejected(verdict);
+        }
+        boolean sparesReset = isAbove(delta.lastGcVersion(), max(node.lastGcVersion(), node.maxVersion()));
+        if (sparesReset) {
+            node.lastGcVersion(delta.lastGcVersion());
+        }
+        boolean inOrder = node.judge(delta) == DeltaVerdict.APPLY;
+        if (verdict == DeltaVerdict.REJECT_ALREADY_KNOWN && !inOrder && !sparesReset) {
+            return AppliedDelta.rejected(verdict);
+        }
+        return AppliedDelta.accepted(reset, store(delta, inOrder, capacity, nowNanos));
+    }
+
+    private List<KeyChange> store(NodeDelta delta, boolean inOrder, Capacity capacity, long nowNanos) {
+        List<KeyChange> changes = new ArrayList<>();
+        boolean complete = inOrder;
+        long completeVersion = node.maxVersion();
+        for (KeyMutation mutation : delta.mutations()) {
+            StoredEntry held = entries.find(mutation.key());
+            boolean isUnseen = isAbove(mutation.version(), scannedVersion);
+            if (node.supersedes(mutation, held) && (complete || isUnseen)) {
+                long growth = Footprint.of(mutation) - (held == null ? 0 : held.footprint());
+                boolean mayGrow = complete || Footprint.isControlKey(mutation.key());
+                boolean fits = growth <= 0 || (mayGrow && capacity.admits(mutation.key(), growth));
+                if (fits && (held != null || mayAddKeyOf(delta, capacity))) {
+                    changes.add(node.store(held, mutation, nowNanos));
+                } else {
+                    complete = false;
+                    skip(mutation, held, changes);
+                }
+            }
+            if (complete) {
+                completeVersion = max(completeVersion, mutation.version());
+            }
+        }
+        if (inOrder) {
+            node.maxVersion(complete ? max(completeVersion, delta.maxVersion()) : completeVersion);
+        }
+        scannedVersion = max(scannedVersion, delta.maxVersion());
+        endVersion = max(endVersion, scannedVersion);
+        changes.sort((a, b) -> Long.compareUnsigned(a.version(), b.version()));
+        return changes;
+    }
+
+    /** A key from a delta that ends before a skipped deletion may be the deleted one, so that deletion has to be read again. */
+    private boolean mayAddKeyOf(NodeDelta delta, Capacity capacity) {
+        if (!isAbove(skippedDeletionVersion, delta.maxVersion())) {
+            return true;
+        }
+        boolean rescans = capacity.tryRescan();
+        if (rescans) {
+            rescan();
+        }
+        return rescans;
+    }
+
+    private void skip(KeyMutation mutation, @Nullable StoredEntry held, List<KeyChange> changes) {
+        if (mutation.status() != EntryStatus.TOMBSTONE && Footprint.isControlKey(mutation.key())) {
+            lacksControlKeys = true;
+        }
+        if (mutation.status() != EntryStatus.SET) {
+            skippedDeletionVersion = max(skippedDeletionVersion, mutation.version());
+            if (held != null) {
+                changes.add(node.drop(held)); // its successor expires, and no tombstone will follow
+            }
+        }
+    }
+
+    private static long max(long left, long right) {
+        return isAbove(left, right) ? left : right;
+    }
+
+    private static boolean isAbove(long left, long right) {
+        return Long.compareUnsigned(left, right) > 0;
+    }
+}

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.state;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of one node state by version, oldest first: a list linked through the entries. What a peer lacks is its
+ * tail, so finding it costs as many steps as the peer is behind. Equal versions, which only Rust peers can cause, stand
+ * next to each other in order of arrival.
+ */
+final class VersionIndex {
+    /** In versions. Searches for peers that are nearly up to date leave the bookmark alone. */
+    private static final int FAR_BEHIND = 64;
+
+    private @Nullable StoredEntry oldest;
+    private @Nullable StoredEntry newest;
+
+    /** Where a backlog is being filled in. Without it, each insertion would pass all entries that were read ahead. */
+    private @Nullable StoredEntry lastInserted;
+
+    /** Where the last long search ended. A peer that catches up asks for what follows, thousands of times if datagrams are small. */
+    private @Nullable StoredEntry bookmark;
+
+    /** Versions arrive in ascending order, so the loops end at once in all but odd cases. */
+    void insert(StoredEntry entry) {
+        StoredEntry before = newest;
+        if (lastInserted != null && !lastInserted.isNewerThan(entry.version())) {
+            before = lastInserted;
+            while (before.newer != null && !before.newer.isNewerThan(entry.version())) {
+                before = before.newer;
+            }
+        }
+        lastInserted = entry;
+        while (before != null && before.isNewerThan(entry.version())) {
+            before = before.older;
+        }
+        StoredEntry after = before == null ? oldest : before.newer;
+        link(before, entry);
+        link(entry, after);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // entries are list nodes
+    void remove(StoredEntry entry) {
+        if (entry == lastInserted) {
+            lastInserted = entry.older;
+        }
+        if (entry == bookmark) {
+            bookmark = entry.older;
+        }
+        link(entry.older, entry.newer);
+        entry.older = null;
+        entry.newer = null;
+    }
+
+    private void link(@Nullable StoredEntry older, @Nullable StoredEntry newer) {
+        if (older == null) {
+            oldest = newer;
+        } else {
+            older.newer = newer;
+        }
+        if (newer == null) {
+            newest = older;
+        } else {
+            newer.older = older;
+        }
+    }
+
+    void clear() {
+        oldest = null;
+        newest = null;
+        lastInserted = null;
+        bookmark = null;
+    }
+
+    @Nullable
+    StoredEntry oldest() {
+        return oldest;
+    }
+
+    boolean hasNewerThan(long floor) {
+        return newest != null && newest.isNewerThan(floor);
+    }
+
+    /** Walks from the newest entry or from the bookmark, whichever is nearer by version. */
+    @Nullable
+    StoredEntry firstNewerThan(long floor) {
+        if (oldest == null || oldest.isNewerThan(floor)) {
+            return oldest;
+        }
+        if (newest == null || !newest.isNewerThan(floor)) {
+            return null;
+        }
+        long behind = newest.version() - floor;
+        StoredEntry first = bookmark != null && Math.abs(bookmark.version() - floor) < behind ? bookmark : newest;
+        while (!first.isNewerThan(floor) && first.newer != null) {
+            first = first.newer;
+        }
+        while (first.older != null && first.older.isNewerThan(floor)) {
+            first = first.older;
+        }
+        if (behind > FAR_BEHIND) {
+            bookmark = first;
+        }
+        return first;
+    }
+
+    int countNewerThan(long floor) {
+        int count = 0;
+        for (StoredEntry entry = newest; entry != null && entry.isNewerThan(floor); entry = entry.older) {
+            count++;
+        }
+        return count;
+    }
+}
