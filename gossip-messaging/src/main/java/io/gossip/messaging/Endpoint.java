@@ -266,7 +266,7 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
                 .compose(renewed -> advertise(advertisement))
                 .recover(failure -> renew(former).transform(done -> Future.failedFuture(failure)))
                 .map(told -> {
-                    now.forEach(option -> options.values().take(option, wanted.values()));
+                    now.forEach(option -> options.values().copy(option, wanted.values()));
                     limits = options.limits();
                     requireOpen();
                     if (trustsOthers) {

@@ -69,7 +69,7 @@ final class EngineConfig {
 
     private static int payloadBytes(int datagramBytes, Transport transport) {
         int payloadBytes = transport.payloadBytes(datagramBytes);
-        int least = NodeOptionTable.LEAST_DATAGRAM_BYTES + datagramBytes - payloadBytes;
+        int least = NodeOptionTable.MIN_DATAGRAM_BYTES + datagramBytes - payloadBytes;
         OptionException.unless(
                 datagramBytes >= least,
                 "maxDatagramBytes",
@@ -90,13 +90,13 @@ final class EngineConfig {
 
     static int maxStreamBytes(long heapBytes) {
         return (int) Math.max(
-                NodeOptionTable.LEAST_STREAM_BYTES,
+                NodeOptionTable.MIN_STREAM_BYTES,
                 Math.min(GossipNodeOptions.DEFAULT_MAX_STREAM_BYTES, heapBytes / STREAM_SHARE));
     }
 
     static long maxStateBytes(long heapBytes) {
         return Math.max(
-                NodeOptionTable.LEAST_STATE_BYTES,
+                NodeOptionTable.MIN_STATE_BYTES,
                 Math.min(GossipNodeOptions.DEFAULT_MAX_STATE_BYTES, heapBytes / STATE_SHARE));
     }
 }

@@ -33,9 +33,9 @@ public final class NodeOptionTable {
             Pattern.compile("(?s)@.*([^\\w.:/+=-]" + PUBLIC_KEY + "|" + PUBLIC_KEY + "=?@)");
 
     private static final int MAX_ID_BYTES = 1_024;
-    static final int LEAST_DATAGRAM_BYTES = 512;
-    static final int LEAST_STREAM_BYTES = 65_535;
-    static final long LEAST_STATE_BYTES = 1L << 20;
+    static final int MIN_DATAGRAM_BYTES = 512;
+    static final int MIN_STREAM_BYTES = 65_535;
+    static final long MIN_STATE_BYTES = 1L << 20;
     private static final long HOUR = 3_600_000;
     private static final long YEAR = 365 * 24 * HOUR;
 
@@ -174,12 +174,12 @@ public final class NodeOptionTable {
             "maxEntryBytes", Form.bytes(1, 60_000), DEFAULT_MAX_ENTRY_BYTES, "largest key and value accepted");
     static final Option<Integer> MAX_STREAM_BYTES = OPTIONS.live(
             "maxStreamBytes",
-            Form.bytes(LEAST_STREAM_BYTES, 1 << 30),
+            Form.bytes(MIN_STREAM_BYTES, 1 << 30),
             null,
             "most bytes that a compressed stream may expand to (default: 1/32 of the heap, at most 16MiB)");
     static final Option<Long> MAX_STATE_BYTES = OPTIONS.live(
             "maxStateBytes",
-            Form.bytes(LEAST_STATE_BYTES, 1L << 40),
+            Form.bytes(MIN_STATE_BYTES, 1L << 40),
             null,
             "limit for the keys and values of all members, plus 128 bytes per entry; "
                     + "at the limit, keys of dead members are evicted, then writes are rejected"
@@ -193,7 +193,7 @@ public final class NodeOptionTable {
                     + " (default: 1/4 of the heap, or max-state-bytes if that is set higher)");
     static final Option<Integer> MAX_DATAGRAM_BYTES = OPTIONS.fixed(
             "maxDatagramBytes",
-            Form.bytes(LEAST_DATAGRAM_BYTES, 65_507),
+            Form.bytes(MIN_DATAGRAM_BYTES, 65_507),
             DEFAULT_MAX_DATAGRAM_BYTES,
             "most bytes of a datagram that is sent");
     static final Option<Long> REPLY_LIMIT = OPTIONS.live(

@@ -37,7 +37,7 @@ record OptionChange(GossipNodeOptions options, GossipConfig config, Reconfigurat
             if (option.isLive()
                     && (staysSealed || !option.equals(NodeOptionTable.PLAIN))
                     && (keepsSigners || !option.equals(NodeOptionTable.TRUSTED_SIGNERS))) {
-                options.values.take(option, wanted.values);
+                options.values.copy(option, wanted.values);
                 applied.add(option.name());
             } else if (wanted.values.isSet(option) || !GENERATED.contains(option)) {
                 needRestart.add(option.name());

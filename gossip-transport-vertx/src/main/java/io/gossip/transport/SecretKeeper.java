@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.config.internal.source.FileWatch;
+import io.gossip.config.internal.file.FileWatch;
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;

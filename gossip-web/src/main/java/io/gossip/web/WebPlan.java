@@ -43,7 +43,7 @@ record WebPlan(GossipWebOptions options, Reconfiguration outcome) {
         differing.sort(Comparator.comparing(Option::name));
         for (Option<?> option : differing) {
             if (changes.test(option)) {
-                now.take(option, wanted);
+                now.copy(option, wanted);
                 applied.add(option.name());
             } else {
                 needRestart.add(option.name());

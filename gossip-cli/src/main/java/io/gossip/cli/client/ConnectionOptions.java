@@ -3,7 +3,7 @@ package io.gossip.cli.client;
 
 import io.gossip.cli.console.Failures;
 import io.gossip.cli.console.RunException;
-import io.gossip.config.internal.source.MarkedText;
+import io.gossip.config.internal.file.BomText;
 import io.gossip.config.internal.text.EnvironmentText;
 import io.gossip.config.internal.text.Redaction;
 import java.io.IOException;
@@ -129,7 +129,7 @@ public final class ConnectionOptions {
     // A pipe will do, as from a keeper of passwords; a token is short, whatever follows it.
     private static String firstLine(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return MarkedText.decode(in.readNBytes(MAX_TOKEN_FILE_BYTES))
+            return BomText.decode(in.readNBytes(MAX_TOKEN_FILE_BYTES))
                     .lines()
                     .filter(line -> !line.isBlank())
                     .findFirst()

@@ -3,7 +3,7 @@ package io.gossip.cli.client;
 
 import io.gossip.cli.console.Failures;
 import io.gossip.cli.console.RunException;
-import io.gossip.config.internal.source.MarkedText;
+import io.gossip.config.internal.file.BomText;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -47,7 +47,7 @@ final class TrustedCertificates {
 
     /** The platform does not see a certificate behind a byte order mark. */
     private static InputStream unmarked(InputStream in) throws IOException {
-        Charset charset = MarkedText.charset(in);
+        Charset charset = BomText.charset(in);
         return charset.equals(StandardCharsets.UTF_8)
                 ? in
                 : new ByteArrayInputStream(new String(in.readAllBytes(), charset).getBytes(StandardCharsets.UTF_8));

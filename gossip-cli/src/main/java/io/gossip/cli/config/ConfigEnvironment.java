@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.config.internal.source.ConfigKey;
-import io.gossip.config.internal.source.ConfigKeys;
-import io.gossip.config.internal.source.Origin;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKeys;
 import io.gossip.config.internal.source.Setting;
-import io.gossip.config.internal.source.TypedText;
+import io.gossip.config.internal.source.SettingOrigin;
+import io.gossip.config.internal.source.ValueSplitter;
 import io.gossip.config.internal.text.NameSuggester;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,10 @@ public record ConfigEnvironment(List<Setting> settings, List<String> warnings) {
     }
 
     private static Setting setting(ConfigKey key, String value) {
-        return new Setting(key, TypedText.values(key, value), new Origin(Origin.Kind.ENVIRONMENT, key.variable()));
+        return new Setting(
+                key,
+                ValueSplitter.values(key, value),
+                new SettingOrigin(SettingOrigin.Kind.ENVIRONMENT, key.variable()));
     }
 
     private static String warning(String name, Set<String> known) {

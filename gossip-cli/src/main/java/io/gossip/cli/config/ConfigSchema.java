@@ -3,8 +3,8 @@ package io.gossip.cli.config;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gossip.config.internal.source.ConfigKey;
-import io.gossip.config.internal.source.ConfigKeys;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKeys;
 import io.gossip.config.internal.text.EnvironmentText;
 import java.math.BigDecimal;
 import java.util.Locale;

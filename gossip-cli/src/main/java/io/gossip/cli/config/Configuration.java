@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.config.internal.source.ConfigKey;
-import io.gossip.config.internal.source.ConfigKeys;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKeys;
 import io.gossip.config.internal.source.FileContent;
-import io.gossip.config.internal.source.Origin;
 import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.source.SettingOrigin;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -78,7 +78,7 @@ public final class Configuration {
     public Set<ConfigKey> lost() {
         return file.lost().stream()
                 .filter(key -> setting(key)
-                        .map(setting -> setting.origin().kind() == Origin.Kind.FILE)
+                        .map(setting -> setting.origin().kind() == SettingOrigin.Kind.FILE)
                         .orElse(true))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.config.internal.source.ConfigKey;
+import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.FileContent;
 import io.gossip.config.internal.source.Setting;
-import io.gossip.config.internal.source.TypedText;
+import io.gossip.config.internal.source.ValueSplitter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,8 +72,8 @@ public final class CutGuard {
         Map<ConfigKey, List<String>> now = values(wanted);
         return before.keySet().containsAll(now.keySet())
                 && before.keySet().stream().allMatch(key -> {
-                    List<String> had = TypedText.given(key, before.getOrDefault(key, List.of()));
-                    List<String> has = TypedText.given(key, now.getOrDefault(key, List.of()));
+                    List<String> had = ValueSplitter.given(key, before.getOrDefault(key, List.of()));
+                    List<String> has = ValueSplitter.given(key, now.getOrDefault(key, List.of()));
                     return ALLOW_LISTS.contains(key.name()) ? had.containsAll(has) : had.equals(has);
                 });
     }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.config.internal.source.ConfigKey;
-import io.gossip.config.internal.source.ConfigKey.Shape;
-import io.gossip.config.internal.source.ConfigKeys;
-import io.gossip.config.internal.source.ValueForm;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKey.Shape;
+import io.gossip.config.internal.key.ConfigKeys;
+import io.gossip.config.internal.key.ValueForm;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

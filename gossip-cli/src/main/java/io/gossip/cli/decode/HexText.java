@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.decode;
 
-import io.gossip.config.internal.source.MarkedText;
+import io.gossip.config.internal.file.BomText;
 import java.io.ByteArrayOutputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,7 +38,7 @@ final class HexText {
      * @throws NotHexException naming the character and its place
      */
     static byte[] parse(byte[] text) throws NotHexException {
-        return parse(MarkedText.decode(text));
+        return parse(BomText.decode(text));
     }
 
     /**

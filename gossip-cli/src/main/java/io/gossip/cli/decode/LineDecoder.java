@@ -2,7 +2,7 @@
 package io.gossip.cli.decode;
 
 import io.gossip.cli.console.StandardOutput;
-import io.gossip.config.internal.source.MarkedText;
+import io.gossip.config.internal.file.BomText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +16,7 @@ final class LineDecoder {
     private final PrintStream out;
 
     LineDecoder(InputStream in, PrintStream out) throws IOException {
-        this.lines = new BufferedReader(MarkedText.reader(in));
+        this.lines = new BufferedReader(BomText.reader(in));
         this.out = out;
     }
 

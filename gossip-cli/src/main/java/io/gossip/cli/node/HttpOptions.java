@@ -2,7 +2,7 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.console.Failures;
-import io.gossip.config.internal.source.RegularFile;
+import io.gossip.config.internal.file.RegularFile;
 import io.gossip.config.internal.text.Redaction;
 import io.gossip.transport.HostPort;
 import io.gossip.web.AccessToken;

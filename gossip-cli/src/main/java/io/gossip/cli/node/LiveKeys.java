@@ -2,7 +2,7 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.config.Configuration;
-import io.gossip.config.internal.source.ConfigKey;
+import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.transport.option.Option;
 import java.util.List;
 import java.util.Set;

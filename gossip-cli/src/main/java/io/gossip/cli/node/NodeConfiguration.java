@@ -6,11 +6,11 @@ import io.gossip.cli.console.RunException;
 import io.gossip.cli.log.LogLevels;
 import io.gossip.cli.value.Converters;
 import io.gossip.cli.value.InitialKey;
+import io.gossip.config.internal.file.CredentialChange;
+import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
-import io.gossip.config.internal.source.ConfigKey;
-import io.gossip.config.internal.source.CredentialChange;
-import io.gossip.config.internal.source.Origin;
 import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.source.SettingOrigin;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.web.AccessToken;
@@ -204,7 +204,7 @@ record NodeConfiguration(Configuration configuration, MemberSettings member, Log
     private static List<String> unknownLevels(Configuration configuration, LogLevels log) {
         return setting(configuration, "--log")
                 // The variable is read long before, and was complained about then.
-                .filter(setting -> setting.origin().kind() != Origin.Kind.ENVIRONMENT)
+                .filter(setting -> setting.origin().kind() != SettingOrigin.Kind.ENVIRONMENT)
                 .map(setting -> log.complaints().stream()
                         .flatMap(complaint -> setting.refused(complaint).problems().stream())
                         .toList())

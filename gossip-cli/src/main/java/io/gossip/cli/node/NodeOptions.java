@@ -2,7 +2,7 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.value.InitialKey;
-import io.gossip.config.internal.source.TypedText;
+import io.gossip.config.internal.source.ValueSplitter;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.NodeOptionTable;
@@ -48,7 +48,7 @@ public final class NodeOptions {
     @Option(
             names = "--seed",
             paramLabel = "HOST:PORT",
-            split = TypedText.SEPARATOR,
+            split = ValueSplitter.SEPARATOR,
             splitSynopsisLabel = ",",
             description = "first contact, repeatable; a name stands for all its addresses (default: none)")
     List<HostPort> seeds = new ArrayList<>();
@@ -98,7 +98,7 @@ public final class NodeOptions {
     @Option(
             names = "--service-type",
             paramLabel = "NAME=SHARDED",
-            split = TypedText.SEPARATOR,
+            split = ValueSplitter.SEPARATOR,
             splitSynopsisLabel = ",",
             description = "service type beside the six known ones, whether it has shards (true or false), repeatable"
                     + " (default: none)")

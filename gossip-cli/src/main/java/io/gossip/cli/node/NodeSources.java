@@ -7,14 +7,14 @@ import io.gossip.cli.config.Configuration;
 import io.gossip.cli.config.OptionKeys;
 import io.gossip.cli.console.Failures;
 import io.gossip.cli.console.RunException;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKeys;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.config.internal.source.ConfigFile;
-import io.gossip.config.internal.source.ConfigKey;
-import io.gossip.config.internal.source.ConfigKeys;
 import io.gossip.config.internal.source.FileContent;
-import io.gossip.config.internal.source.Origin;
 import io.gossip.config.internal.source.Setting;
-import io.gossip.config.internal.source.TypedText;
+import io.gossip.config.internal.source.SettingOrigin;
+import io.gossip.config.internal.source.ValueSplitter;
 import io.gossip.config.internal.text.EnvironmentText;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -142,8 +142,8 @@ public record NodeSources(ConfigKeys keys, @Nullable Path file, ConfigEnvironmen
             keys.ofOption(name)
                     .ifPresent(key -> settings.add(new Setting(
                             key,
-                            TypedText.given(key, option.originalStringValues()),
-                            new Origin(Origin.Kind.OPTION, name))));
+                            ValueSplitter.given(key, option.originalStringValues()),
+                            new SettingOrigin(SettingOrigin.Kind.OPTION, name))));
         }
         return settings;
     }

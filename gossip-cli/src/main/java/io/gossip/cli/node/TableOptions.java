@@ -2,8 +2,8 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.value.Converters;
-import io.gossip.config.internal.source.TypedText;
-import io.gossip.config.internal.source.ValueForm;
+import io.gossip.config.internal.key.ValueForm;
+import io.gossip.config.internal.source.ValueSplitter;
 import io.gossip.config.internal.text.DurationText;
 import io.gossip.config.internal.text.SizeText;
 import io.gossip.config.internal.type.EnumType;
@@ -103,7 +103,7 @@ final class TableOptions {
         if (option.form().isList()) {
             return builder.type(List.class)
                     .auxiliaryTypes(String.class)
-                    .splitRegex(TypedText.SEPARATOR)
+                    .splitRegex(ValueSplitter.SEPARATOR)
                     .splitRegexSynopsisLabel(",")
                     .build();
         }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
-import io.gossip.config.internal.source.ConfigKey;
-import io.gossip.config.internal.source.ConfigKeys;
-import io.gossip.config.internal.source.Origin;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKeys;
 import io.gossip.config.internal.source.Setting;
-import io.gossip.config.internal.source.TypedText;
+import io.gossip.config.internal.source.SettingOrigin;
+import io.gossip.config.internal.source.ValueSplitter;
 import io.gossip.config.internal.text.NameSuggester;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -126,8 +126,9 @@ public final class TypedOptions {
         return values.entrySet().stream()
                 .map(given -> new Setting(
                         given.getKey(),
-                        TypedText.given(given.getKey(), given.getValue()),
-                        new Origin(Origin.Kind.OPTION, given.getKey().option())))
+                        ValueSplitter.given(given.getKey(), given.getValue()),
+                        new SettingOrigin(
+                                SettingOrigin.Kind.OPTION, given.getKey().option())))
                 .toList();
     }
 }

@@ -4,7 +4,7 @@ package io.gossip.cli.simulate;
 import io.gossip.cli.console.Failures;
 import io.gossip.cli.console.RunException;
 import io.gossip.cli.console.Streams;
-import io.gossip.config.internal.source.MarkedText;
+import io.gossip.config.internal.file.BomText;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.wire.ProtocolVersion;
@@ -251,7 +251,7 @@ public final class SimulateCommand implements Callable<Integer> {
             Optional<Scenario> listed = Catalogue.find(source);
             return listed.isPresent()
                     ? listed.get()
-                    : Scenario.parse(MarkedText.decode(Files.readAllBytes(Path.of(source))));
+                    : Scenario.parse(BomText.decode(Files.readAllBytes(Path.of(source))));
         } catch (ScenarioException e) {
             throw wrongUsage(source + ": " + e.getMessage());
         } catch (IOException | RuntimeException e) {

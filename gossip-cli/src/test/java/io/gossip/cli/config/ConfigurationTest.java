@@ -3,10 +3,10 @@ package io.gossip.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.config.internal.source.ConfigKey;
-import io.gossip.config.internal.source.ConfigKeys;
-import io.gossip.config.internal.source.Origin;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKeys;
 import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.source.SettingOrigin;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -89,18 +89,18 @@ final class ConfigurationTest {
     }
 
     private static Setting inFile(String name, String... values) {
-        return new Setting(key(name), List.of(values), Origin.inFile("f.yaml", 1));
+        return new Setting(key(name), List.of(values), SettingOrigin.inFile("f.yaml", 1));
     }
 
     private static Setting inEnvironment(String name, String... values) {
         return new Setting(
                 key(name),
                 List.of(values),
-                new Origin(Origin.Kind.ENVIRONMENT, key(name).variable()));
+                new SettingOrigin(SettingOrigin.Kind.ENVIRONMENT, key(name).variable()));
     }
 
     private static Setting option(String name, String... values) {
-        return new Setting(key(name), List.of(values), new Origin(Origin.Kind.OPTION, "--" + name));
+        return new Setting(key(name), List.of(values), new SettingOrigin(SettingOrigin.Kind.OPTION, "--" + name));
     }
 
     private static ConfigKey key(String name) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.config.internal.source.ConfigKeys;
+import io.gossip.config.internal.key.ConfigKeys;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

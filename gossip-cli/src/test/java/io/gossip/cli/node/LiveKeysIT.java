@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cli.ChildProcess;
 import io.gossip.cli.config.Configuration;
-import io.gossip.config.internal.source.ConfigKey;
-import io.gossip.config.internal.source.Origin;
+import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.source.SettingOrigin;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.web.GossipServer;
 import io.vertx.core.Future;
@@ -175,8 +175,8 @@ final class LiveKeysIT {
 
     private static Configuration configuration(Map<String, String> values) {
         List<Setting> settings = new ArrayList<>();
-        values.forEach(
-                (name, value) -> settings.add(new Setting(key(name), List.of(value), Origin.inFile("gossip.yaml", 1))));
+        values.forEach((name, value) ->
+                settings.add(new Setting(key(name), List.of(value), SettingOrigin.inFile("gossip.yaml", 1))));
         return Configuration.layered(NodeSources.known(), List.of(settings));
     }
 

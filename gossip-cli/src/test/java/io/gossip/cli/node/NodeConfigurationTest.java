@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.gossip.cli.CommandTree;
 import io.gossip.cli.console.Streams;
+import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
-import io.gossip.config.internal.source.ConfigKey;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.ServiceOffer;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.source;
 
+import io.gossip.config.internal.file.RegularFile;
+import io.gossip.config.internal.key.ConfigKeys;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
@@ -24,18 +26,18 @@ public final class ConfigFile {
         String name = file.toString().toLowerCase(Locale.ROOT);
         Syntax syntax;
         if (name.endsWith(".yaml") || name.endsWith(".yml")) {
-            syntax = (text, settings) -> YamlSyntax.read(text, settings); // may be missing
+            syntax = (text, settings) -> YamlFileParser.read(text, settings); // may be missing
         } else if (name.endsWith(".json")) {
-            syntax = TreeSyntax::json;
+            syntax = JsonFileParser::json;
         } else if (name.endsWith(".properties")) {
-            syntax = PropertiesSyntax::read;
+            syntax = PropertiesFileParser::read;
         } else {
             return nothingBut(
                     file + ": its name does not tell what it holds, let it end with .yaml, .json or .properties");
         }
         try {
             String text = RegularFile.text(file);
-            FileSettings settings = new FileSettings(file, text, keys);
+            FileContentBuilder settings = new FileContentBuilder(file, text, keys);
             syntax.read(text, settings);
             return settings.finished();
         } catch (LinkageError missing) {
@@ -52,6 +54,6 @@ public final class ConfigFile {
     }
 
     private interface Syntax {
-        void read(String text, FileSettings settings) throws IOException;
+        void read(String text, FileContentBuilder settings) throws IOException;
     }
 }

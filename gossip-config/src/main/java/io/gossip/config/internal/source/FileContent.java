@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.source;
 
+import io.gossip.config.internal.key.ConfigKey;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

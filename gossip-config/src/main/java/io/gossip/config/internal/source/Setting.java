@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.source;
 
-import io.gossip.config.internal.source.ConfigKey.Shape;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKey.Shape;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  * @param origin where
  * @param names those of a map, one for each value, if they are known for sure: there may be an equals sign in them; else none
  */
-public record Setting(ConfigKey key, List<String> values, Origin origin, List<String> names) {
+public record Setting(ConfigKey key, List<String> values, SettingOrigin origin, List<String> names) {
     public Setting {
         values = List.copyOf(values);
         names = List.copyOf(names);
@@ -32,7 +33,7 @@ public record Setting(ConfigKey key, List<String> values, Origin origin, List<St
      *
      * @param values to what, as texts that the option takes
      */
-    public Setting(ConfigKey key, List<String> values, Origin origin) {
+    public Setting(ConfigKey key, List<String> values, SettingOrigin origin) {
         this(key, values, origin, List.of());
     }
 
@@ -58,7 +59,7 @@ public record Setting(ConfigKey key, List<String> values, Origin origin, List<St
      */
     public List<String> mistakes(Function<String, Optional<String>> judge) {
         List<String> mistakes = new ArrayList<>();
-        List<String> parts = TypedText.given(key, values);
+        List<String> parts = ValueSplitter.given(key, values);
         for (int i = 0; i < parts.size(); i++) {
             String part = parts.get(i);
             String which = part.isBlank() && parts.size() > 1 ? "item " + (i + 1) + ": " : "";
@@ -82,7 +83,7 @@ public record Setting(ConfigKey key, List<String> values, Origin origin, List<St
         if (key.shape() == Shape.ONE || !names.isEmpty()) {
             return mistakes(judge).isEmpty() ? Optional.of(this) : Optional.empty();
         }
-        List<String> right = TypedText.given(key, values).stream()
+        List<String> right = ValueSplitter.given(key, values).stream()
                 .filter(value -> oversight(value).or(() -> judge.apply(value)).isEmpty())
                 .toList();
         return right.isEmpty() && !values.isEmpty() ? Optional.empty() : Optional.of(new Setting(key, right, origin));

@@ -65,7 +65,7 @@ public final class OptionValues {
     }
 
     /** Takes over what others have for an option. */
-    public <T> void take(Option<T> option, OptionValues others) {
+    public <T> void copy(Option<T> option, OptionValues others) {
         set(option, others.isSet(option) ? others.find(option) : null);
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.config.internal.source.RegularFile;
+import io.gossip.config.internal.file.RegularFile;
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.config.internal.text.Redaction;
 import java.io.IOException;

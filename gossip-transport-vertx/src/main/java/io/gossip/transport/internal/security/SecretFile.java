@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.config.internal.source.CredentialChange;
+import io.gossip.config.internal.file.CredentialChange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

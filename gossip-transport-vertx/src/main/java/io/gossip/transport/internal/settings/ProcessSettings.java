@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.settings;
 
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKeys;
+import io.gossip.config.internal.key.ValueForm;
 import io.gossip.config.internal.source.ConfigFile;
-import io.gossip.config.internal.source.ConfigKey;
-import io.gossip.config.internal.source.ConfigKeys;
 import io.gossip.config.internal.source.FileContent;
-import io.gossip.config.internal.source.Origin;
 import io.gossip.config.internal.source.Setting;
-import io.gossip.config.internal.source.TypedText;
-import io.gossip.config.internal.source.ValueForm;
+import io.gossip.config.internal.source.SettingOrigin;
+import io.gossip.config.internal.source.ValueSplitter;
 import io.gossip.config.internal.text.DurationText;
 import io.gossip.config.internal.text.EnvironmentText;
 import io.gossip.config.internal.text.ErrorText;
@@ -113,8 +113,10 @@ public final class ProcessSettings {
         String text = properties.getProperty(property);
         String variable = environment.getOrDefault(key.variable(), "");
         if (text != null) {
-            return Optional.of(
-                    new Setting(key, TypedText.given(key, List.of(text)), new Origin(Origin.Kind.OPTION, property)));
+            return Optional.of(new Setting(
+                    key,
+                    ValueSplitter.given(key, List.of(text)),
+                    new SettingOrigin(SettingOrigin.Kind.OPTION, property)));
         }
         // Kubernetes sets GOSSIP_PEER_PORT=tcp://… if there is a Service named gossip-peer.
         boolean isServiceLink = key.variable().endsWith("_PORT") && variable.matches("(tcp|udp|sctp)://.*");
@@ -123,7 +125,9 @@ public final class ProcessSettings {
                         .filter(setting -> setting.key().equals(key))
                         .findFirst()
                 : Optional.of(new Setting(
-                        key, TypedText.values(key, variable), new Origin(Origin.Kind.ENVIRONMENT, key.variable())));
+                        key,
+                        ValueSplitter.values(key, variable),
+                        new SettingOrigin(SettingOrigin.Kind.ENVIRONMENT, key.variable())));
     }
 
     private ConfigKey key(Option<?> option) {
@@ -166,7 +170,7 @@ public final class ProcessSettings {
 
     private static Object value(Form<?> form, Setting setting) {
         return setting.key().shape() == ConfigKey.Shape.LIST
-                ? new JsonArray(TypedText.given(setting.key(), setting.values()))
+                ? new JsonArray(ValueSplitter.given(setting.key(), setting.values()))
                 : form.typed(setting.values().get(0));
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.source;
 
+import io.gossip.config.internal.key.ConfigKey;
 import java.util.Locale;
 
 /**
@@ -9,7 +10,7 @@ import java.util.Locale;
  * @param kind in which kind of place
  * @param where for people: {@code gossip.yaml:3}, {@code GOSSIP_FANOUT}, {@code --fanout}
  */
-public record Origin(Kind kind, String where) {
+public record SettingOrigin(Kind kind, String where) {
     /** Kinds of places. */
     public enum Kind {
         /** A file. */
@@ -26,8 +27,8 @@ public record Origin(Kind kind, String where) {
     }
 
     /** {@return a line of a file, from 1} */
-    public static Origin inFile(String file, int line) {
-        return new Origin(Kind.FILE, file + ":" + line);
+    public static SettingOrigin inFile(String file, int line) {
+        return new SettingOrigin(Kind.FILE, file + ":" + line);
     }
 
     /** {@return the beginning of a complaint about the setting of a key there} */

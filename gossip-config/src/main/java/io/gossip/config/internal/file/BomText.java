@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.config.internal.source;
+package io.gossip.config.internal.file;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -16,8 +16,8 @@ import java.nio.charset.StandardCharsets;
  * Text as editors and shells save it: in UTF-8, or as a byte order mark says, which is no part of the text. What is encoded
  * otherwise becomes U+FFFD.
  */
-public final class MarkedText {
-    private MarkedText() {}
+public final class BomText {
+    private BomText() {}
 
     /**
      * Opens a text. Of one without a mark no more than the first byte is waited for: who writes line by line wants an answer to

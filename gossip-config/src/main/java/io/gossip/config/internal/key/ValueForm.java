@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.config.internal.source;
+package io.gossip.config.internal.key;
 
 import com.fasterxml.jackson.core.JsonToken;
 import io.gossip.config.internal.text.DurationText;

@@ -6,7 +6,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import io.gossip.config.internal.source.ConfigKey.Shape;
+import io.gossip.config.internal.file.RegularFile;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKey.Shape;
+import io.gossip.config.internal.key.ValueForm;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * YAML and JSON, read token by token, for a token knows its line and the text that stands there: {@code 1.10} stays
  * that, and {@code no} is no boolean.
  */
-final class TreeSyntax {
+final class JsonFileParser {
     /** A key of {@code set} may be longer than Jackson expects a name to be; the file is not. */
     private static final StreamReadConstraints LONG_NAMES =
             StreamReadConstraints.builder().maxNameLength(RegularFile.MAX_BYTES).build();
@@ -28,31 +31,31 @@ final class TreeSyntax {
 
     private final JsonParser parser;
     private final Predicate<JsonParser> isAlias;
-    private final FileSettings settings;
+    private final FileContentBuilder settings;
 
-    private TreeSyntax(JsonParser parser, Predicate<JsonParser> isAlias, FileSettings settings) {
+    private JsonFileParser(JsonParser parser, Predicate<JsonParser> isAlias, FileContentBuilder settings) {
         this.parser = parser;
         this.isAlias = isAlias;
         this.settings = settings;
     }
 
-    static void json(String text, FileSettings settings) throws IOException {
-        read(new JsonFactory(), "JSON", SyntaxMistake::inJson, parser -> false, text, settings);
+    static void json(String text, FileContentBuilder settings) throws IOException {
+        read(new JsonFactory(), "JSON", SyntaxError::inJson, parser -> false, text, settings);
     }
 
     static void read(
             JsonFactory factory,
             String syntax,
-            BiFunction<String, JsonProcessingException, SyntaxMistake> mistakes,
+            BiFunction<String, JsonProcessingException, SyntaxError> mistakes,
             Predicate<JsonParser> isAlias,
             String text,
-            FileSettings settings)
+            FileContentBuilder settings)
             throws IOException {
         factory.setStreamReadConstraints(LONG_NAMES);
         try (JsonParser parser = factory.createParser(text)) {
-            new TreeSyntax(parser, isAlias, settings).document();
+            new JsonFileParser(parser, isAlias, settings).document();
         } catch (JsonProcessingException malformed) {
-            SyntaxMistake mistake = mistakes.apply(text, malformed);
+            SyntaxError mistake = mistakes.apply(text, malformed);
             settings.problem(mistake.line(), mistake.column(), "not " + syntax + ": " + mistake.advice());
             settings.incomplete();
         }

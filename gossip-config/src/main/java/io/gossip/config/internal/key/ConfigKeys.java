@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.config.internal.source;
+package io.gossip.config.internal.key;
 
 import io.gossip.config.internal.text.NameSuggester;
 import java.util.Collection;
@@ -57,7 +57,7 @@ public final class ConfigKeys {
     }
 
     /** {@return a complaint about a name that is none of these} */
-    String unknown(String name) {
+    public String unknown(String name) {
         return "unknown key '" + name + "'"
                 + nearest(name)
                         .map(nearest -> ", did you mean '" + nearest.name() + "'?")

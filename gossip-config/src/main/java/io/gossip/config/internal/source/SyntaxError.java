@@ -19,10 +19,10 @@ import org.yaml.snakeyaml.reader.ReaderException;
  * @param column from 1, in characters
  * @param advice what is wrong, and what to change
  */
-record SyntaxMistake(int line, int column, String advice) {
+record SyntaxError(int line, int column, String advice) {
     private static final String BEGIN_NO_VALUE = "@`%|>&*!";
 
-    static SyntaxMistake inYaml(String text, JsonProcessingException malformed) {
+    static SyntaxError inYaml(String text, JsonProcessingException malformed) {
         if (malformed.getCause() instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
             return at(text, marked.getProblemMark(), marked.getContextMark());
         }
@@ -32,7 +32,7 @@ record SyntaxMistake(int line, int column, String advice) {
         return at(malformed, "a key must be plain text: KEY: VALUE, one a line");
     }
 
-    static SyntaxMistake inJson(String text, JsonProcessingException malformed) {
+    static SyntaxError inJson(String text, JsonProcessingException malformed) {
         if (malformed instanceof JsonEOFException) {
             return at(malformed, "it ends too early: a closing quote, ']' or '}' is missing");
         }
@@ -42,17 +42,17 @@ record SyntaxMistake(int line, int column, String advice) {
                         + " none behind the last, no comments");
     }
 
-    private static SyntaxMistake at(JsonProcessingException malformed, String advice) {
+    private static SyntaxError at(JsonProcessingException malformed, String advice) {
         JsonLocation at = malformed.getLocation();
         return at == null
-                ? new SyntaxMistake(1, 1, advice)
-                : new SyntaxMistake(Math.max(1, at.getLineNr()), Math.max(1, at.getColumnNr()), advice);
+                ? new SyntaxError(1, 1, advice)
+                : new SyntaxError(Math.max(1, at.getLineNr()), Math.max(1, at.getColumnNr()), advice);
     }
 
-    private static SyntaxMistake forbidden(String text, ReaderException unreadable) {
+    private static SyntaxError forbidden(String text, ReaderException unreadable) {
         String before = text.substring(0, Math.min(text.length(), unreadable.getPosition()));
         int line = (int) before.chars().filter(c -> c == '\n').count() + 1;
-        return new SyntaxMistake(
+        return new SyntaxError(
                 line,
                 before.length() - before.lastIndexOf('\n'),
                 String.format(
@@ -61,7 +61,7 @@ record SyntaxMistake(int line, int column, String advice) {
     }
 
     // The problem is where the parser gave up, the context where that began which it could not finish.
-    private static SyntaxMistake at(String text, Mark problem, @Nullable Mark context) {
+    private static SyntaxError at(String text, Mark problem, @Nullable Mark context) {
         List<String> lines = text.lines().toList();
         int found = character(lines, problem);
         int begun = context == null ? ' ' : character(lines, context);
@@ -91,7 +91,7 @@ record SyntaxMistake(int line, int column, String advice) {
         return mistake(problem, "look for a wrong indentation, a missing ':' or a missing quote here or above");
     }
 
-    private static SyntaxMistake inQuotes(List<String> lines, Mark problem, Mark context) {
+    private static SyntaxError inQuotes(List<String> lines, Mark problem, Mark context) {
         boolean escape = problem.getColumn() > 0
                 && problem.getLine() < lines.size()
                 && lines.get(problem.getLine()).startsWith("\\", problem.getColumn() - 1);
@@ -115,7 +115,7 @@ record SyntaxMistake(int line, int column, String advice) {
                 .orElse(' ');
     }
 
-    private static SyntaxMistake mistake(Mark at, String advice) {
-        return new SyntaxMistake(at.getLine() + 1, at.getColumn() + 1, advice);
+    private static SyntaxError mistake(Mark at, String advice) {
+        return new SyntaxError(at.getLine() + 1, at.getColumn() + 1, advice);
     }
 }

@@ -1,20 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.source;
 
-import io.gossip.config.internal.source.ConfigKey.Shape;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKey.Shape;
+import io.gossip.config.internal.key.ValueForm;
 import io.gossip.config.internal.text.EnvironmentText;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Values as people type them where nothing but text can be written: in the environment, in properties, as options. */
-public final class TypedText {
+public final class ValueSplitter {
     /**
      * What stands between several values of an option. A text that begins with a blank, as {@code "$SEEDS b:2"} does at first,
      * does not begin with a value that is empty.
      */
     public static final String SEPARATOR = "(?<=[^,\\s])" + EnvironmentText.SEPARATOR;
 
-    private TypedText() {}
+    private ValueSplitter() {}
 
     /**
      * Reads an option, whose quotes a shell has taken away.

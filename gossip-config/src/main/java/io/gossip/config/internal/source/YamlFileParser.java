@@ -6,16 +6,16 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import java.io.IOException;
 
 /** YAML, whose library need not be there as long as nobody writes it. */
-final class YamlSyntax {
-    private YamlSyntax() {}
+final class YamlFileParser {
+    private YamlFileParser() {}
 
-    static void read(String text, FileSettings settings) throws IOException {
+    static void read(String text, FileContentBuilder settings) throws IOException {
         // yes, no, on and off are words.
         YAMLFactory factory = new YAMLFactory().enable(YAMLParser.Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS);
-        TreeSyntax.read(
+        JsonFileParser.read(
                 factory,
                 "YAML",
-                SyntaxMistake::inYaml,
+                SyntaxError::inYaml,
                 parser -> parser instanceof YAMLParser yaml && yaml.isCurrentAlias(),
                 text,
                 settings);

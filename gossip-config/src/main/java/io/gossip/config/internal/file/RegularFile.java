@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.config.internal.source;
+package io.gossip.config.internal.file;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class RegularFile {
      */
     public static String text(Path file) throws IOException {
         InputStream in = new ByteArrayInputStream(bytes(file));
-        CharsetDecoder decoder = MarkedText.charset(in).newDecoder();
+        CharsetDecoder decoder = BomText.charset(in).newDecoder();
         try {
             return decoder.decode(ByteBuffer.wrap(in.readAllBytes())).toString();
         } catch (CharacterCodingException malformed) {

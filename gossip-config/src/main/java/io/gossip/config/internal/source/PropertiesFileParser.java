@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.source;
 
-import io.gossip.config.internal.source.ConfigKey.Shape;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKey.Shape;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.Iterator;
@@ -10,7 +11,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 
 /** Properties: {@code key=value}, {@code list=a,b}, {@code map.name=value}. */
-final class PropertiesSyntax {
+final class PropertiesFileParser {
     private static final Pattern UNSEEN = Pattern.compile("(?<!\\\\)\\s+$"); // nobody sees blanks at the end
 
     /** What stands behind a backslash that the JDK understands, besides signs. */
@@ -18,9 +19,9 @@ final class PropertiesSyntax {
 
     private static final Pattern DRIVE = Pattern.compile("[=:\\s]\\p{Alpha}:\\\\(?!\\\\)");
 
-    private PropertiesSyntax() {}
+    private PropertiesFileParser() {}
 
-    static void read(String text, FileSettings settings) throws IOException {
+    static void read(String text, FileContentBuilder settings) throws IOException {
         Iterator<String> lines = text.lines().iterator();
         int number = 0;
         while (lines.hasNext()) {
@@ -35,7 +36,7 @@ final class PropertiesSyntax {
     }
 
     // One logical line at a time, for the reader of the JDK does not tell lines.
-    private static void entry(String logical, int line, FileSettings settings) throws IOException {
+    private static void entry(String logical, int line, FileContentBuilder settings) throws IOException {
         Properties one = new Properties();
         try {
             one.load(new StringReader(UNSEEN.matcher(logical).replaceFirst("")));
@@ -62,7 +63,7 @@ final class PropertiesSyntax {
         return DRIVE.matcher(logical).find();
     }
 
-    private static void set(String name, String value, int line, FileSettings settings) {
+    private static void set(String name, String value, int line, FileContentBuilder settings) {
         int dot = name.indexOf('.');
         String keyName = dot < 0 ? name : name.substring(0, dot);
         if (dot >= 0) {
@@ -76,7 +77,7 @@ final class PropertiesSyntax {
             if (key.shape() == Shape.MAP) {
                 settings.unexpected(key, "one without a name, write " + key.name() + ".NAME=VALUE", line);
             } else {
-                settings.set(key, TypedText.values(key, value), line);
+                settings.set(key, ValueSplitter.values(key, value), line);
             }
         });
     }

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.source;
 
-import io.gossip.config.internal.source.ConfigKey.Shape;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKey.Shape;
+import io.gossip.config.internal.key.ConfigKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Collects what one file sets, and all that is wrong with it. */
-final class FileSettings {
+final class FileContentBuilder {
     private final Path file;
     private final String text;
     private final ConfigKeys keys;
@@ -23,7 +25,7 @@ final class FileSettings {
     private final Set<ConfigKey> malformed = new LinkedHashSet<>();
     private boolean whole = true;
 
-    FileSettings(Path file, String text, ConfigKeys keys) {
+    FileContentBuilder(Path file, String text, ConfigKeys keys) {
         this.file = file;
         this.text = text;
         this.keys = keys;
@@ -48,12 +50,13 @@ final class FileSettings {
     void set(ConfigKey key, List<String> values, int line) {
         List<String> resolved =
                 key.form().isPath() ? values.stream().map(this::besideTheFile).toList() : values;
-        settings.put(key, new Setting(key, resolved, Origin.inFile(file.toString(), line)));
+        settings.put(key, new Setting(key, resolved, SettingOrigin.inFile(file.toString(), line)));
     }
 
     /** Sets one name of a map, besides those that are set. */
     void add(ConfigKey map, String name, String value, int line) {
-        Setting before = settings.getOrDefault(map, new Setting(map, List.of(), Origin.inFile(file.toString(), line)));
+        Setting before =
+                settings.getOrDefault(map, new Setting(map, List.of(), SettingOrigin.inFile(file.toString(), line)));
         if (before.names().contains(name)) {
             problem(line, map.name() + ": '" + name + "' is given twice");
         }
