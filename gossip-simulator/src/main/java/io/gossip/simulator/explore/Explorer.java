@@ -118,7 +118,7 @@ public final class Explorer {
         if (violation.law().equals(LawBook.DETERMINISM)) {
             return new Found(randomSeed, scenario, violation, scenario, violation);
         }
-        Scenario smallest = new Shrinker(violation.law()).shrink(scenario);
+        Scenario smallest = new ScenarioShrinker(violation.law()).shrink(scenario);
         Violation seen = Simulation.run(smallest).violations().get(0);
         return new Found(randomSeed, scenario, violation, smallest, seen);
     }

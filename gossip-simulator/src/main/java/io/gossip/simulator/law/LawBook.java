@@ -71,12 +71,12 @@ public final class LawBook {
     /** The same scenario gives the same run, bit for bit. */
     public static final String DETERMINISM = "determinism";
 
-    private final Verdicts verdicts;
-    private final Histories histories = new Histories();
-    private final PushLaw pushes;
-    private final LifeLineLaw lifeLines;
-    private final ReceiptLaw receipts;
-    private final @Nullable Mirror[] mirrors;
+    private final ViolationLog log;
+    private final WriteHistories histories = new WriteHistories();
+    private final PushChecker pushes;
+    private final ConfirmedCrashChecker confirmedCrashes;
+    private final ReceiptChecker receipts;
+    private final @Nullable EventReplayChecker[] replays;
     private final boolean[] watched;
     private final int datagramBytes;
     private final int maxMembers;
@@ -88,14 +88,14 @@ public final class LawBook {
      * @param watchEvery every how manieth member is watched, from 1
      * @param datagramBytes longest datagram allowed
      * @param maxMembers most members that one may list
-     * @param excused names of laws that need not hold
+     * @param waived names of laws that need not hold
      */
-    public LawBook(int members, int watchEvery, int datagramBytes, int maxMembers, Set<String> excused) {
-        this.verdicts = new Verdicts(excused);
-        this.pushes = new PushLaw(verdicts, members);
-        this.lifeLines = new LifeLineLaw(verdicts, histories);
-        this.receipts = new ReceiptLaw(verdicts, histories);
-        this.mirrors = new Mirror[members + 1];
+    public LawBook(int members, int watchEvery, int datagramBytes, int maxMembers, Set<String> waived) {
+        this.log = new ViolationLog(waived);
+        this.pushes = new PushChecker(log, members);
+        this.confirmedCrashes = new ConfirmedCrashChecker(log, histories);
+        this.receipts = new ReceiptChecker(log, histories);
+        this.replays = new EventReplayChecker[members + 1];
         this.watched = new boolean[members + 1];
         for (int number = 1; number <= members; number += watchEvery) {
             watched[number] = true;
@@ -141,7 +141,7 @@ public final class LawBook {
 
     /** Sets the time that violations carry (virtual time since the start, ns). */
     public void now(long nanos) {
-        verdicts.now(nanos);
+        log.now(nanos);
     }
 
     /**
@@ -151,7 +151,7 @@ public final class LawBook {
      * @param text what was seen
      */
     public void broken(String law, String text) {
-        verdicts.broken(law, text);
+        log.report(law, text);
     }
 
     /**
@@ -159,14 +159,14 @@ public final class LawBook {
      *
      * @param number from 1
      * @param own its own state
-     * @param picture what it knows
+     * @param snapshot what it knows
      */
-    public void started(int number, NodeSnapshot own, ClusterSnapshot picture) {
+    public void started(int number, NodeSnapshot own, ClusterSnapshot snapshot) {
         pushes.started(number);
-        lifeLines.started(number);
+        confirmedCrashes.started(number);
         histories.started(own);
         if (watched[number]) {
-            mirrors[number] = new Mirror(verdicts, histories, picture);
+            replays[number] = new EventReplayChecker(log, histories, snapshot);
             receipts.watch(own.identity());
         }
     }
@@ -179,11 +179,11 @@ public final class LawBook {
     /** A member hands out a datagram. */
     public void sent(NodeIdentity self, Effect.Send send) {
         if (send.datagram().length > datagramBytes) {
-            verdicts.broken(
+            log.report(
                     DATAGRAM_SIZE, self + " sends " + send.datagram().length + " bytes, the limit is " + datagramBytes);
         }
         if (send.target().equals(self.gossipAddress())) {
-            verdicts.broken(NO_MESSAGE_TO_SELF, self + " sends to itself: " + send.purpose());
+            log.report(NO_MESSAGE_TO_SELF, self + " sends to itself: " + send.purpose());
         }
     }
 
@@ -197,17 +197,17 @@ public final class LawBook {
      */
     public void stepped(int number, GossipConfig config, long localNanos, List<Effect> effects) {
         pushes.stepped(number, config, localNanos, effects);
-        lifeLines.stepped(number, config, localNanos, effects);
+        confirmedCrashes.stepped(number, config, localNanos, effects);
     }
 
     /**
      * A member is about to wait until the others know all that it has written.
      *
-     * @param picture what it knows now
+     * @param snapshot what it knows now
      * @return the input that begins the wait
      */
-    public Input.KnowledgeAwaited awaits(ClusterSnapshot picture, Duration patience) {
-        return receipts.awaits(picture, patience);
+    public Input.KnowledgeAwaited awaits(ClusterSnapshot snapshot, Duration timeout) {
+        return receipts.awaits(snapshot, timeout);
     }
 
     /** A wait is over. */
@@ -222,7 +222,7 @@ public final class LawBook {
      * @param localNanos the learner's own monotonic time, ns
      */
     public void processGone(int number, NodeIdentity gone, long localNanos) {
-        lifeLines.processGone(number, gone, localNanos);
+        confirmedCrashes.processGone(number, gone, localNanos);
     }
 
     /**
@@ -232,7 +232,7 @@ public final class LawBook {
      * @param source where it came from
      */
     public void heard(int number, GossipAddress source) {
-        lifeLines.heard(number, source);
+        confirmedCrashes.heard(number, source);
     }
 
     /**
@@ -250,25 +250,25 @@ public final class LawBook {
             }
         }
         receipts.changed(self, event);
-        Mirror mirror = mirrors[number];
-        if (mirror != null) {
-            mirror.apply(event);
+        EventReplayChecker replay = replays[number];
+        if (replay != null) {
+            replay.apply(event);
         }
     }
 
     private void compareWithHistory(NodeIdentity self, ClusterEvent.KeysChanged keys) {
-        Histories.History history = histories.of(keys.identity());
+        WriteHistories.History history = histories.of(keys.identity());
         if (history == null) {
-            verdicts.broken(
+            log.report(
                     OWN_STATE,
                     self + " holds " + keys.changes().size() + " keys of " + keys.identity() + ", which never ran");
             return;
         }
         for (KeyChange change : keys.changes()) {
-            KeyMutation mutation = Histories.mutation(change);
+            KeyMutation mutation = WriteHistories.mutation(change);
             boolean dropped = mutation == null && !history.wrote(change.version());
             if (dropped || (mutation != null && !history.wrote(mutation))) {
-                verdicts.broken(
+                log.report(
                         OWN_STATE, self + " holds " + change + " of " + keys.identity() + ", which never wrote that");
             }
         }
@@ -278,25 +278,25 @@ public final class LawBook {
      * A look at a member.
      *
      * @param number from 1
-     * @param picture what it knows now
+     * @param snapshot what it knows now
      * @param stats its counters
      */
-    public void sampled(int number, ClusterSnapshot picture, EngineStats stats) {
-        Mirror mirror = mirrors[number];
-        if (mirror != null) {
-            mirror.compare(picture);
+    public void sampled(int number, ClusterSnapshot snapshot, EngineStats stats) {
+        EventReplayChecker replay = replays[number];
+        if (replay != null) {
+            replay.compare(snapshot);
         }
-        for (MemberSnapshot member : picture.members()) {
-            compareWithHistory(picture.self(), member.node());
+        for (MemberSnapshot member : snapshot.members()) {
+            compareWithHistory(snapshot.self(), member.node());
         }
-        PushLaw.checkHeartbeat(verdicts, picture, stats);
+        PushChecker.checkHeartbeat(log, snapshot, stats);
         int listed = stats.members().live()
                 + stats.members().dead()
                 + stats.members().left();
         if (listed > maxMembers || stats.hearsay() > maxMembers) {
-            verdicts.broken(
+            log.report(
                     BOUNDED_MEMORY,
-                    picture.self() + " lists " + listed + " members and " + stats.hearsay()
+                    snapshot.self() + " lists " + listed + " members and " + stats.hearsay()
                             + " by hearsay, the limit is " + maxMembers);
         }
     }
@@ -309,7 +309,7 @@ public final class LawBook {
      */
     public void bounded(GossipConfig config, EngineStats stats) {
         if (stats.stateBytes() > config.maxStateBytes()) {
-            verdicts.broken(
+            log.report(
                     BOUNDED_MEMORY,
                     config.self() + " holds " + stats.stateBytes() + " bytes, the limit is " + config.maxStateBytes());
         }
@@ -319,12 +319,12 @@ public final class LawBook {
      * A member has rejected a local write because of the state limit.
      *
      * @param config how it is configured
-     * @param picture what it knows now
+     * @param snapshot what it knows now
      */
-    public void rejectedWrite(GossipConfig config, ClusterSnapshot picture) {
-        for (MemberSnapshot member : picture.members()) {
+    public void rejectedWrite(GossipConfig config, ClusterSnapshot snapshot) {
+        for (MemberSnapshot member : snapshot.members()) {
             if (member.state() != MemberState.LIVE && !member.node().entries().isEmpty()) {
-                verdicts.broken(
+                log.report(
                         LIVE_MEMBERS_FIRST,
                         config.self() + " rejects a write while it holds keys of " + member.identity()
                                 + ", which is not live");
@@ -334,15 +334,15 @@ public final class LawBook {
 
     // A history is ambiguous once the same generation was started twice, until the owner has renumbered.
     private void compareWithHistory(NodeIdentity self, NodeSnapshot copy) {
-        Histories.History history = histories.of(copy.identity());
+        WriteHistories.History history = histories.of(copy.identity());
         if (history == null || history.runs > 1 || copy.identity().equals(self)) {
             return;
         }
         Set<KeyMutation> held = new HashSet<>(copy.entries());
-        history.lastingUpTo(copy.maxVersion())
+        history.latestValuesUpTo(copy.maxVersion())
                 .filter(written -> !held.contains(written))
                 .findFirst()
-                .ifPresent(missing -> verdicts.broken(
+                .ifPresent(missing -> log.report(
                         NOTHING_OVERLOOKED,
                         "at %s, %s is at version %d without key '%s' of version %d"
                                 .formatted(
@@ -353,7 +353,7 @@ public final class LawBook {
             // while.
             if (Long.compareUnsigned(entry.version(), latest) < 0
                     && Long.compareUnsigned(latest, copy.maxVersion()) <= 0) {
-                verdicts.broken(
+                log.report(
                         NOTHING_OVERLOOKED,
                         "at %s, %s has %s up to version %d, but its owner replaced it at version %d"
                                 .formatted(self, copy.identity(), entry, copy.maxVersion(), latest));
@@ -363,16 +363,16 @@ public final class LawBook {
 
     /** {@return the first violations, in the order in which they were seen} */
     public List<Violation> violations() {
-        return verdicts.violations();
+        return log.violations();
     }
 
     /** {@return how many violations there were} */
     public long count() {
-        return verdicts.count();
+        return log.count();
     }
 
     /** {@return how many there were of excused laws} */
     public long excusedCount() {
-        return verdicts.excusedCount();
+        return log.excusedCount();
     }
 }

@@ -29,20 +29,20 @@ final class Attacker {
     private static final int MAX_GARBAGE = 300;
     private static final int PHANTOM_ADDRESSES = 1_000;
 
-    private final World world;
+    private final ClusterDriver cluster;
     private final Attack kind;
     private final RandomGenerator random;
     private final MessageCodec codec = new MessageCodec(1 << 20, new IdentityTable());
     private long invented;
 
-    Attacker(World world, Attack kind) {
-        this.world = world;
+    Attacker(ClusterDriver cluster, Attack kind) {
+        this.cluster = cluster;
         this.kind = kind;
-        this.random = world.random(5, kind.name().hashCode());
+        this.random = cluster.random(5, kind.name().hashCode());
     }
 
-    void strike() {
-        SimulatedMember victim = any();
+    void attack() {
+        SimulatedMember victim = randomMember();
         if (victim == null) {
             return;
         }
@@ -56,19 +56,19 @@ final class Attacker {
         }
     }
 
-    private @Nullable SimulatedMember any() {
-        SimulatedMember member = world.members[1 + random.nextInt(world.members.length - 1)];
+    private @Nullable SimulatedMember randomMember() {
+        SimulatedMember member = cluster.members[1 + random.nextInt(cluster.members.length - 1)];
         return member.isStaying() ? member : null;
     }
 
     private void deliver(SimulatedMember victim, int source, byte[] datagram) {
-        world.queue.add(world.nowNanos, EventCode.of(Kind.DELIVER, victim.number, source), datagram);
+        cluster.queue.add(cluster.nowNanos, EventCode.of(Kind.DELIVER, victim.number, source), datagram);
     }
 
     private byte[] garbage() {
         byte[] bytes = new byte[random.nextInt(MAX_GARBAGE)];
         random.nextBytes(bytes);
-        RecentDatagrams.Overheard real = world.recent.any(random);
+        RecentDatagrams.Overheard real = cluster.recent.pick(random);
         if (real != null && random.nextBoolean()) {
             // A proper header lets the rest be read at all.
             System.arraycopy(real.datagram(), 0, bytes, 0, Math.min(4, Math.min(bytes.length, real.datagram().length)));
@@ -77,7 +77,7 @@ final class Attacker {
     }
 
     private void mutate(SimulatedMember victim, boolean spoofed) {
-        RecentDatagrams.Overheard real = world.recent.any(random);
+        RecentDatagrams.Overheard real = cluster.recent.pick(random);
         if (real == null || real.sender() == victim.number) {
             return;
         }
@@ -93,7 +93,7 @@ final class Attacker {
         NodeIdentity phantom = new NodeIdentity(
                 "phantom" + (invented / 2),
                 1,
-                Participants.address(world.members.length + random.nextInt(PHANTOM_ADDRESSES)));
+                MemberFactory.address(cluster.members.length + random.nextInt(PHANTOM_ADDRESSES)));
         NodeDigest entry = new NodeDigest(phantom, 1 + invented++, 0, 1);
         send(victim, OUTSIDER, new Message.Syn(Digest.of(List.of(entry)), "simulated"));
         KeyMutation key = new KeyMutation("key", "invented", 1, EntryStatus.SET);
@@ -105,49 +105,52 @@ final class Attacker {
      * have no numbers, and the heartbeats that an answer shows are told to everybody who asks.
      */
     private void answer(SimulatedMember victim) {
-        GossipAddress address = Participants.address(world.members.length + (int) (invented % PHANTOM_ADDRESSES));
+        GossipAddress address = MemberFactory.address(cluster.members.length + (int) (invented % PHANTOM_ADDRESSES));
         NodeIdentity phantom = new NodeIdentity("ghost" + invented++, 1, address);
-        NodeSnapshot truth = ownState(victim);
+        NodeSnapshot actual = ownState(victim);
         for (int heartbeat = 1; heartbeat <= 2; heartbeat++) {
             Digest digest = Digest.of(List.of(
                     new NodeDigest(phantom, heartbeat, 0, 0),
-                    new NodeDigest(victim.identity(), truth.heartbeat(), truth.lastGcVersion(), truth.maxVersion())));
+                    new NodeDigest(
+                            victim.identity(), actual.heartbeat(), actual.lastGcVersion(), actual.maxVersion())));
             Message message = heartbeat == 1
                     ? new Message.Syn(digest, "simulated")
                     : new Message.SynAck(digest, new Delta(List.of()));
-            byte[] datagram = codec.encode(new Envelope(world.scenario.engine().protocol(), message));
-            world.planTask(world.nowNanos + heartbeat, () -> world.deliver(victim, datagram, address));
+            byte[] datagram =
+                    codec.encode(new Envelope(cluster.scenario.engine().protocol(), message));
+            cluster.planTask(cluster.nowNanos + heartbeat, () -> cluster.deliver(victim, datagram, address));
         }
     }
 
     private NodeSnapshot ownState(SimulatedMember member) {
         NodeIdentity identity = member.identity();
-        return Objects.requireNonNull(world.<NodeSnapshot>with(
+        return Objects.requireNonNull(cluster.<NodeSnapshot>with(
                 member, (ClusterAccess access) -> access.node(identity).orElseThrow()));
     }
 
     private void lie(SimulatedMember victim) {
-        SimulatedMember about = any();
-        SimulatedMember source = any();
+        SimulatedMember about = randomMember();
+        SimulatedMember source = randomMember();
         if (about == null || source == null || source == victim || about == victim) {
             return;
         }
         NodeIdentity identity = about.identity();
-        NodeSnapshot truth = ownState(about);
+        NodeSnapshot actual = ownState(about);
         if (random.nextBoolean()) {
-            long heartbeat = truth.heartbeat() + (1L << random.nextInt(40));
-            NodeDigest entry = new NodeDigest(identity, heartbeat, truth.lastGcVersion(), truth.maxVersion());
+            long heartbeat = actual.heartbeat() + (1L << random.nextInt(40));
+            NodeDigest entry = new NodeDigest(identity, heartbeat, actual.lastGcVersion(), actual.maxVersion());
             send(victim, source.number, new Message.Syn(Digest.of(List.of(entry)), "simulated"));
         } else {
-            long version = truth.maxVersion() + 1 + random.nextInt(5);
+            long version = actual.maxVersion() + 1 + random.nextInt(5);
             KeyMutation key = new KeyMutation("lie", "untrue", version, EntryStatus.SET);
-            NodeDelta delta = new NodeDelta(identity, truth.lastGcVersion(), truth.maxVersion(), List.of(key), version);
+            NodeDelta delta =
+                    new NodeDelta(identity, actual.lastGcVersion(), actual.maxVersion(), List.of(key), version);
             send(victim, source.number, new Message.Ack(new Delta(List.of(delta))));
         }
     }
 
     private void send(SimulatedMember victim, int source, Message message) {
-        ProtocolVersion version = world.scenario.engine().protocol();
+        ProtocolVersion version = cluster.scenario.engine().protocol();
         deliver(victim, source, codec.encode(new Envelope(version, message)));
     }
 }

@@ -6,23 +6,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Some datagrams that members sent lately, for attackers who overhear. */
 final class RecentDatagrams {
-    private static final int KEPT = 64;
+    private static final int MAX_KEPT = 64;
 
     record Overheard(int sender, byte[] datagram) {}
 
-    private final int[] senders = new int[KEPT];
-    private final byte[][] datagrams = new byte[KEPT][0];
+    private final int[] senders = new int[MAX_KEPT];
+    private final byte[][] datagrams = new byte[MAX_KEPT][0];
     private int next;
 
     void add(int sender, byte[] datagram) {
         senders[next] = sender;
         datagrams[next] = datagram;
-        next = (next + 1) % KEPT;
+        next = (next + 1) % MAX_KEPT;
     }
 
     @Nullable
-    Overheard any(RandomGenerator random) {
-        int index = random.nextInt(KEPT);
+    Overheard pick(RandomGenerator random) {
+        int index = random.nextInt(MAX_KEPT);
         byte[] datagram = datagrams[index];
         return datagram.length == 0 ? null : new Overheard(senders[index], datagram);
     }

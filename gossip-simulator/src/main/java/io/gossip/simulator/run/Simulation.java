@@ -19,15 +19,15 @@ import java.util.Objects;
  * <p><b>Threads:</b> a run is confined to its thread; several runs may go on in several threads.
  */
 public final class Simulation {
-    private final World world;
-    private final ExpectationWatch watch;
+    private final ClusterDriver cluster;
+    private final ExpectationChecker expectations;
     private final long endNanos;
     private final long quietNanos;
     private int sampleCursor;
 
     private Simulation(Scenario scenario) {
-        this.world = new World(scenario);
-        this.watch = new ExpectationWatch(world);
+        this.cluster = new ClusterDriver(scenario);
+        this.expectations = new ExpectationChecker(cluster);
         this.endNanos = scenario.duration().toNanos();
         this.quietNanos = scenario.quietFrom().toNanos();
     }
@@ -42,86 +42,88 @@ public final class Simulation {
     }
 
     private RunResult run() {
-        new Director(world).planAll();
-        watch.planAll();
+        new ActionRunner(cluster).planAll();
+        expectations.planAll();
         planSamples();
-        while (world.queue.nextNanos() <= endNanos && !isOver()) {
-            world.queue.take();
-            world.nowNanos = world.queue.timeNanos();
-            world.laws.now(world.nowNanos);
-            happen(world.queue.code());
+        while (cluster.queue.nextNanos() <= endNanos && !isOver()) {
+            cluster.queue.take();
+            cluster.nowNanos = cluster.queue.timeNanos();
+            cluster.invariants.now(cluster.nowNanos);
+            dispatch(cluster.queue.code());
         }
-        world.nowNanos = isOver() ? world.nowNanos : endNanos;
-        world.laws.now(world.nowNanos);
+        cluster.nowNanos = isOver() ? cluster.nowNanos : endNanos;
+        cluster.invariants.now(cluster.nowNanos);
         return result();
     }
 
     private boolean isOver() {
-        return world.scenario.endsEarly() && !watch.isOpen() && world.nowNanos > quietNanos;
+        return cluster.scenario.endsEarly() && !expectations.isOpen() && cluster.nowNanos > quietNanos;
     }
 
-    private void happen(long code) {
-        SimulatedMember member = world.members[EventCode.member(code)];
+    private void dispatch(long code) {
+        SimulatedMember member = cluster.members[EventCode.member(code)];
         int detail = EventCode.detail(code);
         switch (EventCode.kind(code)) {
-            case START -> world.start(member, false);
-            case ROUND -> world.round(member, detail);
-            case PUSH -> world.push(member, detail);
+            case START -> cluster.start(member, false);
+            case ROUND -> cluster.round(member, detail);
+            case PUSH -> cluster.push(member, detail);
             case DELIVER ->
-                world.deliver(
-                        member, (byte[]) Objects.requireNonNull(world.queue.payload()), world.members[detail].address);
+                cluster.deliver(
+                        member,
+                        (byte[]) Objects.requireNonNull(cluster.queue.payload()),
+                        cluster.members[detail].address);
             case RESUME -> {
                 if (member.run == detail) {
-                    world.resume(member);
+                    cluster.resume(member);
                 }
             }
-            case DRAIN -> world.drain(member, detail);
+            case DRAIN -> cluster.drain(member, detail);
             case STOP -> {
                 if (member.run == detail) {
-                    world.stop(member);
+                    cluster.stop(member);
                 }
             }
-            case TASK -> ((Runnable) Objects.requireNonNull(world.queue.payload())).run();
+            case TASK -> ((Runnable) Objects.requireNonNull(cluster.queue.payload())).run();
         }
     }
 
     // samples
 
     private void planSamples() {
-        long pieceNanos = world.measurements.bucketNanos;
-        for (int piece = 0; piece < world.measurements.bytesPerBucket.length; piece++) {
-            int index = piece;
-            long at = Math.min(endNanos, (piece + 1) * pieceNanos - 1);
-            world.planTask(at, () -> sample(index));
+        long bucketNanos = cluster.statistics.bucketNanos;
+        for (int bucket = 0; bucket < cluster.statistics.bytesPerBucket.length; bucket++) {
+            int index = bucket;
+            long at = Math.min(endNanos, (bucket + 1) * bucketNanos - 1);
+            cluster.planTask(at, () -> sample(index));
         }
     }
 
-    private void sample(int piece) {
+    private void sample(int bucket) {
         long seen = 0;
-        int looked = 0;
-        int stride = Math.max(1, world.scenario.members() / 50);
-        for (int number = 1; number < world.members.length; number += stride) {
-            SimulatedMember member = world.members[number];
+        int observers = 0;
+        int stride = Math.max(1, cluster.scenario.members() / 50);
+        for (int number = 1; number < cluster.members.length; number += stride) {
+            SimulatedMember member = cluster.members[number];
             if (member.isStaying()) {
-                seen += Objects.requireNonNull(world.with(member, ClusterAccess::liveNodes))
+                seen += Objects.requireNonNull(cluster.with(member, ClusterAccess::liveNodes))
                         .size();
-                looked++;
+                observers++;
             }
         }
-        world.measurements.liveSeenPerBucket[piece] = looked == 0 ? 0 : (double) seen / looked;
-        world.measurements.runningPerBucket[piece] = world.measurements.running;
-        world.measurements.pieces = piece + 1;
-        int samples = world.scenario.members() <= 64 ? world.scenario.members() : 4;
+        cluster.statistics.liveSeenPerBucket[bucket] = observers == 0 ? 0 : (double) seen / observers;
+        cluster.statistics.runningPerBucket[bucket] = cluster.statistics.running;
+        cluster.statistics.completedBuckets = bucket + 1;
+        int samples = cluster.scenario.members() <= 64 ? cluster.scenario.members() : 4;
         for (int i = 0; i < samples; i++) {
             sampleNextWatched();
         }
     }
 
     private void sampleNextWatched() {
-        for (int tries = 1; tries < world.members.length; tries++) {
-            sampleCursor = sampleCursor % (world.members.length - 1) + 1;
-            if (world.laws.isWatched(sampleCursor)) {
-                sample(world.members[sampleCursor]);
+        for (int tries = 1; tries < cluster.members.length; tries++) {
+            sampleCursor = sampleCursor % (cluster.members.length - 1) + 1;
+            if (cluster.invariants.isWatched(sampleCursor)) {
+                sample(cluster.members[sampleCursor]);
                 return;
             }
         }
@@ -129,48 +131,48 @@ public final class Simulation {
 
     private void sample(SimulatedMember member) {
         if (member.isRunning()) {
-            ClusterSnapshot picture = Objects.requireNonNull(world.with(member, ClusterAccess::snapshot));
-            EngineStats stats = Objects.requireNonNull(world.with(member, ClusterAccess::stats));
-            world.laws.sampled(member.number, picture, stats);
-            world.laws.bounded(member.engine().config(), stats);
+            ClusterSnapshot snapshot = Objects.requireNonNull(cluster.with(member, ClusterAccess::snapshot));
+            EngineStats stats = Objects.requireNonNull(cluster.with(member, ClusterAccess::stats));
+            cluster.invariants.sampled(member.number, snapshot, stats);
+            cluster.invariants.bounded(member.engine().config(), stats);
         }
     }
 
     // the end
 
     private RunResult result() {
-        for (SimulatedMember member : world.members) {
-            if (member.number > 0 && world.laws.isWatched(member.number)) {
+        for (SimulatedMember member : cluster.members) {
+            if (member.number > 0 && cluster.invariants.isWatched(member.number)) {
                 sample(member);
             }
         }
-        Measurements measured = world.measurements;
-        LawBook laws = world.laws;
-        RunResult.Totals totals = totals(measured);
+        RunStatistics statistics = cluster.statistics;
+        LawBook invariants = cluster.invariants;
+        RunResult.Totals totals = totals(statistics);
         return new RunResult(
-                world.scenario,
-                laws.violations(),
-                laws.count(),
-                laws.excusedCount(),
-                "%016x".formatted(measured.fingerprint),
+                cluster.scenario,
+                invariants.violations(),
+                invariants.count(),
+                invariants.excusedCount(),
+                "%016x".formatted(statistics.fingerprint),
                 totals,
-                world.nowNanos / 1e9,
-                watch.convergedSeconds(),
-                measured.detectionNanos.stream().sorted().map(n -> n / 1e9).toList(),
-                measured.accusations,
-                measured.spreads(),
-                series(measured));
+                cluster.nowNanos / 1e9,
+                expectations.convergedSeconds(),
+                statistics.detectionNanos.stream().sorted().map(n -> n / 1e9).toList(),
+                statistics.accusations,
+                statistics.spreads(),
+                series(statistics));
     }
 
-    private RunResult.Totals totals(Measurements measured) {
+    private RunResult.Totals totals(RunStatistics statistics) {
         long resets = 0;
         long renumberings = 0;
         long partial = 0;
         int digestBytes = 0;
         long stateBytes = 0;
-        for (SimulatedMember member : world.members) {
+        for (SimulatedMember member : cluster.members) {
             if (member.isRunning()) {
-                EngineStats stats = Objects.requireNonNull(world.with(member, ClusterAccess::stats));
+                EngineStats stats = Objects.requireNonNull(cluster.with(member, ClusterAccess::stats));
                 resets += stats.resets();
                 renumberings += stats.renumberings();
                 partial += stats.digestsPartial();
@@ -179,14 +181,14 @@ public final class Simulation {
             }
         }
         return new RunResult.Totals(
-                measured.datagrams,
-                measured.bytes,
-                measured.lost,
-                measured.overflowed,
-                measured.largestDatagram,
-                measured.events,
-                measured.falseDeaths,
-                measured.running,
+                statistics.datagrams,
+                statistics.bytes,
+                statistics.lost,
+                statistics.overflowed,
+                statistics.largestDatagram,
+                statistics.events,
+                statistics.falseDeaths,
+                statistics.running,
                 resets,
                 renumberings,
                 partial,
@@ -194,18 +196,18 @@ public final class Simulation {
                 stateBytes);
     }
 
-    private static RunResult.Series series(Measurements measured) {
-        double seconds = measured.bucketNanos / 1e9;
+    private static RunResult.Series series(RunStatistics statistics) {
+        double seconds = statistics.bucketNanos / 1e9;
         List<Double> bytes = new ArrayList<>();
         List<Double> datagrams = new ArrayList<>();
         List<Double> live = new ArrayList<>();
         List<Double> running = new ArrayList<>();
-        for (int i = 0; i < measured.pieces; i++) {
-            double memberSeconds = Math.max(1, measured.runningPerBucket[i]) * seconds;
-            bytes.add(measured.bytesPerBucket[i] / memberSeconds);
-            datagrams.add(measured.datagramsPerBucket[i] / memberSeconds);
-            live.add(measured.liveSeenPerBucket[i]);
-            running.add((double) measured.runningPerBucket[i]);
+        for (int i = 0; i < statistics.completedBuckets; i++) {
+            double memberSeconds = Math.max(1, statistics.runningPerBucket[i]) * seconds;
+            bytes.add(statistics.bytesPerBucket[i] / memberSeconds);
+            datagrams.add(statistics.datagramsPerBucket[i] / memberSeconds);
+            live.add(statistics.liveSeenPerBucket[i]);
+            running.add((double) statistics.runningPerBucket[i]);
         }
         return new RunResult.Series(seconds, bytes, datagrams, live, running);
     }

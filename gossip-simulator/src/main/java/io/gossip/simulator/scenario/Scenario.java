@@ -76,15 +76,15 @@ public record Scenario(
                 .toList();
         expectations = List.copyOf(expectations);
         excused = java.util.Collections.unmodifiableSet(new TreeSet<>(excused));
-        ScenarioRules.check(members, seedNodes, engine, duration, steps, expectations, name);
-        EngineRules engines = new EngineRules(engine, members, nodeIdBytes);
+        ScenarioValidator.check(members, seedNodes, engine, duration, steps, expectations, name);
+        EngineValidator engines = new EngineValidator(engine, members, nodeIdBytes);
         engines.checkInitialKeys(initialKeys, initialValueBytes);
         steps.forEach(step -> engines.check(step.action()));
     }
 
     /** {@return when the last action is over and all members have started} */
     public Duration quietFrom() {
-        return ScenarioRules.end(startEvery.multipliedBy(members), steps);
+        return ScenarioValidator.end(startEvery.multipliedBy(members), steps);
     }
 
     /** Starts from the defaults (one word). */
@@ -121,6 +121,6 @@ public record Scenario(
     /** {@return the text that {@link #parse} reads} */
     @Override
     public String toString() {
-        return ScenarioText.of(this);
+        return ScenarioPrinter.of(this);
     }
 }

@@ -21,7 +21,7 @@ public final class ScenarioBuilder {
     private int initialKeys = 1;
     private int initialValueBytes = 10;
     private int nodeIdBytes;
-    private EngineDraft engine = new EngineDraft(EngineSettings.DEFAULT);
+    private MutableEngineSettings engine = new MutableEngineSettings(EngineSettings.DEFAULT);
     private NetworkSettings network = NetworkSettings.DEFAULT;
     private @Nullable Duration duration;
     private boolean endsEarly = true;
@@ -43,7 +43,7 @@ public final class ScenarioBuilder {
         initialKeys = from.initialKeys();
         initialValueBytes = from.initialValueBytes();
         nodeIdBytes = from.nodeIdBytes();
-        engine = new EngineDraft(from.engine());
+        engine = new MutableEngineSettings(from.engine());
         network = from.network();
         duration = from.duration();
         endsEarly = from.endsEarly();
@@ -102,7 +102,7 @@ public final class ScenarioBuilder {
 
     /** How members are configured; default {@link EngineSettings#DEFAULT}. */
     public ScenarioBuilder engine(EngineSettings value) {
-        engine = new EngineDraft(value);
+        engine = new MutableEngineSettings(value);
         return this;
     }
 
@@ -311,16 +311,16 @@ public final class ScenarioBuilder {
     }
 
     /** What engines refuse, as far as the scenario is known. */
-    EngineRules engineRules() {
-        EngineRules rules = new EngineRules(engine.settings(), members, nodeIdBytes);
+    EngineValidator engineRules() {
+        EngineValidator rules = new EngineValidator(engine.settings(), members, nodeIdBytes);
         rules.checkInitialKeys(initialKeys, initialValueBytes);
         return rules;
     }
 
     private Duration needed() {
-        Duration quiet = ScenarioRules.end(startEvery.multipliedBy(members), steps);
+        Duration quiet = ScenarioValidator.end(startEvery.multipliedBy(members), steps);
         return expectations.stream()
-                .map(expectation -> ScenarioRules.deadline(expectation, quiet))
-                .reduce(quiet, ScenarioRules::later);
+                .map(expectation -> ScenarioValidator.deadline(expectation, quiet))
+                .reduce(quiet, ScenarioValidator::later);
     }
 }

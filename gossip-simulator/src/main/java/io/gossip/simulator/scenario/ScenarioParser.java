@@ -20,7 +20,7 @@ final class ScenarioParser {
     Scenario parse(String text) {
         List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
-            LineWords words = new LineWords(lines.get(i));
+            LineTokenizer words = new LineTokenizer(lines.get(i));
             if (words.hasMore()) {
                 try {
                     read(words, i + 1);
@@ -35,7 +35,7 @@ final class ScenarioParser {
         return builder.build();
     }
 
-    private void read(LineWords words, int line) {
+    private void read(LineTokenizer words, int line) {
         String first = words.next("a setting, 'at' or 'expect'");
         if (words.isGarbled() && !first.equals("about")) {
             throw new ScenarioException("this line is not in UTF-8: save the file so");
@@ -54,7 +54,7 @@ final class ScenarioParser {
     }
 
     /** Of two values for one setting the first would be lost without a word. */
-    private void requireNew(String first, LineWords words, int line) {
+    private void requireNew(String first, LineTokenizer words, int line) {
         String setting = switch (first) {
             case "network" -> first + " " + words.peek();
             case "at-most" -> "duration";
@@ -66,7 +66,7 @@ final class ScenarioParser {
         }
     }
 
-    private static void statement(ScenarioBuilder builder, String first, LineWords words) {
+    private static void statement(ScenarioBuilder builder, String first, LineTokenizer words) {
         switch (first) {
             case "about" -> builder.about(words.rest());
             case "members" -> builder.members((int) words.whole(1, 100_000));
@@ -94,9 +94,9 @@ final class ScenarioParser {
             case "grace" -> builder.grace(words.duration(), words.duration());
             case "limits" -> builder.limits((int) words.whole(512, 65_507), (int) words.whole(1, 1_000_000));
             case "state-limit" -> builder.stateLimit(words.whole(1L << 20, 1L << 40));
-            case "network" -> builder.network(NetworkWords.change(words));
+            case "network" -> builder.network(NetworkParser.change(words));
             case "excuse" -> builder.excuse(words.next("the name of a law"));
-            case "expect" -> builder.expect(ExpectationWords.expectation(words));
+            case "expect" -> builder.expect(ExpectationParser.expectation(words));
             case "at" -> at(builder, words.positive(), words);
             default ->
                 throw new ScenarioException(
@@ -107,12 +107,12 @@ final class ScenarioParser {
         }
     }
 
-    private static void at(ScenarioBuilder builder, Duration when, LineWords words) {
+    private static void at(ScenarioBuilder builder, Duration when, LineTokenizer words) {
         String verb = words.next("an action");
         if (verb.equals("expect")) {
-            builder.expect(ExpectationWords.timed(when, words));
+            builder.expect(ExpectationParser.timed(when, words));
         } else {
-            Action action = ActionWords.action(verb, words);
+            Action action = ActionParser.action(verb, words);
             builder.engineRules().check(action);
             builder.at(when, action);
         }

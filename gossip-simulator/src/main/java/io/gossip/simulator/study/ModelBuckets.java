@@ -14,13 +14,13 @@ import java.util.stream.IntStream;
 final class ModelBuckets {
     private static final int BUCKET_MEMBERS = Bucket.MOST_MEMBERS;
 
-    private final Model model;
+    private final ClusterModel model;
     private final long[] fingerprints;
 
     /** Of each member its place and, in the low half, its number; ascending. */
     private final long[] byPlace;
 
-    ModelBuckets(Model model) {
+    ModelBuckets(ClusterModel model) {
         this.model = model;
         this.fingerprints =
                 model.identities.stream().mapToLong(NodeIdentity::fingerprint).toArray();

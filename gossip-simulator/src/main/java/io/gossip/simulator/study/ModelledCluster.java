@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/** A few engines that come to a running cluster of {@linkplain Model modelled} members, under virtual time and without loss. */
+/** A few engines that come to a running cluster of {@linkplain ClusterModel modelled} members, under virtual time and without loss. */
 final class ModelledCluster {
     static final long SECOND = 1_000_000_000;
 
@@ -48,7 +48,7 @@ final class ModelledCluster {
 
     private record Task(long atNanos, long order, Runnable work) {}
 
-    final Model model;
+    final ClusterModel model;
     final BitSet crashed = new BitSet();
     long nowNanos;
 
@@ -60,7 +60,7 @@ final class ModelledCluster {
     private final Consumer<Effect> observer;
     private final LongSupplier cpuNanos;
     private final ModelBuckets buckets;
-    private final DatagramWriter writer = new DatagramWriter(ModelSpeech.DATAGRAM_BYTES);
+    private final DatagramWriter writer = new DatagramWriter(ModelDatagramBuilder.DATAGRAM_BYTES);
     private final MessageCodec codec;
     private final SplittableRandom random = new SplittableRandom(1);
     private final PriorityQueue<Task> tasks =
@@ -73,7 +73,7 @@ final class ModelledCluster {
                 .mapToObj(i -> identity(i, nodeIdBytes))
                 .toList();
         this.settings = config(identities.get(0));
-        this.model = new Model(identities, realEngines, history(settings));
+        this.model = new ClusterModel(identities, realEngines, history(settings));
         this.buckets = new ModelBuckets(model);
         this.codec = new MessageCodec(settings.maxStreamBytes(), new IdentityTable());
         this.cpuNanos = cpuNanos;
@@ -217,8 +217,8 @@ final class ModelledCluster {
         }
     }
 
-    private ModelSpeech speech(int member, int engine) {
-        return new ModelSpeech(model, buckets, writer, member, engine);
+    private ModelDatagramBuilder speech(int member, int engine) {
+        return new ModelDatagramBuilder(model, buckets, writer, member, engine);
     }
 
     private void receive(int member, int engine, Message message) {

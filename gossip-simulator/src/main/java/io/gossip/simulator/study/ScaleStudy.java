@@ -73,7 +73,7 @@ public final class ScaleStudy {
                     "a cluster of at most 10000 needs one engine and two modelled members, were " + engines
                             + " engines among " + members);
         }
-        return new ModelledRun(members, engines, nodeIdBytes, cpuNanos).measure();
+        return new ModelledScaleRun(members, engines, nodeIdBytes, cpuNanos).measure();
     }
 
     private static Scenario scenario(int members, int nodeIdBytes, ProtocolVersion protocol) {

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.simulator.run;
+
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.event.ClusterSnapshot;
+import io.gossip.core.event.MemberSnapshot;
+import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.EntryStatus;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.core.state.NodeSnapshot;
+import io.gossip.simulator.law.LawBook;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells whether all running members agree: each sees exactly the running members live, with the max version and the
+ * visible keys that their owners have. Stops at the first who does not, and begins with that one the next time.
+ */
+final class ConvergenceChecker {
+    private final ClusterDriver cluster;
+    private final boolean keysToo;
+    private int firstToCheck = 1;
+
+    ConvergenceChecker(ClusterDriver cluster) {
+        this.cluster = cluster;
+        this.keysToo = !cluster.scenario.excused().contains(LawBook.AGREEMENT_ON_KEYS);
+    }
+
+    /** {@return what is still missing; null when all agree} */
+    @Nullable
+    String missing() {
+        Map<NodeIdentity, NodeSnapshot> ownStates = new HashMap<>();
+        for (SimulatedMember member : cluster.members) {
+            if (member.isStaying()) {
+                NodeIdentity identity = member.identity();
+                NodeSnapshot own = cluster.<NodeSnapshot>with(
+                        member, access -> access.node(identity).orElseThrow());
+                ownStates.put(identity, Objects.requireNonNull(own));
+            }
+        }
+        int count = cluster.members.length;
+        for (int i = 0; i < count; i++) {
+            SimulatedMember member = cluster.members[(firstToCheck + i) % count];
+            if (member.isStaying()) {
+                String missing = missing(member, ownStates);
+                if (missing != null) {
+                    firstToCheck = member.number;
+                    return missing;
+                }
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String missing(SimulatedMember member, Map<NodeIdentity, NodeSnapshot> ownStates) {
+        List<NodeIdentity> live = Objects.requireNonNull(cluster.with(member, ClusterAccess::liveNodes));
+        if (live.size() != ownStates.size()) {
+            return member.identity() + " sees " + live.size() + " live members of " + ownStates.size();
+        }
+        ClusterSnapshot snapshot = Objects.requireNonNull(cluster.with(member, ClusterAccess::snapshot));
+        for (MemberSnapshot copy : snapshot.members()) {
+            if (copy.state() == MemberState.LIVE) {
+                NodeSnapshot own = ownStates.get(copy.identity());
+                String difference = difference(copy.node(), own);
+                if (difference != null) {
+                    return "at " + member.identity() + ", " + copy.identity() + " " + difference;
+                }
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String difference(NodeSnapshot copy, @Nullable NodeSnapshot own) {
+        if (own == null) {
+            return "does not run";
+        }
+        if (!keysToo) {
+            return null;
+        }
+        if (copy.maxVersion() != own.maxVersion()) {
+            return "has max version " + copy.maxVersion() + ", its owner " + own.maxVersion();
+        }
+        if (copy.entries().equals(own.entries())) {
+            return null;
+        }
+        // Tombstones and limited values are collected by each member's own clock.
+        List<KeyMutation> copied = permanentValues(copy);
+        List<KeyMutation> owned = permanentValues(own);
+        return copied.equals(owned) ? null : "has " + copied + ", its owner " + owned;
+    }
+
+    private static List<KeyMutation> permanentValues(NodeSnapshot node) {
+        return node.entries().stream()
+                .filter(e -> e.status() == EntryStatus.SET)
+                .toList();
+    }
+}

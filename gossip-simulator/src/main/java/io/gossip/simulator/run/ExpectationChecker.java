@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.simulator.run;
+
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.VersionedValue;
+import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.scenario.Expectation;
+import io.gossip.simulator.scenario.MemberSet;
+import io.gossip.simulator.scenario.ValueText;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Looks again and again whether what a scenario expects has come true, and says so when it has not in time. */
+final class ExpectationChecker {
+    private final ClusterDriver cluster;
+    private final long pollNanos;
+    private int open;
+    private OptionalDouble convergedSeconds = OptionalDouble.empty();
+
+    ExpectationChecker(ClusterDriver cluster) {
+        this.cluster = cluster;
+        this.pollNanos =
+                Math.max(1_000_000, cluster.scenario.engine().interval().toNanos() / 2);
+    }
+
+    /** {@return whether something may still be seen, or missed} */
+    boolean isOpen() {
+        return open > 0;
+    }
+
+    OptionalDouble convergedSeconds() {
+        return convergedSeconds;
+    }
+
+    private interface Condition {
+        @Nullable
+        String missing();
+    }
+
+    void planAll() {
+        for (Expectation expectation : cluster.scenario.expectations()) {
+            if (expectation instanceof Expectation.Converged converged) {
+                long quiet = cluster.scenario.quietFrom().toNanos();
+                ConvergenceChecker convergence = new ConvergenceChecker(cluster);
+                Condition condition = () -> {
+                    String missing = convergence.missing();
+                    if (missing == null && convergedSeconds.isEmpty()) {
+                        convergedSeconds = OptionalDouble.of((cluster.nowNanos - quiet) / 1e9);
+                    }
+                    return missing;
+                };
+                watch(quiet, quiet + converged.within().toNanos(), LawBook.AGREEMENT, "", condition);
+            } else if (expectation instanceof Expectation.Sees sees) {
+                long at = sees.at().toNanos();
+                String what = "members " + sees.who() + " see " + sees.seen() + (sees.live() ? " live" : " dead");
+                watch(at, at + sees.within().toNanos(), LawBook.EXPECTATION, what + ": ", () -> missing(sees));
+            } else if (expectation instanceof Expectation.Reads reads) {
+                long at = reads.at().toNanos();
+                String what = "members " + reads.who() + " read " + reads.key() + " of " + reads.owner();
+                watch(at, at + reads.within().toNanos(), LawBook.EXPECTATION, what + ": ", () -> missing(reads));
+            }
+        }
+    }
+
+    private void watch(long atNanos, long deadlineNanos, String law, String what, Condition condition) {
+        open++;
+        plan(atNanos, deadlineNanos, law, what, condition);
+    }
+
+    private void plan(long atNanos, long deadlineNanos, String law, String what, Condition condition) {
+        cluster.planTask(atNanos, () -> {
+            String missing = condition.missing();
+            if (missing == null) {
+                open--;
+                return;
+            }
+            if (cluster.nowNanos >= deadlineNanos) {
+                open--;
+                cluster.invariants.broken(law, what + missing);
+            } else {
+                plan(Math.min(deadlineNanos, cluster.nowNanos + pollNanos), deadlineNanos, law, what, condition);
+            }
+        });
+    }
+
+    private @Nullable String missing(Expectation.Sees sees) {
+        for (int number : sees.who().numbers()) {
+            SimulatedMember member = cluster.members[number];
+            if (member.isStaying() && !member.paused) {
+                List<NodeIdentity> live = Objects.requireNonNull(cluster.with(member, ClusterAccess::liveNodes));
+                String missing = missing(member, new HashSet<>(live), sees.seen(), sees.live());
+                if (missing != null) {
+                    return missing;
+                }
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String missing(SimulatedMember member, Set<NodeIdentity> live, MemberSet seen, boolean asLive) {
+        for (int number : seen.numbers()) {
+            NodeIdentity identity = cluster.members[number].identity;
+            if (number != member.number && (identity != null && live.contains(identity)) != asLive) {
+                return member.identity() + " sees " + identity + (asLive ? " not live" : " live");
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String missing(Expectation.Reads reads) {
+        NodeIdentity owner = cluster.members[reads.owner()].identity;
+        for (int number : reads.who().numbers()) {
+            SimulatedMember member = cluster.members[number];
+            if (member.isStaying() && !member.paused && owner != null) {
+                Optional<VersionedValue> value = Objects.requireNonNull(
+                        cluster.<Optional<VersionedValue>>with(member, a -> a.getVersioned(owner, reads.key())));
+                String seen = value.filter(v -> !v.isDeleted())
+                        .map(VersionedValue::value)
+                        .orElse(null);
+                String wanted = reads.value() == null ? null : ValueText.expand(reads.key(), reads.value());
+                if (!Objects.equals(seen, wanted)) {
+                    return member.identity() + " reads " + seen;
+                }
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.simulator.scenario;
+
+import io.gossip.core.detection.DetectorRule;
+import io.gossip.core.wire.ProtocolVersion;
+import java.time.Duration;
+
+/** {@link EngineSettings} in the making, to be changed one by one. */
+final class MutableEngineSettings {
+    Duration interval;
+    ProtocolVersion protocol;
+    int fanout;
+    double phiThreshold;
+    Duration initialInterval;
+    DetectorRule detectorRule;
+    Duration tombstoneGrace;
+    Duration deadNodeGrace;
+    int datagramBytes;
+    int maxMembers;
+    Duration pushPause;
+    MemberSet older;
+    MemberSet rustLike;
+    Duration lifeLine;
+    boolean sealed;
+    long stateBytes;
+
+    MutableEngineSettings(EngineSettings from) {
+        interval = from.interval();
+        protocol = from.protocol();
+        fanout = from.fanout();
+        phiThreshold = from.phiThreshold();
+        initialInterval = from.initialInterval();
+        detectorRule = from.detectorRule();
+        tombstoneGrace = from.tombstoneGrace();
+        deadNodeGrace = from.deadNodeGrace();
+        datagramBytes = from.datagramBytes();
+        maxMembers = from.maxMembers();
+        pushPause = from.pushPause();
+        older = from.older();
+        rustLike = from.rustLike();
+        lifeLine = from.lifeLine();
+        sealed = from.sealed();
+        stateBytes = from.stateBytes();
+    }
+
+    EngineSettings settings() {
+        return new EngineSettings(
+                interval,
+                protocol,
+                fanout,
+                phiThreshold,
+                initialInterval,
+                detectorRule,
+                tombstoneGrace,
+                deadNodeGrace,
+                datagramBytes,
+                maxMembers,
+                pushPause,
+                older,
+                rustLike,
+                lifeLine,
+                sealed,
+                stateBytes);
+    }
+}
