@@ -5,7 +5,7 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.internal.local.PortClaim;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.web.internal.openapi.NodeRules;
+import io.gossip.web.internal.openapi.NodeConstraints;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -34,7 +34,7 @@ public class GossipWebVerticle extends VerticleBase {
 
     private final @Nullable GossipWebOptions givenOptions;
     private final Promise<Void> termination = Promise.promise();
-    private volatile NodeRules rules = NodeRules.of(new GossipOptions());
+    private volatile NodeConstraints rules = NodeConstraints.of(new GossipOptions());
     private volatile int actualPort = -1;
     private @Nullable HttpServer server;
     private volatile @Nullable GossipWebOptions inForce; // never changed once it is here
@@ -82,7 +82,7 @@ public class GossipWebVerticle extends VerticleBase {
      * @throws IllegalArgumentException if a name of a service type is blank
      */
     public GossipWebVerticle nodeOptions(GossipOptions value) {
-        rules = NodeRules.of(value);
+        rules = NodeConstraints.of(value);
         if (inForce != null) {
             context.runOnContext(ignored -> {
                 Objects.requireNonNull(api).rules(rules);
@@ -223,7 +223,7 @@ public class GossipWebVerticle extends VerticleBase {
         if (present == null) {
             return Future.failedFuture(new IllegalStateException("the web interface has stopped"));
         }
-        WebPlan plan = WebPlan.of(present, wanted);
+        WebReconfigurationPlan plan = WebReconfigurationPlan.of(present, wanted);
         GossipWebOptions options = plan.options();
         return Objects.requireNonNull(listener)
                 .reconfigure(options.getSecurity())

@@ -4,9 +4,9 @@ package io.gossip.web;
 import io.gossip.transport.HostPort;
 import io.gossip.web.internal.routing.ProblemException;
 import io.gossip.web.internal.routing.RequestBody;
+import io.gossip.web.internal.security.CertificateReloader;
 import io.gossip.web.internal.security.ConnectionLimit;
-import io.gossip.web.internal.security.OpenFiles;
-import io.gossip.web.internal.security.TlsReload;
+import io.gossip.web.internal.security.FileDescriptorBudget;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.Future;
@@ -38,7 +38,7 @@ final class HttpListener {
     private final Vertx vertx;
     private final GossipWebOptions options;
     private final BiConsumer<HttpServerRequest, Integer> refused;
-    private final @Nullable TlsReload tls;
+    private final @Nullable CertificateReloader tls;
     private final ConnectionLimit connections;
 
     /** One that tells of requests that are no valid HTTP, with the status that they are answered. */
@@ -48,8 +48,9 @@ final class HttpListener {
         this.refused = refused;
         String certificate = options.getSecurity().getTlsCertificatePath();
         String key = options.getSecurity().getTlsKeyPath();
-        connections = new ConnectionLimit(options.getSecurity().getMaxConnections(), OpenFiles.connections());
-        tls = certificate == null || key == null ? null : new TlsReload(vertx, certificate, key);
+        connections =
+                new ConnectionLimit(options.getSecurity().getMaxConnections(), FileDescriptorBudget.connections());
+        tls = certificate == null || key == null ? null : new CertificateReloader(vertx, certificate, key);
     }
 
     /** What is to be told of each request. */
@@ -59,7 +60,7 @@ final class HttpListener {
 
     /** Fails with one line that names host and port, or the file that cannot be used. */
     Future<HttpServer> listen(Handler<HttpServerRequest> handler) {
-        TlsReload reload = tls;
+        CertificateReloader reload = tls;
         if (reload == null) {
             return listen(limits(), handler);
         }
@@ -78,7 +79,7 @@ final class HttpListener {
 
     /** Takes over what may change while it listens; fails, and changes nothing, if the files of TLS cannot be used. */
     Future<Void> reconfigure(WebSecurityOptions wanted) {
-        TlsReload reload = tls;
+        CertificateReloader reload = tls;
         String certificate = wanted.getTlsCertificatePath();
         String key = wanted.getTlsKeyPath();
         Future<?> files = reload == null || certificate == null || key == null

@@ -6,7 +6,8 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.api.BusResource;
-import io.gossip.web.internal.api.ClusterRoutes;
+import io.gossip.web.internal.api.ChitchatReadRoutes;
+import io.gossip.web.internal.api.ChitchatWriteRoutes;
 import io.gossip.web.internal.api.GroupResources;
 import io.gossip.web.internal.api.KeyResources;
 import io.gossip.web.internal.api.LeaveResource;
@@ -17,33 +18,32 @@ import io.gossip.web.internal.api.NodeResource;
 import io.gossip.web.internal.api.OwnersResource;
 import io.gossip.web.internal.api.ReloadResource;
 import io.gossip.web.internal.api.SingletonsResource;
-import io.gossip.web.internal.api.WriteRoutes;
-import io.gossip.web.internal.cluster.ClusterFollower;
+import io.gossip.web.internal.cluster.CachedQuery;
+import io.gossip.web.internal.cluster.ConditionalReads;
 import io.gossip.web.internal.cluster.ConditionalWrites;
-import io.gossip.web.internal.cluster.FollowedCluster;
-import io.gossip.web.internal.cluster.Heartbeats;
-import io.gossip.web.internal.cluster.HeldAnswers;
-import io.gossip.web.internal.cluster.RecentAnswer;
-import io.gossip.web.internal.cluster.TaggedReads;
-import io.gossip.web.internal.compare.PeerViews;
+import io.gossip.web.internal.cluster.HeartbeatSnapshot;
+import io.gossip.web.internal.cluster.LongPolls;
+import io.gossip.web.internal.cluster.SnapshotListener;
+import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.compare.DiffResource;
 import io.gossip.web.internal.dashboard.DashboardPage;
 import io.gossip.web.internal.monitoring.HealthResources;
 import io.gossip.web.internal.monitoring.HttpAnnouncement;
 import io.gossip.web.internal.monitoring.HttpMeters;
 import io.gossip.web.internal.monitoring.MetricsResource;
-import io.gossip.web.internal.openapi.AccessRules;
-import io.gossip.web.internal.openapi.ApiDescription;
-import io.gossip.web.internal.openapi.NodeRules;
+import io.gossip.web.internal.openapi.NodeConstraints;
+import io.gossip.web.internal.openapi.OpenApiResources;
+import io.gossip.web.internal.openapi.SecurityRequirements;
 import io.gossip.web.internal.rendering.BodyWriters;
-import io.gossip.web.internal.rendering.NamedTags;
-import io.gossip.web.internal.routing.Access;
+import io.gossip.web.internal.rendering.EntityTagCondition;
+import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.HttpDate;
+import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.ResourceRouter;
+import io.gossip.web.internal.security.AllowedHosts;
 import io.gossip.web.internal.security.ConnectionLimit;
-import io.gossip.web.internal.security.OpenFiles;
-import io.gossip.web.internal.security.OwnHosts;
+import io.gossip.web.internal.security.FileDescriptorBudget;
 import io.gossip.web.internal.sse.EventResource;
 import io.gossip.web.internal.sse.EventStreams;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -65,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> confined to one context.
  */
-final class WebApi implements ClusterFollower {
+final class WebApi implements SnapshotListener {
     private static final long KEEP_ALIVE_MILLIS = 15_000; // proxies close what is silent for 30 s or more
     private static final long WATCH_MILLIS = 1_000;
     private static final Duration STATUS_KEPT = Duration.ofMillis(100); // documented in docs/reference/http-api.md
@@ -73,19 +73,19 @@ final class WebApi implements ClusterFollower {
 
     private final Vertx vertx;
     private final IntSupplier port;
-    private final RecentAnswer<Heartbeats> heartbeats;
-    private final FollowedCluster cluster;
-    private final HeldAnswers held;
+    private final CachedQuery<HeartbeatSnapshot> heartbeats;
+    private final SnapshotTracker cluster;
+    private final LongPolls held;
     private final BodyWriters writers;
     private final EventStreams streams;
-    private final ClusterRoutes state;
+    private final ChitchatReadRoutes state;
     private final MemberResources members;
     private final HealthResources health;
     private final HttpAnnouncement announcement;
     private final @Nullable HttpMeters meters;
-    private final Resources resources = new Resources((context, needed) -> entry().check(context, needed));
-    private EntryRules entry; // replaced as a whole: no request is judged by half of the old and half of the new ones
-    private NodeRules rules;
+    private final ResourceRouter resources = new ResourceRouter((context, needed) -> entry().check(context, needed));
+    private AccessPolicy entry; // replaced as a whole: no request is judged by half of the old and half of the new ones
+    private NodeConstraints rules;
 
     /**
      * Shows a node.
@@ -96,17 +96,18 @@ final class WebApi implements ClusterFollower {
     WebApi(Vertx vertx, GossipWebOptions options, IntSupplier port, Owner owner) {
         this.vertx = vertx;
         this.port = port;
-        entry = new EntryRules(options);
+        entry = new AccessPolicy(options);
         rules = owner.rules();
         GossipService service = GossipService.create(vertx, options.getAddressPrefix());
-        RecentAnswer<NodeStatus> statuses = new RecentAnswer<>(service::status, STATUS_KEPT, System::nanoTime);
+        CachedQuery<NodeStatus> statuses = new CachedQuery<>(service::status, STATUS_KEPT, System::nanoTime);
         Duration interval = Duration.ofMillis(options.getGossipIntervalMillis());
-        heartbeats = new RecentAnswer<>(() -> service.snapshot().map(Heartbeats::new), interval, System::nanoTime);
-        held = new HeldAnswers(vertx, OpenFiles.longConnections(options.getMaxHeldAnswers()));
+        heartbeats =
+                new CachedQuery<>(() -> service.snapshot().map(HeartbeatSnapshot::new), interval, System::nanoTime);
+        held = new LongPolls(vertx, FileDescriptorBudget.longConnections(options.getMaxHeldAnswers()));
         writers = new BodyWriters(vertx);
         streams = new EventStreams(
-                vertx, OpenFiles.longConnections(options.getMaxEventStreams()), options.getEventLogBytes());
-        cluster = new FollowedCluster(vertx, options.getAddressPrefix(), service, interval, System::nanoTime)
+                vertx, FileDescriptorBudget.longConnections(options.getMaxEventStreams()), options.getEventLogBytes());
+        cluster = new SnapshotTracker(vertx, options.getAddressPrefix(), service, interval, System::nanoTime)
                 .tell(held)
                 .tell(streams)
                 .tell(this);
@@ -116,31 +117,34 @@ final class WebApi implements ClusterFollower {
         MeterRegistry registry = owner.registry();
         meters = registry == null ? null : new HttpMeters(registry, streams::size);
 
-        TaggedReads reads = new TaggedReads(cluster, held, writers);
+        ConditionalReads reads = new ConditionalReads(cluster, held, writers);
         ConditionalWrites writes = new ConditionalWrites(cluster, service);
-        state = new ClusterRoutes(vertx, cluster, reads, heartbeats);
+        state = new ChitchatReadRoutes(vertx, cluster, reads, heartbeats);
         members = new MemberResources(vertx, cluster, reads);
         health = new HealthResources(
-                statuses, interval, System::nanoTime, security.isHealthNeedsToken() ? Access.READ : Access.ANYONE);
+                statuses,
+                interval,
+                System::nanoTime,
+                security.isHealthNeedsToken() ? AccessLevel.READ : AccessLevel.ANYONE);
         state.addTo(resources);
-        new WriteRoutes(writes, options.isSetKeyByGet()).addTo(resources);
+        new ChitchatWriteRoutes(writes, options.isSetKeyByGet()).addTo(resources);
         members.addTo(resources, new MemberRemoval(cluster, service));
         new KeyResources(vertx, reads, writes).addTo(resources);
         new OwnersResource(reads).addTo(resources);
         new NodeResource(vertx, statuses, rules.maxDatagramBytes(), System::currentTimeMillis).addTo(resources);
-        new BusResource(new RecentAnswer<>(service::bus, STATUS_KEPT, System::nanoTime)).addTo(resources);
-        new MapsResource(new RecentAnswer<>(service::clusterManagerStatus, STATUS_KEPT, System::nanoTime))
+        new BusResource(new CachedQuery<>(service::bus, STATUS_KEPT, System::nanoTime)).addTo(resources);
+        new MapsResource(new CachedQuery<>(service::clusterManagerStatus, STATUS_KEPT, System::nanoTime))
                 .addTo(resources);
         new LeaveResource(service, owner.afterLeave()).addTo(resources);
         new ReloadResource(owner.reloader()).addTo(resources);
         new EventResource(cluster, streams).addTo(resources);
-        new PeerViews(vertx, cluster, options.isCompareMembers()).addTo(resources);
+        new DiffResource(vertx, cluster, options.isCompareMembers()).addTo(resources);
         new DashboardPage().addTo(resources);
         health.addTo(resources);
-        RecentAnswer<Optional<GroupStatus>> groups = new RecentAnswer<>(service::group, STATUS_KEPT, System::nanoTime);
+        CachedQuery<Optional<GroupStatus>> groups = new CachedQuery<>(service::group, STATUS_KEPT, System::nanoTime);
         health.addGroupTo(resources, groups);
         new GroupResources(service, cluster, groups).addTo(resources);
-        new SingletonsResource(new RecentAnswer<>(service::singletons, STATUS_KEPT, System::nanoTime)).addTo(resources);
+        new SingletonsResource(new CachedQuery<>(service::singletons, STATUS_KEPT, System::nanoTime)).addTo(resources);
         new MetricsResource(vertx, registry).addTo(resources);
         describe();
     }
@@ -154,7 +158,7 @@ final class WebApi implements ClusterFollower {
      * @param afterLeave is run when the member has left
      */
     record Owner(
-            NodeRules rules,
+            NodeConstraints rules,
             @Nullable MeterRegistry registry,
             @Nullable Supplier<Future<JsonObject>> reloader,
             Runnable afterLeave) {}
@@ -165,7 +169,7 @@ final class WebApi implements ClusterFollower {
         router.route().handler(HttpDate::handle);
         router.route().handler(connections::handle);
         router.route().handler(this::count);
-        router.route().handler(OwnHosts::requireOne);
+        router.route().handler(AllowedHosts::requireOne);
         router.route().failureHandler(WebApi::answerFailure);
         router.errorHandler(404, context -> new ProblemException(404, "there is nothing at this path").answer(context));
         router.errorHandler(400, WebApi::answerFailure);
@@ -179,9 +183,9 @@ final class WebApi implements ClusterFollower {
         boolean isForNobody =
                 context.failure() instanceof VertxException && context.request().authority() == null;
         ProblemException problem = isForNobody
-                ? new ProblemException(400, OwnHosts.ONE_HOST)
+                ? new ProblemException(400, AllowedHosts.ONE_HOST)
                 : ProblemException.of(context.failure(), context.statusCode());
-        NamedTags.explained(context, problem).answer(context);
+        EntityTagCondition.explained(context, problem).answer(context);
     }
 
     /** Counts a request when it is answered, then lets it go on. */
@@ -190,7 +194,7 @@ final class WebApi implements ClusterFollower {
             if (context.response().headWritten()) { // else the client went before there was an answer
                 count(
                         context.request(),
-                        Resource.pattern(context),
+                        HttpResource.pattern(context),
                         context.response().getStatusCode());
             }
         });
@@ -206,10 +210,10 @@ final class WebApi implements ClusterFollower {
 
     /** Takes over what may change while this runs. */
     void reconfigure(GossipWebOptions wanted) {
-        entry = new EntryRules(wanted);
+        entry = new AccessPolicy(wanted);
         describe();
-        held.limit(OpenFiles.longConnections(wanted.getMaxHeldAnswers()));
-        streams.limit(OpenFiles.longConnections(wanted.getMaxEventStreams()));
+        held.limit(FileDescriptorBudget.longConnections(wanted.getMaxHeldAnswers()));
+        streams.limit(FileDescriptorBudget.longConnections(wanted.getMaxEventStreams()));
         Duration interval = Duration.ofMillis(wanted.getGossipIntervalMillis());
         cluster.interval(interval);
         heartbeats.keep(interval);
@@ -217,7 +221,7 @@ final class WebApi implements ClusterFollower {
     }
 
     /** Tells other rules of the node from now on, and finds out what else of it has changed that no publication tells. */
-    void rules(NodeRules present) {
+    void rules(NodeConstraints present) {
         rules = present;
         describe();
         cluster.askAgain();
@@ -225,10 +229,10 @@ final class WebApi implements ClusterFollower {
     }
 
     private void describe() {
-        ApiDescription.addTo(resources, rules, new AccessRules(entry.needsTokens()));
+        OpenApiResources.addTo(resources, rules, new SecurityRequirements(entry.needsTokens()));
     }
 
-    private EntryRules entry() {
+    private AccessPolicy entry() {
         return entry;
     }
 

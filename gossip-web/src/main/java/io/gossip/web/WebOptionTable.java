@@ -10,7 +10,7 @@ import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
 import io.gossip.transport.option.OptionTable;
-import io.gossip.web.internal.security.Origin;
+import io.gossip.web.internal.security.WebOrigin;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -144,7 +144,7 @@ public final class WebOptionTable {
 
     private static void checkOrigin(String name, String origin) {
         OptionException.unless(
-                Origin.parse(origin).isPresent(),
+                WebOrigin.parse(origin).isPresent(),
                 name,
                 "must be like https://ui.example:8443, without path and not *, was '" + origin + "'");
     }

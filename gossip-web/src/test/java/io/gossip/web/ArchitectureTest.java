@@ -22,7 +22,16 @@ class ArchitectureTest {
 
     /** Each package may use those before it, never one after it; the root puts them together. */
     private static final List<String> LAYERS = List.of(
-            "request", "document", "cluster", "stream", "page", "api", "compare", "openapi", "operation", "security");
+            "routing",
+            "rendering",
+            "cluster",
+            "sse",
+            "dashboard",
+            "api",
+            "compare",
+            "openapi",
+            "monitoring",
+            "security");
 
     private static final JavaClasses WEB = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -33,10 +42,11 @@ class ArchitectureTest {
         Set<String> packages = WEB.stream()
                 .map(JavaClass::getPackageName)
                 .filter(name -> !name.equals(ROOT))
-                .map(name -> name.substring(ROOT.length() + 1))
                 .collect(Collectors.toSet());
 
-        assertThat(packages).containsExactlyInAnyOrderElementsOf(LAYERS);
+        assertThat(packages)
+                .containsExactlyInAnyOrderElementsOf(
+                        LAYERS.stream().map(ArchitectureTest::packageOf).toList());
     }
 
     @ParameterizedTest
@@ -77,11 +87,20 @@ class ArchitectureTest {
                         "WebSecurityOptions");
     }
 
+    @Test
+    void usesNoVertxInternalsAndNoReflection() {
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.vertx..internal..", "io.vertx..impl..", "java.lang.reflect..")
+                .check(WEB);
+    }
+
     private static List<String> layers() {
         return LAYERS;
     }
 
     private static String packageOf(String layer) {
-        return ROOT + "." + layer + "..";
+        return ROOT + ".internal." + layer;
     }
 }

@@ -127,7 +127,7 @@ class ConditionalWritesTest {
         HttpResponse<Buffer> second = put(COLOR, "green", "If-Match", tag);
 
         assertThat(first.statusCode()).isEqualTo(200);
-        WriteTest.assertProblem(second, 412, "Precondition Failed");
+        WriteRoutesTest.assertProblem(second, 412, "Precondition Failed");
         assertThat(color()).isEqualTo("blue");
         assertThat(put(COLOR, "green", "If-Match", first.getHeader("ETag")).statusCode())
                 .isEqualTo(200);
@@ -257,7 +257,7 @@ class ConditionalWritesTest {
         for (String header : List.of("If-Match", "If-None-Match")) {
             HttpResponse<Buffer> answer = put(COLOR, "blue", header, value);
 
-            WriteTest.assertProblem(answer, 400, "Bad Request");
+            WriteRoutesTest.assertProblem(answer, 400, "Bad Request");
             assertThat(answer.bodyAsJsonObject().getString("detail")).contains(header, "quotes");
         }
         assertThat(color()).isEqualTo("red");

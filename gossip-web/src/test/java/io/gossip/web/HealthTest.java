@@ -9,10 +9,10 @@ import io.gossip.core.event.MemberState;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
-import io.gossip.web.internal.cluster.RecentAnswer;
+import io.gossip.web.internal.cluster.CachedQuery;
 import io.gossip.web.internal.monitoring.HealthResources;
-import io.gossip.web.internal.routing.Access;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.AccessLevel;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -131,10 +131,10 @@ class HealthTest {
         web.node.with(member(SELF, MemberState.LIVE, 1)); // it never runs a round
         WebFixture.await(web.node.serve());
         AtomicLong nanos = new AtomicLong(-5);
-        Resources resources = new Resources((context, needed) -> {});
+        ResourceRouter resources = new ResourceRouter((context, needed) -> {});
         GossipService service = GossipService.create(web.vertx, GossipWebOptions.DEFAULT_ADDRESS_PREFIX);
-        RecentAnswer<NodeStatus> statuses = new RecentAnswer<>(service::status, Duration.ofMillis(100), nanos::get);
-        new HealthResources(statuses, Duration.ofSeconds(5), nanos::get, Access.ANYONE).addTo(resources);
+        CachedQuery<NodeStatus> statuses = new CachedQuery<>(service::status, Duration.ofMillis(100), nanos::get);
+        new HealthResources(statuses, Duration.ofSeconds(5), nanos::get, AccessLevel.ANYONE).addTo(resources);
         Router router = Router.router(web.vertx);
         resources.addTo(router);
         int port = WebFixture.await(

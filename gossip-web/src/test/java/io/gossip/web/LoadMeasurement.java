@@ -33,7 +33,7 @@ final class LoadMeasurement {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(4));
-    private final LoopReport loops = new LoopReport(vertx);
+    private final EventLoopReport loops = new EventLoopReport(vertx);
     private @Nullable Process clients;
 
     private final int keys;

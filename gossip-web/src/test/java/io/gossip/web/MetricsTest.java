@@ -9,7 +9,7 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
 import io.gossip.web.internal.monitoring.MetricsResource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
@@ -170,7 +170,7 @@ class MetricsTest {
         AtomicInteger scrapes = new AtomicInteger();
         CountDownLatch arrived = new CountDownLatch(scrapers);
         Gauge.builder("slow", () -> slowly(arrived, scrapes)).register(prometheus);
-        Resources resources = new Resources((context, needed) -> {});
+        ResourceRouter resources = new ResourceRouter((context, needed) -> {});
         new MetricsResource(vertx, prometheus).addTo(resources);
         Router router = Router.router(vertx);
         resources.addTo(router);
@@ -208,7 +208,7 @@ class MetricsTest {
     void saysThatThereIsNothingToScrapeWithoutOne() {
         GossipServer server = start(new SimpleMeterRegistry());
 
-        WriteTest.assertProblem(get(server, "/metrics"), 404, "Not Found");
+        WriteRoutesTest.assertProblem(get(server, "/metrics"), 404, "Not Found");
     }
 
     @Test

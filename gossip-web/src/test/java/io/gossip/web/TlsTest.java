@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.web.internal.compare.PeerAddress;
-import io.gossip.web.internal.compare.PeerClient;
-import io.gossip.web.internal.security.TlsReload;
+import io.gossip.web.internal.compare.PeerHttpAddress;
+import io.gossip.web.internal.compare.PeerHttpClient;
+import io.gossip.web.internal.security.CertificateReloader;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
@@ -48,7 +48,7 @@ class TlsTest {
     private static final Map<String, Pair> MADE = new HashMap<>();
 
     private final WebFixture web = new WebFixture();
-    private final PeerClient peerClient = new PeerClient(web.vertx, 60_000);
+    private final PeerHttpClient peerClient = new PeerHttpClient(web.vertx, 60_000);
     private final List<WebClient> clients = new ArrayList<>(); // kept: one that nobody holds is closed
 
     private int pairs;
@@ -159,7 +159,7 @@ class TlsTest {
     void aMemberThatComparesSaysThatItDoesNotTrustTheCertificate() throws Exception {
         write(pair("EC"));
         web.start();
-        PeerAddress address = new PeerAddress(GossipAddress.parse("127.0.0.1:" + web.port()), true);
+        PeerHttpAddress address = new PeerHttpAddress(GossipAddress.parse("127.0.0.1:" + web.port()), true);
 
         assertThatThrownBy(() -> WebFixture.await(peerClient.get(address, "/api/v1/cluster", 1_000)))
                 .hasMessageContaining("certificate is not one that this node's JVM trusts");
@@ -261,11 +261,12 @@ class TlsTest {
     @Test
     void tellsOnceThatACertificateCannotBeReplaced() throws Exception {
         write(pair("EC"));
-        TlsReload reload = new TlsReload(web.vertx, certificate().toString(), key().toString());
+        CertificateReloader reload =
+                new CertificateReloader(web.vertx, certificate().toString(), key().toString());
         WebFixture.await(reload.first());
         reload.watch(serverThatKeepsItsCertificate());
         write(pair("EC"));
-        Logger logger = Logger.getLogger(TlsReload.class.getName());
+        Logger logger = Logger.getLogger(CertificateReloader.class.getName());
         List<String> told = Collections.synchronizedList(new ArrayList<>());
         logger.setFilter(line -> told.add(line.getMessage()));
 

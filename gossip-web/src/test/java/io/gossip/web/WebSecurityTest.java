@@ -156,7 +156,7 @@ class WebSecurityTest {
 
         HttpResponse<Buffer> answer = get("/", authorization);
 
-        WriteTest.assertProblem(answer, 401, "Unauthorized");
+        WriteRoutesTest.assertProblem(answer, 401, "Unauthorized");
         assertThat(answer.getHeader("WWW-Authenticate")).isEqualTo("Bearer realm=\"gossip\", error=\"invalid_token\"");
         assertThat(answer.bodyAsString()).doesNotContain(READER);
     }
@@ -167,7 +167,7 @@ class WebSecurityTest {
 
         assertThat(get("/", null).getHeader("WWW-Authenticate")).isEqualTo("Bearer realm=\"gossip\"");
         HttpResponse<Buffer> tooLittle = get("/set_kv?key=k&value=v", "Bearer " + READER);
-        WriteTest.assertProblem(tooLittle, 403, "Forbidden");
+        WriteRoutesTest.assertProblem(tooLittle, 403, "Forbidden");
         assertThat(tooLittle.getHeader("WWW-Authenticate")).contains("error=\"insufficient_scope\"");
         MultiMap twice = MultiMap.caseInsensitiveMultiMap()
                 .add("Authorization", "Bearer " + READER)

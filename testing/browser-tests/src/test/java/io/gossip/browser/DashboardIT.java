@@ -4,7 +4,7 @@ package io.gossip.browser;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.browser.Cluster.Member;
+import io.gossip.browser.DashboardCluster.Member;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.KeysPublication;
@@ -35,14 +35,14 @@ import org.openqa.selenium.Keys;
 /** What people see and do at the dashboard of a real member. */
 class DashboardIT {
     private static Browser browser;
-    private static Cluster cluster;
+    private static DashboardCluster cluster;
     private static Member first;
     private static Member second;
 
     @BeforeAll
     static void start() {
         browser = Browser.open();
-        cluster = Cluster.of("storefront-1", "storefront-2", "search-1", "search-2", "ledger-1");
+        cluster = DashboardCluster.of("storefront-1", "storefront-2", "search-1", "search-2", "ledger-1");
         first = cluster.member(0);
         second = cluster.member(1);
     }
@@ -80,7 +80,7 @@ class DashboardIT {
         browser.awaitText("#keys-tally", "1 key"); // its service
         CompletableFuture<Long> published = cluster.keysPublished(first, about("storefront-2", "deploy/version"));
 
-        Cluster.await(second.service().set("deploy/version", "1.4.2"));
+        DashboardCluster.await(second.service().set("deploy/version", "1.4.2"));
 
         long at = published.orTimeout(60, SECONDS).join();
         browser.await("the key", () -> browser.text("#key-view").contains("deploy/version"));
@@ -97,14 +97,14 @@ class DashboardIT {
                 .setExpectedMembers(3);
         GossipServerOptions options =
                 new GossipServerOptions(new GossipOptions().setNode(node), new GossipWebOptions().setPort(0));
-        GossipServer server = Cluster.await(GossipServer.start(cluster.vertx(), options, new UdpTransport()));
-        ConsistentData data = Cluster.await(ConsistentData.join(server.node()));
+        GossipServer server = DashboardCluster.await(GossipServer.start(cluster.vertx(), options, new UdpTransport()));
+        ConsistentData data = DashboardCluster.await(ConsistentData.join(server.node()));
 
         browser.openDashboard(server.httpPort());
         browser.awaitText("#bus-voters", "Consistent data fails: there is no group yet");
         browser.await(
                 "a restart is allowed",
-                () -> Cluster.await(data.restart(true).map(true).otherwise(false)));
+                () -> DashboardCluster.await(data.restart(true).map(true).otherwise(false)));
 
         browser.awaitText("#bus-voters", "Consistent data works: alone leads.");
         assertThat(browser.text("#bus-voters")).contains("voters: alone. 0 operations refused");
@@ -120,7 +120,7 @@ class DashboardIT {
         GossipServerOptions options = new GossipServerOptions(
                 new GossipOptions().setAddressPrefix("zones").setNode(node),
                 new GossipWebOptions().setAddressPrefix("zones").setPort(0));
-        GossipServer server = Cluster.await(GossipServer.start(cluster.vertx(), options, new UdpTransport()));
+        GossipServer server = DashboardCluster.await(GossipServer.start(cluster.vertx(), options, new UdpTransport()));
         server.node().takePart(new GroupPart() {
             @Override
             public Future<GroupStatus> status() {
@@ -153,11 +153,12 @@ class DashboardIT {
         String key = "gossip:singleton/<b>invoices</b>";
         assertThat(browser.find("#singletons").isDisplayed()).isFalse();
 
-        Cluster.await(node.withState(access -> access.setReserved(key, Optional.of("running 9007199254740993"))));
+        DashboardCluster.await(
+                node.withState(access -> access.setReserved(key, Optional.of("running 9007199254740993"))));
 
         browser.awaitText("#singletons-view", "<b>invoices</b>");
         assertThat(browser.text("#singletons-view")).contains("storefront-2, token 9007199254740993");
-        Cluster.await(node.withState(access -> access.setReserved(key, Optional.empty())));
+        DashboardCluster.await(node.withState(access -> access.setReserved(key, Optional.empty())));
         browser.await("it is hidden again", () -> !browser.find("#singletons").isDisplayed());
         assertThat(browser.complaints()).isEmpty();
     }
@@ -168,7 +169,7 @@ class DashboardIT {
         assertThat(browser.find("#bus").isDisplayed()).isFalse();
 
         // As the cluster manager says it.
-        Cluster.await(node.withState(access -> {
+        DashboardCluster.await(node.withState(access -> {
             access.setReserved("gossip:bus/<b>news</b>", Optional.of("1-3"));
             return access.setReserved("gossip:bus", Optional.of("{\"host\":\"192.0.2.7\",\"port\":7290}"));
         }));
@@ -176,7 +177,7 @@ class DashboardIT {
         browser.awaitText("#bus-view", "<b>news</b>");
         assertThat(browser.text("#bus-view")).contains("storefront-2 × 3");
         assertThat(browser.text("#bus-members")).contains("storefront-2 at 192.0.2.7:7290");
-        Cluster.await(node.withState(access -> {
+        DashboardCluster.await(node.withState(access -> {
             access.setReserved("gossip:bus/<b>news</b>", Optional.empty());
             return access.setReserved("gossip:bus", Optional.empty());
         }));
@@ -187,8 +188,8 @@ class DashboardIT {
     @Test
     void tellsWhatHappenedBeforeItWasOpened() {
         browser.go("about:blank");
-        Cluster.await(first.service().set("before", "the page"));
-        Cluster.await(first.service().delete("before"));
+        DashboardCluster.await(first.service().set("before", "the page"));
+        DashboardCluster.await(first.service().delete("before"));
 
         browser.openDashboard(first.httpPort());
 
@@ -208,14 +209,14 @@ class DashboardIT {
 
         browser.awaitText("#key-outcome", "Set team");
         browser.awaitText("#key-view", "checkout");
-        assertThat(Cluster.await(first.service().get("team")).value()).isEqualTo("checkout");
+        assertThat(DashboardCluster.await(first.service().get("team")).value()).isEqualTo("checkout");
 
         browser.click("[aria-label='Delete team']");
         browser.click("[aria-label='Really delete team?']");
 
         browser.awaitText("#key-outcome", "Deleted team");
         browser.awaitNoText("#key-view", "checkout");
-        assertThat(Cluster.await(first.service().keys("team"))).isEmpty();
+        assertThat(DashboardCluster.await(first.service().keys("team"))).isEmpty();
     }
 
     @Test
@@ -231,7 +232,7 @@ class DashboardIT {
     @Test
     void findsKeysByPrefix() {
         for (String key : List.of("color/back", "color/front", "size/width")) {
-            Cluster.await(first.service().set(key, "x"));
+            DashboardCluster.await(first.service().set(key, "x"));
         }
         browser.awaitText("#key-view", "size/width");
 
@@ -244,7 +245,7 @@ class DashboardIT {
     @Test
     void showsForeignTextAsText() {
         String evil = "<script>document.title='pwned'</script><img src=x onerror=\"document.title='pwned'\">'\"&";
-        Cluster.await(second.service().set(evil, evil));
+        DashboardCluster.await(second.service().set(evil, evil));
         browser.type("#key-member", "storefront-2" + Keys.TAB);
 
         browser.awaitText("#key-view td.c-key[title*=script]", "<script>");
@@ -252,7 +253,7 @@ class DashboardIT {
         assertThat(browser.run("return document.querySelectorAll('#content img, #content script').length"))
                 .isEqualTo(0L);
         assertThat(browser.run("return document.title")).asString().doesNotContain("pwned");
-        Cluster.await(second.service().delete(evil));
+        DashboardCluster.await(second.service().delete(evil));
     }
 
     @Test
@@ -260,23 +261,23 @@ class DashboardIT {
         GossipWebOptions options =
                 new GossipWebOptions().setAddressPrefix(first.prefix()).setPort(0);
         GossipWebVerticle verticle = new GossipWebVerticle(options);
-        String deployment = Cluster.await(cluster.vertx().deployVerticle(verticle));
+        String deployment = DashboardCluster.await(cluster.vertx().deployVerticle(verticle));
         int port = verticle.actualPort();
         browser.openDashboard(port);
 
-        Cluster.await(cluster.vertx().undeploy(deployment));
+        DashboardCluster.await(cluster.vertx().undeploy(deployment));
 
         browser.awaitText("#connection-text", "Reconnecting");
         assertThat(browser.text("#trouble")).contains("out of date");
         browser.picture("disconnected");
-        Cluster.await(second.service().set("while/away", "yes"));
+        DashboardCluster.await(second.service().set("while/away", "yes"));
         GossipWebVerticle again = new GossipWebVerticle(options.setPort(port));
-        deployment = Cluster.await(cluster.vertx().deployVerticle(again));
+        deployment = DashboardCluster.await(cluster.vertx().deployVerticle(again));
 
         browser.awaitText("#connection-text", "Live");
         browser.await("the trouble is over", () -> !browser.find("#trouble").isDisplayed());
         browser.awaitText("#event-view", "Connected again");
-        Cluster.await(cluster.vertx().undeploy(deployment));
+        DashboardCluster.await(cluster.vertx().undeploy(deployment));
     }
 
     @Test
@@ -331,7 +332,7 @@ class DashboardIT {
     void worksOnceTheTokenThatANodeDemandsIsEntered() {
         WebSecurityOptions closed =
                 new WebSecurityOptions().setTokens(List.of(new AccessToken("reader-0123456789", TokenRole.READ)));
-        try (Cluster guarded = Cluster.with(closed, "guarded-1", "guarded-2")) {
+        try (DashboardCluster guarded = DashboardCluster.with(closed, "guarded-1", "guarded-2")) {
             browser.openPage(guarded.member(0).httpPort());
             browser.awaitText("#connection-text", "Not allowed");
             assertThat(browser.text("body")).doesNotContain("guarded-2");
@@ -343,7 +344,7 @@ class DashboardIT {
             browser.awaitText("#member-view", "guarded-2");
             browser.type("#key-member", "guarded-2" + Keys.TAB);
             browser.awaitText("#keys-tally", "1 key"); // its service
-            Cluster.await(guarded.member(1).service().set("sealed", "yes"));
+            DashboardCluster.await(guarded.member(1).service().set("sealed", "yes"));
             browser.awaitText("#key-view", "sealed"); // by the stream of events
             browser.click("#token-open");
             browser.click("#token-forget");
@@ -352,7 +353,7 @@ class DashboardIT {
 
     @Test
     void listsChangesOfReservedKeysOnlyOnRequest() {
-        Cluster.await(first.server().node().withState(access -> {
+        DashboardCluster.await(first.server().node().withState(access -> {
             access.setReserved("gossip:noise", Optional.of("loud"));
             return access.set("signal", "clear");
         }));
@@ -366,9 +367,9 @@ class DashboardIT {
 
     @Test
     void showsAShardWithoutAProviderFirst() {
-        try (Cluster shards = Cluster.of("watcher", "healthy", "mortal")) {
-            Cluster.await(shards.member(1).service().setService("storage", 1, null));
-            Cluster.await(shards.member(2).service().setService("storage", 9, null));
+        try (DashboardCluster shards = DashboardCluster.of("watcher", "healthy", "mortal")) {
+            DashboardCluster.await(shards.member(1).service().setService("storage", 1, null));
+            DashboardCluster.await(shards.member(2).service().setService("storage", 9, null));
             browser.openDashboard(shards.member(0).httpPort());
             browser.awaitText("#service-list", "shard 9");
 
@@ -383,7 +384,7 @@ class DashboardIT {
 
     @Test
     void showsADeathAndTellsHowSoon() {
-        try (Cluster mortals = Cluster.of("watcher", "mortal")) {
+        try (DashboardCluster mortals = DashboardCluster.of("watcher", "mortal")) {
             browser.openDashboard(mortals.member(0).httpPort());
             browser.awaitText("#live-count", "2");
             CompletableFuture<Long> published = mortals.membersPublished(
@@ -411,8 +412,8 @@ class DashboardIT {
 
     @Test
     void comparesWithAnotherMember() {
-        try (LargeCluster there = new LargeCluster(3, 4, 1, 0);
-                LargeCluster here = new LargeCluster(3, 5, 0, there.httpPort())) {
+        try (FakeLargeCluster there = new FakeLargeCluster(3, 4, 1, 0);
+                FakeLargeCluster here = new FakeLargeCluster(3, 5, 0, there.httpPort())) {
             browser.openDashboard(here.httpPort());
             browser.awaitText("#agreement", "0 of 1");
             browser.type("#compare-member", "server-0001" + Keys.ENTER);

@@ -22,7 +22,7 @@ class DocsPageIT {
 
     @Test
     void showsTheExamplesOfTheDocumentToEverybody() {
-        try (Cluster cluster = Cluster.of("alone");
+        try (DashboardCluster cluster = DashboardCluster.of("alone");
                 Browser browser = Browser.open()) {
             browser.go("http://127.0.0.1:" + cluster.member(0).httpPort() + "/docs");
             browser.awaitText("#members pre", "/api/v1/members");

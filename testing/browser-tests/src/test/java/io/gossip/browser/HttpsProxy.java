@@ -32,7 +32,7 @@ final class HttpsProxy {
                 .setKeyCertOptions(new PfxOptions()
                         .setPath(certificate(directory).toString())
                         .setPassword(PASSWORD));
-        server = Cluster.await(
+        server = DashboardCluster.await(
                 vertx.createHttpServer(options).requestHandler(this::forward).listen(0, "127.0.0.1"));
     }
 

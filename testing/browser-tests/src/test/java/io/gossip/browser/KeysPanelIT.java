@@ -25,12 +25,12 @@ class KeysPanelIT {
             + " && inner.bottom <= outer.bottom + 1;";
 
     private static Browser browser;
-    private static Cluster cluster;
+    private static DashboardCluster cluster;
 
     @BeforeAll
     static void start() {
         browser = Browser.open();
-        cluster = Cluster.of(OWN, OTHER);
+        cluster = DashboardCluster.of(OWN, OTHER);
     }
 
     @AfterAll
@@ -48,7 +48,7 @@ class KeysPanelIT {
 
     @Test
     void keysHaveReadableNamesOnAPhone() {
-        Cluster.await(cluster.member(0).service().set(LONG_KEY, "3"));
+        DashboardCluster.await(cluster.member(0).service().set(LONG_KEY, "3"));
         for (int width : new int[] {360, 600, 768}) {
             browser.resize(width, 800);
             browser.awaitText("td.c-key[title='" + LONG_KEY + "']", LONG_KEY);
@@ -87,7 +87,8 @@ class KeysPanelIT {
 
         browser.awaitText("#key-view", "checkout");
         assertThat(chosen()).isEqualTo(OWN);
-        assertThat(Cluster.await(cluster.member(0).service().get("team")).value())
+        assertThat(DashboardCluster.await(cluster.member(0).service().get("team"))
+                        .value())
                 .isEqualTo("checkout");
     }
 

@@ -14,7 +14,7 @@ class LargeClusterIT {
 
     @Test
     void staysUsable() {
-        try (LargeCluster cluster = new LargeCluster(1_000, 100_000);
+        try (FakeLargeCluster cluster = new FakeLargeCluster(1_000, 100_000);
                 Browser browser = Browser.open()) {
             browser.countTime();
             browser.openDashboard(cluster.httpPort());

@@ -32,7 +32,7 @@ class MapsPanelIT {
 
     @Test
     void appearsWithAClusterManagerAndFollowsItsStatus() {
-        try (Cluster cluster = Cluster.of("shop-1");
+        try (DashboardCluster cluster = DashboardCluster.of("shop-1");
                 Browser browser = Browser.open()) {
             browser.openDashboard(cluster.member(0).httpPort());
             browser.await(

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 /** The modules of the page that need no page, called in the browser that runs them. */
 class PageLogicIT {
     private static Browser browser;
-    private static Cluster cluster;
+    private static DashboardCluster cluster;
 
     @BeforeAll
     static void start() {
-        cluster = Cluster.of("alone");
+        cluster = DashboardCluster.of("alone");
         browser = Browser.open();
         browser.openDashboard(cluster.member(0).httpPort());
     }

@@ -5,11 +5,11 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.eventbus.BusPicture;
 import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.web.internal.cluster.RecentAnswer;
-import io.gossip.web.internal.rendering.JsonAnswer;
-import io.gossip.web.internal.routing.Parameters;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.cluster.CachedQuery;
+import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -26,24 +26,24 @@ import java.util.Optional;
 public final class BusResource {
     private static final int MAX_LIMIT = 1_000;
 
-    private final RecentAnswer<BusPicture> pictures;
+    private final CachedQuery<BusPicture> pictures;
 
-    public BusResource(RecentAnswer<BusPicture> pictures) {
+    public BusResource(CachedQuery<BusPicture> pictures) {
         this.pictures = pictures;
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.json("/api/v1/bus").read(this::answer));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/bus").read(this::answer));
     }
 
     private void answer(RoutingContext context) {
-        Parameters parameters = Parameters.of(context, "prefix", "after", "limit");
+        RequestParameters parameters = RequestParameters.of(context, "prefix", "after", "limit");
         String prefix = parameters.get("prefix").orElse("");
         Optional<String> after = parameters.get("after");
         int limit = parameters.limit(MAX_LIMIT).orElse(MAX_LIMIT);
         pictures.get()
                 .map(picture -> page(picture, prefix, after, limit))
-                .onComplete(body -> JsonAnswer.send(context, body), context::fail);
+                .onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
 
     private static JsonObject page(BusPicture picture, String prefix, Optional<String> after, int limit) {

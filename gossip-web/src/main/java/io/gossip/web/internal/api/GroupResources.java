@@ -5,13 +5,13 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.web.internal.cluster.FollowedCluster;
-import io.gossip.web.internal.cluster.RecentAnswer;
-import io.gossip.web.internal.rendering.JsonAnswer;
-import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.cluster.CachedQuery;
+import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -25,26 +25,25 @@ import java.util.Optional;
  */
 public final class GroupResources {
     private final GossipService service;
-    private final FollowedCluster cluster;
-    private final RecentAnswer<Optional<GroupStatus>> statuses;
+    private final SnapshotTracker cluster;
+    private final CachedQuery<Optional<GroupStatus>> statuses;
 
-    public GroupResources(
-            GossipService service, FollowedCluster cluster, RecentAnswer<Optional<GroupStatus>> statuses) {
+    public GroupResources(GossipService service, SnapshotTracker cluster, CachedQuery<Optional<GroupStatus>> statuses) {
         this.service = service;
         this.cluster = cluster;
         this.statuses = statuses;
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.json("/api/v1/group").read(this::show));
-        resources.add(Resource.json("/api/v1/group/restart").write(HttpMethod.POST, this::restart));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/group").read(this::show));
+        resources.add(HttpResource.json("/api/v1/group/restart").write(HttpMethod.POST, this::restart));
     }
 
     private void show(RoutingContext context) {
-        Parameters.of(context);
+        RequestParameters.of(context);
         statuses.get()
                 .map(status -> status.map(this::json).orElseGet(() -> JsonObject.of("takes_part", false)))
-                .onComplete(body -> JsonAnswer.send(context, body), context::fail);
+                .onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
 
     private JsonObject json(GroupStatus status) {
@@ -71,7 +70,7 @@ public final class GroupResources {
 
     // Whose data stay is the operator's choice, not that of a load balancer.
     private void restart(RoutingContext context) {
-        Parameters parameters = Parameters.of(context, "node_id", "allow_empty");
+        RequestParameters parameters = RequestParameters.of(context, "node_id", "allow_empty");
         String meant = parameters.required("node_id");
         boolean allowEmpty = parameters.flag("allow_empty");
         service.status()
@@ -83,6 +82,6 @@ public final class GroupResources {
                     }
                     return service.restartGroup(allowEmpty);
                 })
-                .onComplete(kept -> JsonAnswer.send(context, JsonObject.of("data_kept", kept)), context::fail);
+                .onComplete(kept -> JsonResponse.send(context, JsonObject.of("data_kept", kept)), context::fail);
     }
 }

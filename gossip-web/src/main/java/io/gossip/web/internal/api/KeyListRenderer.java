@@ -5,11 +5,11 @@ import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.StatusName;
 import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.web.internal.rendering.ChunkedBytes;
-import io.gossip.web.internal.rendering.Chunks;
-import io.gossip.web.internal.rendering.Document;
+import io.gossip.web.internal.rendering.ChunkedBody;
+import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.JsonText;
+import io.gossip.web.internal.rendering.JsonDocument;
+import io.gossip.web.internal.rendering.JsonEncoder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> one at a time, each after the one before.
  */
-final class KeyListRenderer implements Function<KeyListRenderer.Source, Document> {
+final class KeyListRenderer implements Function<KeyListRenderer.Source, JsonDocument> {
     static final String REPRESENTATION = "keys";
 
     private final KeyQuery query;
     private @Nullable MemberPicture lastMember;
-    private @Nullable Chunks last;
+    private @Nullable ChunkedBody last;
 
     KeyListRenderer(KeyQuery query) {
         this.query = query;
@@ -33,13 +33,13 @@ final class KeyListRenderer implements Function<KeyListRenderer.Source, Document
     record Source(EntityTag tag, MemberPicture member) {}
 
     @Override
-    public Document apply(Source source) {
-        return new Document(source.tag(), body(source.member()));
+    public JsonDocument apply(Source source) {
+        return new JsonDocument(source.tag(), body(source.member()));
     }
 
     @SuppressWarnings("ReferenceEquality") // a member is the same object until it changes
-    private Chunks body(MemberPicture member) {
-        Chunks known = last;
+    private ChunkedBody body(MemberPicture member) {
+        ChunkedBody known = last;
         if (known == null || lastMember != member) {
             known = write(member);
             lastMember = member;
@@ -48,16 +48,16 @@ final class KeyListRenderer implements Function<KeyListRenderer.Source, Document
         return known;
     }
 
-    private Chunks write(MemberPicture member) {
+    private ChunkedBody write(MemberPicture member) {
         KeyQuery.Result found = query.in(member);
-        ChunkedBytes target = new ChunkedBytes();
-        JsonText.write(target, json -> {
+        ChunkedBodyBuilder target = new ChunkedBodyBuilder();
+        JsonEncoder.write(target, json -> {
             json.writeStartObject();
             json.writeFieldName("node");
             json.writeRawValue(JsonFields.identity(member.identity()).encode());
             json.writeArrayFieldStart("keys");
             for (KeyMutation entry : found.entries()) {
-                JsonText.entry(json, entry.key(), entry.value(), entry.version(), StatusName.of(entry.status()));
+                JsonEncoder.entry(json, entry.key(), entry.value(), entry.version(), StatusName.of(entry.status()));
             }
             json.writeEndArray();
             json.writeBooleanField("more", found.more());

@@ -9,17 +9,17 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.json.JsonFields;
 import io.gossip.eventbus.internal.table.KeyTable;
+import io.gossip.web.internal.cluster.ConditionalReads;
 import io.gossip.web.internal.cluster.ConditionalWrites;
-import io.gossip.web.internal.cluster.TaggedReads;
-import io.gossip.web.internal.rendering.Document;
+import io.gossip.web.internal.rendering.DocumentCache;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.JsonAnswer;
-import io.gossip.web.internal.rendering.Renderings;
-import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.rendering.JsonDocument;
+import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ProblemException;
 import io.gossip.web.internal.routing.RequestBody;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -37,34 +37,35 @@ import java.util.Optional;
 public final class KeyResources {
     private static final int MAX_LIMIT = 10_000;
 
-    private final TaggedReads reads;
+    private final ConditionalReads reads;
     private final ConditionalWrites writes;
-    private final Renderings<Question, KeyListRenderer.Source> lists;
+    private final DocumentCache<Question, KeyListRenderer.Source> lists;
 
-    public KeyResources(Vertx vertx, TaggedReads reads, ConditionalWrites writes) {
+    public KeyResources(Vertx vertx, ConditionalReads reads, ConditionalWrites writes) {
         this.reads = reads;
         this.writes = writes;
-        lists = new Renderings<>(vertx, KeyListRenderer.Source::tag, question -> new KeyListRenderer(question.query()));
+        lists = new DocumentCache<>(
+                vertx, KeyListRenderer.Source::tag, question -> new KeyListRenderer(question.query()));
     }
 
     /** A query and whose keys it is about. */
     private record Question(String nodeId, KeyQuery query) {}
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.json("/api/v1/members/{nodeId}/keys").read(this::list));
-        resources.add(Resource.json("/api/v1/members/{nodeId}/keys/{key*}").read(this::one));
-        resources.add(Resource.json("/api/v1/keys")
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/members/{nodeId}/keys").read(this::list));
+        resources.add(HttpResource.json("/api/v1/members/{nodeId}/keys/{key*}").read(this::one));
+        resources.add(HttpResource.json("/api/v1/keys")
                 .read(this::list)
                 .write(HttpMethod.PUT, this::put)
                 .write(HttpMethod.DELETE, this::delete));
-        resources.add(Resource.json("/api/v1/keys/{key*}")
+        resources.add(HttpResource.json("/api/v1/keys/{key*}")
                 .read(this::one)
                 .write(HttpMethod.PUT, this::put)
                 .write(HttpMethod.DELETE, this::delete));
     }
 
     /** The key to be read or written. */
-    private static String key(Parameters parameters) {
+    private static String key(RequestParameters parameters) {
         String key = parameters.required("key");
         if (key.isEmpty()) {
             throw new ProblemException(400, "the key must not be empty");
@@ -73,8 +74,8 @@ public final class KeyResources {
     }
 
     private void list(RoutingContext context) {
-        Parameters parameters =
-                Parameters.of(context, "key", "prefix", "reserved", "after", "limit", "node_id", Parameters.WAIT);
+        RequestParameters parameters = RequestParameters.of(
+                context, "key", "prefix", "reserved", "after", "limit", "node_id", RequestParameters.WAIT);
         Optional<String> nodeId = parameters.get("node_id");
         long wait = parameters.waitMillis();
         KeyQuery query = new KeyQuery(
@@ -90,26 +91,28 @@ public final class KeyResources {
             MemberPicture member = member(picture, nodeId);
             Question question = new Question(member.identity().nodeId(), query);
             EntityTag tag = EntityTag.of(picture, KeyListRenderer.REPRESENTATION);
-            return new TaggedReads.Selected(tag, () -> lists.of(question, new KeyListRenderer.Source(tag, member)));
+            return new ConditionalReads.Selected(
+                    tag, () -> lists.of(question, new KeyListRenderer.Source(tag, member)));
         });
     }
 
     private void one(RoutingContext context) {
-        one(context, Parameters.of(context, Parameters.WAIT));
+        one(context, RequestParameters.of(context, RequestParameters.WAIT));
     }
 
-    private void one(RoutingContext context, Parameters parameters) {
+    private void one(RoutingContext context, RequestParameters parameters) {
         String key = key(parameters);
         reads.answer(context, parameters.waitMillis(), picture -> entry(picture, parameters.get("node_id"), key));
     }
 
-    private static TaggedReads.Selected entry(ClusterPicture picture, Optional<String> nodeId, String key) {
+    private static ConditionalReads.Selected entry(ClusterPicture picture, Optional<String> nodeId, String key) {
         MemberPicture member = member(picture, nodeId);
         KeyMutation entry = member.entry(key)
                 .filter(found -> KeyTable.isVisible(found, true))
                 .orElseThrow(() -> new ProblemException(404, whyMissing(picture, member)));
         EntityTag tag = EntityTag.ofEntry(member.identity().generation(), entry.version());
-        return new TaggedReads.Selected(tag, () -> Future.succeededFuture(Document.of(tag, JsonFields.entry(entry))));
+        return new ConditionalReads.Selected(
+                tag, () -> Future.succeededFuture(JsonDocument.of(tag, JsonFields.entry(entry))));
     }
 
     private static String whyMissing(ClusterPicture picture, MemberPicture member) {
@@ -126,7 +129,7 @@ public final class KeyResources {
     }
 
     private void put(RoutingContext context) {
-        Parameters parameters = Parameters.of(context, "key", "ttl", Parameters.WAIT);
+        RequestParameters parameters = RequestParameters.of(context, "key", "ttl", RequestParameters.WAIT);
         String key = key(parameters);
         boolean ttl = parameters.flag("ttl");
         long wait = parameters.waitMillis();
@@ -140,7 +143,7 @@ public final class KeyResources {
     }
 
     private void delete(RoutingContext context) {
-        Parameters parameters = Parameters.of(context, "key", "ttl", Parameters.WAIT);
+        RequestParameters parameters = RequestParameters.of(context, "key", "ttl", RequestParameters.WAIT);
         String key = key(parameters);
         boolean ttl = parameters.flag("ttl");
         long wait = parameters.waitMillis();
@@ -157,7 +160,7 @@ public final class KeyResources {
                         ? Future.succeededFuture(answer(context, reply))
                         : writes.known(reply, Duration.ofMillis(waitMillis))
                                 .map(missing -> answer(context, reply).mergeIn(JsonFields.unconfirmed(missing))))
-                .onComplete(body -> JsonAnswer.send(context, body), context::fail);
+                .onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
 
     private static JsonObject answer(RoutingContext context, WriteReply reply) {

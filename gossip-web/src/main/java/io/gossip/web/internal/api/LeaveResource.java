@@ -4,11 +4,11 @@ package io.gossip.web.internal.api;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.web.internal.rendering.JsonAnswer;
-import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpMethod;
@@ -30,12 +30,12 @@ public final class LeaveResource {
         this.afterwards = afterwards;
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.json("/api/v1/leave").write(HttpMethod.POST, this::answer));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/leave").write(HttpMethod.POST, this::answer));
     }
 
     private void answer(RoutingContext context) {
-        String meant = Parameters.of(context, "node_id").required("node_id");
+        String meant = RequestParameters.of(context, "node_id").required("node_id");
         Promise<Void> over = Promise.promise(); // the answer is out, or the client is gone, even before it has one
         context.addEndHandler(ended -> over.tryComplete());
         service.status()
@@ -56,6 +56,6 @@ public final class LeaveResource {
         if (context.response().closed()) {
             return; // the goodbye is not taken back, but nobody hears of it
         }
-        JsonAnswer.send(context, new JsonObject().put("left", JsonFields.identity(self)));
+        JsonResponse.send(context, new JsonObject().put("left", JsonFields.identity(self)));
     }
 }

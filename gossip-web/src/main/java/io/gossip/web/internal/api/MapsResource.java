@@ -5,11 +5,11 @@ import io.gossip.common.internal.status.ClusterManagerJson;
 import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
 import io.gossip.core.identity.Utf8;
-import io.gossip.web.internal.cluster.RecentAnswer;
-import io.gossip.web.internal.rendering.JsonAnswer;
-import io.gossip.web.internal.routing.Parameters;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.cluster.CachedQuery;
+import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -27,22 +27,22 @@ public final class MapsResource {
     private static final Comparator<MapUsage> LARGEST_FIRST =
             Comparator.comparingLong(MapUsage::bytes).reversed().thenComparing(MapUsage::name, Utf8::compare);
 
-    private final RecentAnswer<Optional<ClusterManagerStatus>> statuses;
+    private final CachedQuery<Optional<ClusterManagerStatus>> statuses;
 
-    public MapsResource(RecentAnswer<Optional<ClusterManagerStatus>> statuses) {
+    public MapsResource(CachedQuery<Optional<ClusterManagerStatus>> statuses) {
         this.statuses = statuses;
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.json("/api/v1/maps").read(this::show));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/maps").read(this::show));
     }
 
     private void show(RoutingContext context) {
-        int limit = Parameters.of(context, "limit").limit(MAX_LIMIT).orElse(MAX_LIMIT);
+        int limit = RequestParameters.of(context, "limit").limit(MAX_LIMIT).orElse(MAX_LIMIT);
         statuses.get()
                 .map(found -> found.map(status -> json(status, limit))
                         .orElseGet(() -> JsonObject.of("cluster_manager", false)))
-                .onComplete(body -> JsonAnswer.send(context, body), context::fail);
+                .onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
 
     private static JsonObject json(ClusterManagerStatus status, int limit) {

@@ -6,12 +6,12 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.web.internal.cluster.FollowedCluster;
+import io.gossip.web.internal.cluster.SnapshotTracker;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.JsonAnswer;
-import io.gossip.web.internal.rendering.NamedTags;
-import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.rendering.EntityTagCondition;
+import io.gossip.web.internal.rendering.JsonResponse;
 import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.web.internal.routing.RequestParameters;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
@@ -23,24 +23,24 @@ import java.util.Optional;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class MemberRemoval {
-    private final FollowedCluster cluster;
+    private final SnapshotTracker cluster;
     private final GossipService service;
 
-    public MemberRemoval(FollowedCluster cluster, GossipService service) {
+    public MemberRemoval(SnapshotTracker cluster, GossipService service) {
         this.cluster = cluster;
         this.service = service;
     }
 
     void remove(RoutingContext context) {
-        Parameters parameters = Parameters.of(context, "generation", "node_id");
+        RequestParameters parameters = RequestParameters.of(context, "generation", "node_id");
         String nodeId = parameters.required("node_id");
         Optional<Long> generation = parameters.get("generation").map(MemberRemoval::generation);
         ClusterPicture picture = cluster.current();
         MemberPicture member = find(picture, nodeId, generation);
         refuseLive(member);
-        NamedTags.requireForChange(context, EntityTag.of(picture, SummaryRenderer.ONE));
+        EntityTagCondition.requireForChange(context, EntityTag.of(picture, MemberSummaryRenderer.ONE));
         service.remove(member.identity())
-                .onComplete(removed -> JsonAnswer.send(context, body(member.identity())), context::fail);
+                .onComplete(removed -> JsonResponse.send(context, body(member.identity())), context::fail);
     }
 
     // The picture may be a step behind the node, which has the last word: it refuses who came back.

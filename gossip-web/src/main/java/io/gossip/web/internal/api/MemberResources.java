@@ -6,16 +6,16 @@ import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.web.internal.cluster.FollowedCluster;
-import io.gossip.web.internal.cluster.TaggedReads;
-import io.gossip.web.internal.rendering.Document;
+import io.gossip.web.internal.cluster.ConditionalReads;
+import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.rendering.CoalescingRenderer;
+import io.gossip.web.internal.rendering.DocumentCache;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.Renderings;
-import io.gossip.web.internal.rendering.SharedRendering;
-import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.rendering.JsonDocument;
+import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -37,11 +37,11 @@ import java.util.Optional;
 public final class MemberResources {
     private static final List<String> STATES = List.of("all", "live", "dead", "left");
 
-    private final FollowedCluster cluster;
-    private final TaggedReads reads;
-    private final SummaryRenderer summaries = new SummaryRenderer();
-    private final SharedRendering<Source, Document> clusterSummary;
-    private final Renderings<SummaryRenderer.Filter, ClusterPicture> lists;
+    private final SnapshotTracker cluster;
+    private final ConditionalReads reads;
+    private final MemberSummaryRenderer summaries = new MemberSummaryRenderer();
+    private final CoalescingRenderer<Source, JsonDocument> clusterSummary;
+    private final DocumentCache<MemberSummaryRenderer.Filter, ClusterPicture> lists;
 
     /** What {@code /api/v1/cluster} shows. */
     private record Source(ClusterPicture picture, ProtocolVersion protocolVersion) {
@@ -52,21 +52,23 @@ public final class MemberResources {
         }
     }
 
-    public MemberResources(Vertx vertx, FollowedCluster cluster, TaggedReads reads) {
+    public MemberResources(Vertx vertx, SnapshotTracker cluster, ConditionalReads reads) {
         this.cluster = cluster;
         this.reads = reads;
-        clusterSummary = new SharedRendering<>(vertx, MemberResources::summary);
-        lists = new Renderings<>(
+        clusterSummary = new CoalescingRenderer<>(vertx, MemberResources::summary);
+        lists = new DocumentCache<>(
                 vertx,
-                picture -> EntityTag.of(picture, SummaryRenderer.LIST),
+                picture -> EntityTag.of(picture, MemberSummaryRenderer.LIST),
                 filter -> picture -> summaries.list(filter, picture));
     }
 
-    public void addTo(Resources resources, MemberRemoval removal) {
-        resources.add(Resource.json("/api/v1/cluster").read(this::cluster));
-        resources.add(Resource.json("/api/v1/members").read(this::members).write(HttpMethod.DELETE, removal::remove));
+    public void addTo(ResourceRouter resources, MemberRemoval removal) {
+        resources.add(HttpResource.json("/api/v1/cluster").read(this::cluster));
         resources.add(
-                Resource.json("/api/v1/members/{nodeId}").read(this::member).write(HttpMethod.DELETE, removal::remove));
+                HttpResource.json("/api/v1/members").read(this::members).write(HttpMethod.DELETE, removal::remove));
+        resources.add(HttpResource.json("/api/v1/members/{nodeId}")
+                .read(this::member)
+                .write(HttpMethod.DELETE, removal::remove));
     }
 
     /** How many members' fragments were written so far. */
@@ -80,14 +82,14 @@ public final class MemberResources {
     }
 
     private void cluster(RoutingContext context) {
-        Parameters parameters = Parameters.of(context, Parameters.WAIT);
+        RequestParameters parameters = RequestParameters.of(context, RequestParameters.WAIT);
         reads.answerSettled(context, parameters.waitMillis(), picture -> {
             Source source = new Source(picture, cluster.protocolVersion());
-            return new TaggedReads.Selected(source.tag(), () -> clusterSummary.of(source));
+            return new ConditionalReads.Selected(source.tag(), () -> clusterSummary.of(source));
         });
     }
 
-    private static Document summary(Source source) {
+    private static JsonDocument summary(Source source) {
         ClusterPicture picture = source.picture();
         Map<MemberState, Integer> counts = new EnumMap<>(MemberState.class);
         long keys = 0;
@@ -111,28 +113,29 @@ public final class MemberResources {
                                 .toList()))
                 .put("members", members)
                 .put("keys", keys);
-        return Document.of(source.tag(), json);
+        return JsonDocument.of(source.tag(), json);
     }
 
     private void members(RoutingContext context) {
-        Parameters parameters = Parameters.of(context, "state", "service", "node_id", Parameters.WAIT);
-        SummaryRenderer.Filter filter = new SummaryRenderer.Filter(
+        RequestParameters parameters =
+                RequestParameters.of(context, "state", "service", "node_id", RequestParameters.WAIT);
+        MemberSummaryRenderer.Filter filter = new MemberSummaryRenderer.Filter(
                 state(parameters.oneOf("state", STATES)), parameters.get("service"), parameters.get("node_id"));
         reads.answer(
                 context,
                 parameters.waitMillis(),
-                picture -> new TaggedReads.Selected(
-                        EntityTag.of(picture, SummaryRenderer.LIST), () -> lists.of(filter, picture)));
+                picture -> new ConditionalReads.Selected(
+                        EntityTag.of(picture, MemberSummaryRenderer.LIST), () -> lists.of(filter, picture)));
     }
 
     private void member(RoutingContext context) {
-        Parameters parameters = Parameters.of(context, Parameters.WAIT);
+        RequestParameters parameters = RequestParameters.of(context, RequestParameters.WAIT);
         String nodeId = parameters.required("node_id");
         reads.answer(context, parameters.waitMillis(), picture -> {
             MemberPicture member = find(picture, nodeId);
-            return new TaggedReads.Selected(
-                    EntityTag.of(picture, SummaryRenderer.ONE),
-                    () -> Future.succeededFuture(SummaryRenderer.one(picture, member)));
+            return new ConditionalReads.Selected(
+                    EntityTag.of(picture, MemberSummaryRenderer.ONE),
+                    () -> Future.succeededFuture(MemberSummaryRenderer.one(picture, member)));
         });
     }
 

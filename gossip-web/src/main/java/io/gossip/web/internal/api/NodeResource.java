@@ -8,13 +8,13 @@ import io.gossip.eventbus.internal.json.JsonFields;
 import io.gossip.eventbus.internal.json.StatusJson;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
-import io.gossip.web.internal.cluster.RecentAnswer;
-import io.gossip.web.internal.rendering.JsonAnswer;
-import io.gossip.web.internal.rendering.JsonText;
-import io.gossip.web.internal.rendering.SharedRendering;
-import io.gossip.web.internal.routing.Parameters;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.cluster.CachedQuery;
+import io.gossip.web.internal.rendering.CoalescingRenderer;
+import io.gossip.web.internal.rendering.JsonEncoder;
+import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -30,36 +30,36 @@ import java.util.function.LongSupplier;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class NodeResource {
-    private final RecentAnswer<NodeStatus> statuses;
-    private final SharedRendering<NodeStatus, Buffer> vitals;
+    private final CachedQuery<NodeStatus> statuses;
+    private final CoalescingRenderer<NodeStatus, Buffer> vitals;
     private final int maxDatagramBytes;
     private final LongSupplier wallClockMillis;
 
     public NodeResource(
-            Vertx vertx, RecentAnswer<NodeStatus> statuses, int maxDatagramBytes, LongSupplier wallClockMillis) {
-        vitals = new SharedRendering<>(vertx, NodeResource::vitals);
+            Vertx vertx, CachedQuery<NodeStatus> statuses, int maxDatagramBytes, LongSupplier wallClockMillis) {
+        vitals = new CoalescingRenderer<>(vertx, NodeResource::vitals);
         this.statuses = statuses;
         this.maxDatagramBytes = maxDatagramBytes;
         this.wallClockMillis = wallClockMillis;
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.json("/api/v1/node").read(this::answer));
-        resources.add(Resource.json("/api/v1/vitals").read(this::answerVitals));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/node").read(this::answer));
+        resources.add(HttpResource.json("/api/v1/vitals").read(this::answerVitals));
     }
 
     private void answer(RoutingContext context) {
-        Parameters.of(context);
-        statuses.get().map(this::render).onComplete(body -> JsonAnswer.send(context, body), context::fail);
+        RequestParameters.of(context);
+        statuses.get().map(this::render).onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
 
     private void answerVitals(RoutingContext context) {
-        Parameters.of(context);
-        statuses.get().compose(vitals::of).onComplete(body -> JsonAnswer.send(context, body), context::fail);
+        RequestParameters.of(context);
+        statuses.get().compose(vitals::of).onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
 
     private static Buffer vitals(NodeStatus status) {
-        return Buffer.buffer(JsonText.bytes(StatusJson.head(status).put("members", StatusJson.vitals(status))));
+        return Buffer.buffer(JsonEncoder.bytes(StatusJson.head(status).put("members", StatusJson.vitals(status))));
     }
 
     private JsonObject render(NodeStatus status) {

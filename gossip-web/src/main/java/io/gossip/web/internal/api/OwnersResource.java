@@ -6,13 +6,13 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.web.internal.cluster.TaggedReads;
-import io.gossip.web.internal.rendering.Document;
+import io.gossip.web.internal.cluster.ConditionalReads;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.rendering.JsonDocument;
+import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,18 +26,18 @@ import io.vertx.ext.web.RoutingContext;
 public final class OwnersResource {
     private static final int MAX_LIMIT = 100;
 
-    private final TaggedReads reads;
+    private final ConditionalReads reads;
 
-    public OwnersResource(TaggedReads reads) {
+    public OwnersResource(ConditionalReads reads) {
         this.reads = reads;
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.json("/api/v1/owners").read(this::answer));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/owners").read(this::answer));
     }
 
     private void answer(RoutingContext context) {
-        Parameters parameters = Parameters.of(context, "service", "key", "limit", Parameters.WAIT);
+        RequestParameters parameters = RequestParameters.of(context, "service", "key", "limit", RequestParameters.WAIT);
         String service = parameters.required("service");
         String key = parameters.required("key");
         int limit = parameters.limit(MAX_LIMIT).orElse(1);
@@ -49,8 +49,8 @@ public final class OwnersResource {
                                 + "' has no ready provider: check its name, or start a member that offers it");
             }
             EntityTag tag = EntityTag.of(picture, "owners");
-            return new TaggedReads.Selected(
-                    tag, () -> Future.succeededFuture(Document.of(tag, owners(picture, service, key, limit))));
+            return new ConditionalReads.Selected(
+                    tag, () -> Future.succeededFuture(JsonDocument.of(tag, owners(picture, service, key, limit))));
         });
     }
 

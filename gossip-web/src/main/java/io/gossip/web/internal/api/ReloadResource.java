@@ -3,11 +3,11 @@ package io.gossip.web.internal.api;
 
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.store.NotStoredException;
-import io.gossip.web.internal.rendering.JsonAnswer;
-import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -32,12 +32,12 @@ public final class ReloadResource {
         this.reloader = reloader;
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.json("/api/v1/reload").write(HttpMethod.POST, this::answer));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/reload").write(HttpMethod.POST, this::answer));
     }
 
     private void answer(RoutingContext context) {
-        Parameters.of(context);
+        RequestParameters.of(context);
         Supplier<Future<JsonObject>> present = reloader;
         if (present == null) {
             throw new ProblemException(
@@ -49,7 +49,7 @@ public final class ReloadResource {
         underWay = true;
         reload(present)
                 .onComplete(done -> underWay = false)
-                .onComplete(changes -> JsonAnswer.send(context, changes), failure -> context.fail(problem(failure)));
+                .onComplete(changes -> JsonResponse.send(context, changes), failure -> context.fail(problem(failure)));
     }
 
     private static Future<JsonObject> reload(Supplier<Future<JsonObject>> reloader) {

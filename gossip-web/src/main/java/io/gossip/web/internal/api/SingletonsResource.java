@@ -2,11 +2,11 @@
 package io.gossip.web.internal.api;
 
 import io.gossip.transport.group.SingletonStatus;
-import io.gossip.web.internal.cluster.RecentAnswer;
-import io.gossip.web.internal.rendering.JsonAnswer;
-import io.gossip.web.internal.routing.Parameters;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.cluster.CachedQuery;
+import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -18,23 +18,23 @@ import java.util.List;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class SingletonsResource {
-    private final RecentAnswer<List<SingletonStatus>> statuses;
+    private final CachedQuery<List<SingletonStatus>> statuses;
 
-    public SingletonsResource(RecentAnswer<List<SingletonStatus>> statuses) {
+    public SingletonsResource(CachedQuery<List<SingletonStatus>> statuses) {
         this.statuses = statuses;
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.json("/api/v1/singletons").read(this::show));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/singletons").read(this::show));
     }
 
     private void show(RoutingContext context) {
-        Parameters.of(context);
+        RequestParameters.of(context);
         statuses.get()
                 .map(all -> JsonObject.of(
                         "singletons",
                         new JsonArray(all.stream().map(SingletonsResource::json).toList())))
-                .onComplete(body -> JsonAnswer.send(context, body), context::fail);
+                .onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
 
     private static JsonObject json(SingletonStatus status) {

@@ -6,7 +6,7 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.WriteReply;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.NamedTags;
+import io.gossip.web.internal.rendering.EntityTagCondition;
 import io.gossip.web.internal.routing.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class ConditionalWrites {
     private static final long ABSENT = 0; // the version of what cannot be read
 
-    private final FollowedCluster cluster;
+    private final SnapshotTracker cluster;
     private final GossipService service;
 
-    public ConditionalWrites(FollowedCluster cluster, GossipService service) {
+    public ConditionalWrites(SnapshotTracker cluster, GossipService service) {
         this.cluster = cluster;
         this.service = service;
     }
@@ -37,9 +37,9 @@ public final class ConditionalWrites {
      * @throws ProblemException 400 if one of them is malformed, 503 if there is no node that they could be about
      */
     public GossipService on(RoutingContext context) {
-        boolean wants = context.request().headers().contains(NamedTags.IF_MATCH);
-        NamedTags wanted = NamedTags.strictlyIn(context, NamedTags.IF_MATCH);
-        NamedTags unwanted = NamedTags.strictlyIn(context, NamedTags.IF_NONE_MATCH);
+        boolean wants = context.request().headers().contains(EntityTagCondition.IF_MATCH);
+        EntityTagCondition wanted = EntityTagCondition.strictlyIn(context, EntityTagCondition.IF_MATCH);
+        EntityTagCondition unwanted = EntityTagCondition.strictlyIn(context, EntityTagCondition.IF_NONE_MATCH);
         return wants || !unwanted.members().isEmpty()
                 ? service.onlyIf(condition(
                         wants, wanted, unwanted, cluster.current().self().generation()))
@@ -59,7 +59,8 @@ public final class ConditionalWrites {
         return service.awaitKnown(reply.version(), patience);
     }
 
-    private static WriteCondition condition(boolean wants, NamedTags wanted, NamedTags unwanted, long generation) {
+    private static WriteCondition condition(
+            boolean wants, EntityTagCondition wanted, EntityTagCondition unwanted, long generation) {
         @Nullable Set<Long> versions = wants && !wanted.haveAny() ? wanted.entryVersions(generation) : null;
         Set<Long> otherVersions = unwanted.weakly().entryVersions(generation);
         if (wanted.haveAny()) {

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.dashboard;
 
-import io.gossip.web.internal.routing.Negotiation;
-import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.routing.ContentNegotiation;
+import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class DashboardPage {
             "url-state.js",
             "virtual-table.js");
 
-    public void addTo(Resources resources) {
+    public void addTo(ResourceRouter resources) {
         StaticContent page = new StaticContent(
                 StaticContent.load("dashboard/index.html"),
                 Map.of(
@@ -67,8 +67,8 @@ public final class DashboardPage {
                         "Cross-Origin-Opener-Policy", "same-origin",
                         "Referrer-Policy", "no-referrer"));
         Map<String, StaticContent> files = FILES.stream().collect(Collectors.toMap(name -> name, DashboardPage::file));
-        resources.add(Resource.at(PATH).readByAnyone(page::answerAsPage));
-        resources.add(Resource.at(PATH + "/{file}").readByAnyone(context -> answerFile(context, files)));
+        resources.add(HttpResource.at(PATH).readByAnyone(page::answerAsPage));
+        resources.add(HttpResource.at(PATH + "/{file}").readByAnyone(context -> answerFile(context, files)));
     }
 
     /**
@@ -78,7 +78,8 @@ public final class DashboardPage {
     public static boolean isWantedBy(RoutingContext context) {
         return context.parsedHeaders().accept().stream()
                         .anyMatch(range -> range.mediaType().equalsIgnoreCase(NAVIGATION))
-                || (Negotiation.accepts(context, HTML) && !Negotiation.accepts(context, Negotiation.JSON));
+                || (ContentNegotiation.accepts(context, HTML)
+                        && !ContentNegotiation.accepts(context, ContentNegotiation.JSON));
     }
 
     /**
@@ -92,7 +93,7 @@ public final class DashboardPage {
     }
 
     private static void answerFile(RoutingContext context, Map<String, StaticContent> files) {
-        String name = Parameters.among(context).required("file");
+        String name = RequestParameters.among(context).required("file");
         StaticContent file = files.get(name);
         if (file == null) {
             throw new ProblemException(404, "the dashboard has no such file");

@@ -2,8 +2,8 @@
 package io.gossip.web.internal.dashboard;
 
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.NamedTags;
-import io.gossip.web.internal.routing.Resource;
+import io.gossip.web.internal.rendering.EntityTagCondition;
+import io.gossip.web.internal.routing.HttpResource;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
@@ -58,7 +58,7 @@ public final class StaticContent {
             redirect(
                     context,
                     "../".repeat(slashes)
-                            + Resource.pattern(context).orElseThrow().substring(1));
+                            + HttpResource.pattern(context).orElseThrow().substring(1));
         }
     }
 
@@ -74,13 +74,13 @@ public final class StaticContent {
 
     /** Answers GET and HEAD. */
     public void answer(RoutingContext context) {
-        NamedTags.requireMatch(context, tag);
+        EntityTagCondition.requireMatch(context, tag);
         HttpServerResponse response = context.response()
                 .putHeader("ETag", tag.text())
                 .putHeader("Vary", "Accept")
                 .putHeader("Cache-Control", "no-cache")
                 .putHeader("X-Content-Type-Options", "nosniff");
-        if (NamedTags.isKnown(context, tag)) {
+        if (EntityTagCondition.isKnown(context, tag)) {
             response.setStatusCode(304).end();
             return;
         }

@@ -4,11 +4,11 @@ package io.gossip.web.internal.monitoring;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.web.internal.cluster.RecentAnswer;
-import io.gossip.web.internal.rendering.JsonAnswer;
-import io.gossip.web.internal.routing.Access;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.cluster.CachedQuery;
+import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.routing.AccessLevel;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
  * is not deployed, has left, or re-opens its socket is not ready, but restarting the process of which it is a part would
  * not be called for.
  *
- * <p>However often it is asked, the node answers no more often than {@link RecentAnswer} asks it.
+ * <p>However often it is asked, the node answers no more often than {@link CachedQuery} asks it.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -39,14 +39,15 @@ public final class HealthResources {
     private static final long LEAST_STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int STALLED_INTERVALS = 10;
 
-    private final RecentAnswer<NodeStatus> statuses;
+    private final CachedQuery<NodeStatus> statuses;
     private long stallNanos;
     private final LongSupplier nanoTime;
-    private final Access needed;
+    private final AccessLevel needed;
     private long rounds = -1;
     private long roundsNanos;
 
-    public HealthResources(RecentAnswer<NodeStatus> statuses, Duration interval, LongSupplier nanoTime, Access needed) {
+    public HealthResources(
+            CachedQuery<NodeStatus> statuses, Duration interval, LongSupplier nanoTime, AccessLevel needed) {
         this.statuses = statuses;
         this.stallNanos = Math.max(LEAST_STALL_NANOS, STALLED_INTERVALS * interval.toNanos());
         this.nanoTime = nanoTime;
@@ -58,14 +59,14 @@ public final class HealthResources {
         stallNanos = Math.max(LEAST_STALL_NANOS, STALLED_INTERVALS * interval.toNanos());
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.at("/health/live").readBy(needed, this::live));
-        resources.add(Resource.at("/health/ready").readBy(needed, this::ready));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.at("/health/live").readBy(needed, this::live));
+        resources.add(HttpResource.at("/health/ready").readBy(needed, this::ready));
     }
 
     /** {@code GET /health/group}. No part of readiness: members that wait for one another to be ready would never found a group. */
-    public void addGroupTo(Resources resources, RecentAnswer<Optional<GroupStatus>> groups) {
-        resources.add(Resource.at("/health/group")
+    public void addGroupTo(ResourceRouter resources, CachedQuery<Optional<GroupStatus>> groups) {
+        resources.add(HttpResource.at("/health/group")
                 .readBy(
                         needed,
                         context ->
@@ -121,7 +122,7 @@ public final class HealthResources {
             return;
         }
         context.response().setStatusCode(verdict.ready() ? 200 : 503);
-        JsonAnswer.send(context, body(verdict));
+        JsonResponse.send(context, body(verdict));
     }
 
     private static JsonObject body(Readiness verdict) {

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.monitoring;
 
+import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,11 +26,11 @@ public final class MetricsResource {
 
     public MetricsResource(Vertx vertx, @Nullable MeterRegistry registry) {
         this.vertx = vertx;
-        this.text = registry == null ? Optional.empty() : PrometheusText.of(registry);
+        this.text = registry == null ? Optional.empty() : PrometheusScraper.of(registry);
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.at("/metrics").read(this::answer));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.at("/metrics").read(this::answer));
     }
 
     private void answer(RoutingContext context) {
@@ -39,7 +39,7 @@ public final class MetricsResource {
         shared(scrape)
                 .onComplete(
                         body -> context.response()
-                                .putHeader("Content-Type", PrometheusText.CONTENT_TYPE)
+                                .putHeader("Content-Type", PrometheusScraper.CONTENT_TYPE)
                                 .putHeader("Cache-Control", "no-store")
                                 .putHeader("X-Content-Type-Options", "nosniff")
                                 .end(body),

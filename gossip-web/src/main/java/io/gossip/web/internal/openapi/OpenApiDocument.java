@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.openapi;
 
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -29,7 +29,7 @@ final class OpenApiDocument {
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
 
     private final JsonObject written;
-    private final AccessRules access;
+    private final SecurityRequirements access;
 
     /**
      * A document.
@@ -38,7 +38,7 @@ final class OpenApiDocument {
      * @param rules what the node lets its member write
      * @param access whom it lets in
      */
-    OpenApiDocument(JsonObject written, NodeRules rules, AccessRules access) {
+    OpenApiDocument(JsonObject written, NodeConstraints rules, SecurityRequirements access) {
         this.written = written.copy();
         this.access = access;
         rules.describeIn(this.written);
@@ -46,12 +46,12 @@ final class OpenApiDocument {
     }
 
     /** The document of a node that has these resources. */
-    JsonObject limitedTo(Resources resources) {
-        Map<String, Resource> byPath = resources.all().stream()
+    JsonObject limitedTo(ResourceRouter resources) {
+        Map<String, HttpResource> byPath = resources.all().stream()
                 .collect(Collectors.toMap(resource -> resource.path().text(), resource -> resource));
         JsonObject paths = written.getJsonObject("paths");
         for (String path : List.copyOf(paths.fieldNames())) {
-            Resource resource = byPath.get(path);
+            HttpResource resource = byPath.get(path);
             if (resource == null) {
                 paths.remove(path);
             } else {
@@ -61,7 +61,7 @@ final class OpenApiDocument {
         return written;
     }
 
-    private void complete(String path, JsonObject operations, Resource resource) {
+    private void complete(String path, JsonObject operations, HttpResource resource) {
         Set<HttpMethod> methods = resource.methods();
         for (String name : List.copyOf(operations.fieldNames())) {
             if (!methods.contains(method(name))) {

@@ -19,9 +19,9 @@ import java.util.function.LongSupplier;
 final class BodyWriter {
     private final HttpServerRequest request;
     private final HttpServerResponse response;
-    private final Chunks body;
+    private final ChunkedBody body;
     private final LongSupplier nanoTime;
-    private final ReaderQueue queue;
+    private final ResponseWriteQueue queue;
     private final long startNanos;
     private Iterator<Buffer> rest;
     private long progressNanos;
@@ -32,20 +32,20 @@ final class BodyWriter {
      *
      * @param request whose response has its headers
      * @param body what to write
-     * @param afterBreak see {@link ReaderQueue}
+     * @param afterBreak see {@link ResponseWriteQueue}
      */
-    BodyWriter(HttpServerRequest request, Chunks body, LongSupplier nanoTime, Consumer<Runnable> afterBreak) {
+    BodyWriter(HttpServerRequest request, ChunkedBody body, LongSupplier nanoTime, Consumer<Runnable> afterBreak) {
         this.request = request;
         this.response = request.response();
         this.body = body;
         this.nanoTime = nanoTime;
-        queue = new ReaderQueue(afterBreak, response, this::write);
+        queue = new ResponseWriteQueue(afterBreak, response, this::write);
         startNanos = nanoTime.getAsLong();
         progressNanos = startNanos;
         rest = body.buffers().iterator();
     }
 
-    Chunks body() {
+    ChunkedBody body() {
         return body;
     }
 

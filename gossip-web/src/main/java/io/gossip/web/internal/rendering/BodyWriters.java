@@ -34,7 +34,7 @@ public final class BodyWriters {
     private final LongSupplier nanoTime;
     private final Consumer<Runnable> afterBreak;
     private final Set<BodyWriter> unfinished = new LinkedHashSet<>();
-    private final SharedBytes bytes = new SharedBytes();
+    private final BodyMemoryCounter bytes = new BodyMemoryCounter();
     private int cutSinceTold;
     private long cut;
     private long toldNanos;
@@ -43,7 +43,7 @@ public final class BodyWriters {
      * Nothing to write yet.
      *
      * @param mostBytes that all documents may take together; one is always let be
-     * @param afterBreak see {@link ReaderQueue}
+     * @param afterBreak see {@link ResponseWriteQueue}
      */
     BodyWriters(long mostBytes, LongSupplier nanoTime, Consumer<Runnable> afterBreak) {
         this.mostBytes = mostBytes;
@@ -61,7 +61,7 @@ public final class BodyWriters {
     }
 
     /** Writes a body and ends the response to a request, which has its headers. */
-    public void write(HttpServerRequest request, Chunks body) {
+    public void write(HttpServerRequest request, ChunkedBody body) {
         BodyWriter writer = new BodyWriter(request, body, nanoTime, afterBreak);
         unfinished.add(writer);
         bytes.add(body);

@@ -61,7 +61,7 @@ public final class PathPattern {
         }
         Map<String, String> values = new HashMap<>();
         for (int i = 0; i < variables.size(); i++) {
-            values.put(variables.get(i), PercentText.ofPath(parts.group(i + 1)));
+            values.put(variables.get(i), PercentDecoder.ofPath(parts.group(i + 1)));
         }
         return Optional.of(values);
     }

@@ -55,10 +55,10 @@ public final class RequestBody {
         if (isUtf8(type.parameter("charset")) && type.mediaType().equalsIgnoreCase(TEXT)) {
             return text(body);
         }
-        if (isUtf8(type.parameter("charset")) && type.mediaType().equalsIgnoreCase(Negotiation.JSON)) {
+        if (isUtf8(type.parameter("charset")) && type.mediaType().equalsIgnoreCase(ContentNegotiation.JSON)) {
             return json(text(body));
         }
-        throw new ProblemException(415, "the body must be " + TEXT + " or " + Negotiation.JSON + ", in UTF-8");
+        throw new ProblemException(415, "the body must be " + TEXT + " or " + ContentNegotiation.JSON + ", in UTF-8");
     }
 
     /**

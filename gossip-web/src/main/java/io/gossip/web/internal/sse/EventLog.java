@@ -5,7 +5,7 @@ import io.gossip.core.state.KeyChange;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
-import io.gossip.web.internal.rendering.Chunks;
+import io.gossip.web.internal.rendering.ChunkedBody;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +52,7 @@ final class EventLog {
     }
 
     /** Keeps the bytes of an event, if it is still there, instead of the event. */
-    void setFrame(Entry entry, Chunks frame) {
+    void setFrame(Entry entry, ChunkedBody frame) {
         long sequence = entry.sequence;
         if (at(sequence) == entry) {
             bytes += frame.length() + ENTRY_BYTES - entry.bytes;
@@ -116,7 +116,7 @@ final class EventLog {
         private final long sequence;
         private final long timeMillis = System.currentTimeMillis();
         private @Nullable ClusterPublication publication;
-        private @Nullable Chunks frame;
+        private @Nullable ChunkedBody frame;
         private long bytes;
 
         Entry(ClusterPublication publication) {
@@ -136,7 +136,7 @@ final class EventLog {
         }
 
         @Nullable
-        Chunks frame() {
+        ChunkedBody frame() {
             return frame;
         }
 

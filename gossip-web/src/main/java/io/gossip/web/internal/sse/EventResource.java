@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.sse;
 
-import io.gossip.web.internal.cluster.FollowedCluster;
-import io.gossip.web.internal.routing.Negotiation;
-import io.gossip.web.internal.routing.Parameters;
+import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.routing.ContentNegotiation;
+import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.Resource;
-import io.gossip.web.internal.routing.Resources;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
@@ -21,21 +21,21 @@ public final class EventResource {
     private static final String LAST_EVENT_ID = "last_event_id";
     private static final String PAST = "past";
 
-    private final FollowedCluster cluster;
+    private final SnapshotTracker cluster;
     private final EventStreams streams;
 
-    public EventResource(FollowedCluster cluster, EventStreams streams) {
+    public EventResource(SnapshotTracker cluster, EventStreams streams) {
         this.cluster = cluster;
         this.streams = streams;
     }
 
-    public void addTo(Resources resources) {
-        resources.add(Resource.at("/api/v1/events").read(this::answer));
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.at("/api/v1/events").read(this::answer));
     }
 
     private void answer(RoutingContext context) {
-        Negotiation.require(context, Negotiation.EVENTS);
-        Parameters parameters = Parameters.of(context, LAST_EVENT_ID, PAST);
+        ContentNegotiation.require(context, ContentNegotiation.EVENTS);
+        RequestParameters parameters = RequestParameters.of(context, LAST_EVENT_ID, PAST);
         // The header is what a browser sends when it comes back: later than what it was told to begin with.
         Optional<String> lastEventId = Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
                 .or(() -> parameters.get(LAST_EVENT_ID));
@@ -65,7 +65,7 @@ public final class EventResource {
     }
 
     private static HttpServerResponse describe(HttpServerResponse response) {
-        return response.putHeader("Content-Type", Negotiation.EVENTS)
+        return response.putHeader("Content-Type", ContentNegotiation.EVENTS)
                 .putHeader("Cache-Control", "no-store")
                 .putHeader("X-Content-Type-Options", "nosniff")
                 .putHeader("X-Accel-Buffering", "no"); // a proxy must pass events on at once

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.sse;
 
-import io.gossip.web.internal.rendering.Chunks;
-import io.gossip.web.internal.rendering.ReaderQueue;
+import io.gossip.web.internal.rendering.ChunkedBody;
+import io.gossip.web.internal.rendering.ResponseWriteQueue;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -23,7 +23,7 @@ final class EventStream {
     static final String TOO_SLOW = "the reader is too slow, events are no longer there";
 
     private final HttpServerResponse response;
-    private final ReaderQueue queue;
+    private final ResponseWriteQueue queue;
     private final EventLog log;
     private final LongConsumer frameWanted;
     private final Consumer<EventStream> whenEnded;
@@ -50,7 +50,7 @@ final class EventStream {
             LongConsumer frameWanted,
             Consumer<EventStream> whenEnded) {
         this.response = response;
-        queue = new ReaderQueue(vertx, response, this::write);
+        queue = new ResponseWriteQueue(vertx, response, this::write);
         this.log = log;
         this.next = after + 1;
         this.frameWanted = frameWanted;
@@ -68,7 +68,7 @@ final class EventStream {
         boolean whole = !rest.hasNext();
         ended = true;
         if (whole) {
-            EventText.end(reason).buffers().forEach(response::write);
+            EventEncoder.end(reason).buffers().forEach(response::write);
         }
         response.end();
         whenEnded.accept(this);
@@ -101,7 +101,7 @@ final class EventStream {
             return false;
         }
         if (resetReason != null) {
-            rest = EventText.reset(log.generation(), next - 1, resetReason)
+            rest = EventEncoder.reset(log.generation(), next - 1, resetReason)
                     .buffers()
                     .iterator();
             resetReason = null;
@@ -115,7 +115,7 @@ final class EventStream {
         if (entry == null) {
             return false; // all is written
         }
-        Chunks frame = entry.frame();
+        ChunkedBody frame = entry.frame();
         if (frame == null) {
             frameWanted.accept(next);
             return false;

@@ -4,8 +4,8 @@ package io.gossip.web.internal.sse;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.transport.internal.logging.Loggers;
-import io.gossip.web.internal.cluster.ClusterFollower;
-import io.gossip.web.internal.rendering.Chunks;
+import io.gossip.web.internal.cluster.SnapshotListener;
+import io.gossip.web.internal.rendering.ChunkedBody;
 import io.gossip.web.internal.routing.ProblemException;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  *
  * <p><b>Threads:</b> confined to one context.
  */
-public final class EventStreams implements ClusterFollower {
+public final class EventStreams implements SnapshotListener {
     private static final System.Logger LOGGER = Loggers.of(EventStreams.class);
     private static final int MAX_EVENTS_AT_ONCE = 256;
 
@@ -64,7 +64,7 @@ public final class EventStreams implements ClusterFollower {
         EventStream stream = new EventStream(vertx, response, log, after, this::makeFrames, streams::remove);
         streams.add(stream);
         response.exceptionHandler(broken -> remove(stream)).closeHandler(gone -> remove(stream));
-        response.write(EventText.opening(log.generation(), after));
+        response.write(EventEncoder.opening(log.generation(), after));
         if (!known) {
             stream.reset("Last-Event-ID names an event that is no longer known");
         }
@@ -136,7 +136,7 @@ public final class EventStreams implements ClusterFollower {
             return;
         }
         List<EventLog.Entry> wanted = new ArrayList<>();
-        List<Supplier<Chunks>> texts = new ArrayList<>();
+        List<Supplier<ChunkedBody>> texts = new ArrayList<>();
         long generation = log.generation();
         for (long at = from; wanted.size() < MAX_EVENTS_AT_ONCE; at++) {
             EventLog.Entry entry = log.at(at);
@@ -145,14 +145,14 @@ public final class EventStreams implements ClusterFollower {
                 break;
             }
             wanted.add(entry);
-            texts.add(() -> EventText.of(generation, publication, entry.timeMillis()));
+            texts.add(() -> EventEncoder.of(generation, publication, entry.timeMillis()));
         }
         making = true;
         vertx.executeBlocking(() -> texts.stream().map(Supplier::get).toList(), false)
                 .onComplete(frames -> adopt(wanted, frames), this::cannotMake);
     }
 
-    private void adopt(List<EventLog.Entry> entries, List<Chunks> frames) {
+    private void adopt(List<EventLog.Entry> entries, List<ChunkedBody> frames) {
         making = false;
         for (int i = 0; i < entries.size(); i++) {
             log.setFrame(entries.get(i), frames.get(i));

@@ -34,7 +34,7 @@ class BodyWritersTest {
     private static final int CHUNKS = 4_000; // 62.5 MiB, more than any socket buffer
 
     /** A reader has room for two of these at a time. */
-    private static final int HALF = ReaderQueue.MOST_BYTES / 2;
+    private static final int HALF = ResponseWriteQueue.MOST_BYTES / 2;
 
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
     private final Deque<Runnable> breaks = new ArrayDeque<>();
@@ -44,8 +44,8 @@ class BodyWritersTest {
         return new BodyWriters(mostBytes, nanos::get, breaks::add);
     }
 
-    private static Chunks body(int chunks, int length) {
-        return new Chunks(IntStream.range(0, chunks)
+    private static ChunkedBody body(int chunks, int length) {
+        return new ChunkedBody(IntStream.range(0, chunks)
                 .mapToObj(i -> Buffer.buffer("c".repeat(length)))
                 .toList());
     }
@@ -57,7 +57,7 @@ class BodyWritersTest {
 
     @Test
     void handsOutChunksOnlyWhileTheReaderHasRoom() {
-        Chunks body = body(5, HALF);
+        ChunkedBody body = body(5, HALF);
         PickyReader reader = new PickyReader();
 
         writers.write(reader.request(), body);
@@ -77,7 +77,7 @@ class BodyWritersTest {
     @Test
     void countsBytesAndNotChunks() {
         PickyReader reader = new PickyReader();
-        Chunks body = body(10, 10 * HALF);
+        ChunkedBody body = body(10, 10 * HALF);
 
         writers(Long.MAX_VALUE).write(reader.request(), body);
 
@@ -131,7 +131,7 @@ class BodyWritersTest {
     @Test
     void cutsAReaderThatTakesALittleForTooLong() {
         PickyReader reader = new PickyReader();
-        Chunks body = body(100, BodyWriters.SLOWEST_BYTES / 10 + 1);
+        ChunkedBody body = body(100, BodyWriters.SLOWEST_BYTES / 10 + 1);
         writers.write(reader.request(), body);
 
         for (int i = 0; i < 3; i++) {
@@ -162,14 +162,14 @@ class BodyWritersTest {
 
     @Test
     void whatDocumentsShareCountsOnceAndTheNewestIsLetBe() {
-        Chunks large = body(5, 4 * HALF);
+        ChunkedBody large = body(5, 4 * HALF);
         List<Buffer> more = new ArrayList<>(large.buffers());
         more.add(Buffer.buffer("changed"));
         PickyReader first = new PickyReader();
         PickyReader second = new PickyReader();
         BodyWriters roomy = writers(21L * HALF);
         roomy.write(first.request(), large);
-        roomy.write(second.request(), new Chunks(more));
+        roomy.write(second.request(), new ChunkedBody(more));
         assertThat(roomy.cut()).isZero();
 
         writers.write(first.request(), large);
@@ -189,7 +189,7 @@ class BodyWritersTest {
             int port = WebFixture.await(vertx.createHttpServer()
                             .requestHandler(request -> {
                                 request.connection().closeHandler(gone::tryComplete);
-                                Chunks body = body(CHUNKS, ChunkedBytes.CHUNK);
+                                ChunkedBody body = body(CHUNKS, ChunkedBodyBuilder.CHUNK);
                                 request.response().putHeader("Content-Length", Long.toString(body.length()));
                                 real.write(request, body);
                                 Context context = vertx.getOrCreateContext();
@@ -211,7 +211,7 @@ class BodyWritersTest {
             slow.setSoTimeout(1_000 * WebFixture.BOUND_SECONDS);
             assertThat(slow.getInputStream().transferTo(OutputStream.nullOutputStream()))
                     .as("what was under way, and then the end")
-                    .isLessThan((long) CHUNKS * ChunkedBytes.CHUNK);
+                    .isLessThan((long) CHUNKS * ChunkedBodyBuilder.CHUNK);
             WebFixture.await(gone.future());
         } finally {
             WebFixture.await(vertx.close());

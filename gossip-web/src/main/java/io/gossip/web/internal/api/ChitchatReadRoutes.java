@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.web.internal.cluster.CachedQuery;
+import io.gossip.web.internal.cluster.ConditionalReads;
+import io.gossip.web.internal.cluster.HeartbeatSnapshot;
+import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.dashboard.DashboardPage;
+import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
+import io.gossip.web.internal.rendering.CoalescingRenderer;
+import io.gossip.web.internal.rendering.EntityTag;
+import io.gossip.web.internal.rendering.FragmentCache;
+import io.gossip.web.internal.rendering.JsonDocument;
+import io.gossip.web.internal.rendering.JsonEncoder;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+
+/**
+ * What can be read: {@code GET /} and {@code GET /members}.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class ChitchatReadRoutes {
+    private final SnapshotTracker cluster;
+    private final ConditionalReads reads;
+    private final CachedQuery<HeartbeatSnapshot> heartbeats;
+    private final ClusterStateRenderer stateRenderer = new ClusterStateRenderer();
+    private final FragmentCache<byte[]> fragments = new FragmentCache<>(member -> JsonEncoder.bytes(json(member)));
+    private final CoalescingRenderer<ClusterStateRenderer.Source, ClusterStateRenderer.Documents> states;
+    private final CoalescingRenderer<ClusterPicture, JsonDocument> liveMembers;
+    private final CoalescingRenderer<ClusterPicture, JsonDocument> allMembers;
+
+    public ChitchatReadRoutes(
+            Vertx vertx, SnapshotTracker cluster, ConditionalReads reads, CachedQuery<HeartbeatSnapshot> heartbeats) {
+        this.cluster = cluster;
+        this.reads = reads;
+        this.heartbeats = heartbeats;
+        states = new CoalescingRenderer<>(vertx, stateRenderer::render);
+        liveMembers =
+                new CoalescingRenderer<>(vertx, picture -> tag(picture, false), picture -> document(picture, false));
+        allMembers = new CoalescingRenderer<>(vertx, picture -> tag(picture, true), picture -> document(picture, true));
+    }
+
+    public void addTo(ResourceRouter resources) {
+        resources.add(
+                HttpResource.at("/").read(this::state).detour(DashboardPage::isWantedBy, DashboardPage::redirect));
+        resources.add(HttpResource.at("/members").read(this::members));
+    }
+
+    /** How many members' fragments were written so far, for both bodies. */
+    public long fragmentsMade() {
+        return stateRenderer.fragmentsMade() + fragments.made();
+    }
+
+    private void state(RoutingContext context) {
+        RequestParameters parameters = RequestParameters.among(context, "ids", RequestParameters.WAIT);
+        boolean shortIds = parameters.oneOf("ids", List.of("full", "short")).equals("short");
+        reads.answerSettled(context, parameters.waitMillis(), picture -> {
+            List<GossipAddress> seedNodes = cluster.seedAddresses();
+            return new ConditionalReads.Selected(
+                    ClusterStateRenderer.tag(picture, seedNodes, shortIds),
+                    () -> heartbeats
+                            .get()
+                            .compose(fresh -> states.of(new ClusterStateRenderer.Source(picture, seedNodes, fresh)))
+                            .map(
+                                    shortIds
+                                            ? ClusterStateRenderer.Documents::shortIds
+                                            : ClusterStateRenderer.Documents::fullIds));
+        });
+    }
+
+    private void members(RoutingContext context) {
+        RequestParameters parameters = RequestParameters.among(context, "all", RequestParameters.WAIT);
+        boolean all = parameters.flag("all");
+        reads.answer(
+                context,
+                parameters.waitMillis(),
+                picture -> new ConditionalReads.Selected(
+                        tag(picture, all), () -> (all ? allMembers : liveMembers).of(picture)));
+    }
+
+    private static EntityTag tag(ClusterPicture picture, boolean all) {
+        return EntityTag.of(picture, all ? "members-all" : "members");
+    }
+
+    private JsonDocument document(ClusterPicture picture, boolean all) {
+        ChunkedBodyBuilder target = new ChunkedBodyBuilder();
+        target.append("{\"members\":");
+        target.appendArray(
+                fragments.of(picture), i -> all || picture.members().get(i).isLive());
+        target.append("}");
+        return new JsonDocument(tag(picture, all), target.finish());
+    }
+
+    private static JsonObject json(MemberPicture member) {
+        NodeIdentity identity = member.identity();
+        return new JsonObject()
+                .put("node_id", identity.nodeId())
+                .put("generation_id", JsonFields.unsigned(identity.generation()))
+                .put("gossip_addr", identity.gossipAddress().toString())
+                .put("alive", member.isLive())
+                .put("service", member.service().map(ServiceInfo::toJson).orElse(null));
+    }
+}

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.eventbus.WriteReply;
+import io.gossip.web.internal.cluster.ConditionalWrites;
+import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.web.internal.routing.RequestBody;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+
+/** What can be written: {@code /set_kv} and {@code /update_service}, on this member only. */
+public final class ChitchatWriteRoutes {
+    private final ConditionalWrites writes;
+    private final boolean setKeyByGet;
+
+    public ChitchatWriteRoutes(ConditionalWrites writes, boolean setKeyByGet) {
+        this.writes = writes;
+        this.setKeyByGet = setKeyByGet;
+    }
+
+    public void addTo(ResourceRouter resources) {
+        for (String path : new String[] {"/set_kv", "/set_kv/"}) {
+            HttpResource keys = HttpResource.at(path);
+            if (setKeyByGet) {
+                keys.write(HttpMethod.GET, this::setKeyFromQuery);
+            }
+            resources.add(
+                    keys.write(HttpMethod.POST, this::setKeyFromForm).write(HttpMethod.PUT, this::setKeyFromForm));
+        }
+        resources.add(HttpResource.at("/update_service").write(HttpMethod.GET, this::updateService));
+    }
+
+    private void setKeyFromQuery(RoutingContext context) {
+        setKey(context, RequestParameters.among(context, "key", "value"));
+    }
+
+    private void setKeyFromForm(RoutingContext context) {
+        setKey(context, RequestParameters.among(context, "key", "value").add(RequestBody.form(context)));
+    }
+
+    private void setKey(RoutingContext context, RequestParameters parameters) {
+        String key = parameters
+                .get("key")
+                .filter(given -> !given.isEmpty())
+                .orElseThrow(() -> new ProblemException(400, "parameter 'key' is missing or empty"));
+        String value = parameters
+                .get("value")
+                .orElseThrow(() -> new ProblemException(400, "parameter 'value' is missing; it may be empty"));
+        writes.on(context)
+                .set(key, value)
+                .map(reply -> writes.tagged(context, reply))
+                .onComplete(reply -> JsonResponse.send(context, new JsonObject().put("status", true)), context::fail);
+    }
+
+    private void updateService(RoutingContext context) {
+        offer(context)
+                .map(reply -> writes.tagged(context, reply))
+                .onComplete(
+                        reply -> JsonResponse.send(context, status(true, "Service updated successfully")),
+                        failure -> refuse(context, failure));
+    }
+
+    private Future<WriteReply> offer(RoutingContext context) {
+        try {
+            RequestParameters parameters = RequestParameters.among(context, "service_type", "shard", "host");
+            String type = parameters.get("service_type").orElse(""); // refused with the list of what is allowed
+            String host = parameters.get("host").orElse(null);
+            return writes.on(context).setService(type, shard(parameters.get("shard")), host);
+        } catch (ProblemException malformed) {
+            return Future.failedFuture(malformed);
+        }
+    }
+
+    private static long shard(Optional<String> text) {
+        try {
+            return text.isEmpty() ? 0 : Long.parseLong(text.get());
+        } catch (NumberFormatException notANumber) {
+            throw new ProblemException(400, "Invalid shard '" + text.get() + "', allowed: 0 and above");
+        }
+    }
+
+    private static void refuse(RoutingContext context, Throwable failure) {
+        ProblemException problem = ProblemException.of(failure, 500);
+        if (problem.status() == 400) {
+            context.response().setStatusCode(400);
+            JsonResponse.send(context, status(false, problem.detail()));
+        } else {
+            context.fail(failure);
+        }
+    }
+
+    private static JsonObject status(boolean done, String message) {
+        return new JsonObject().put("status", done).put("message", message);
+    }
+}

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.MemberState;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.HttpAddress;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
+import io.gossip.web.internal.rendering.EntityTag;
+import io.gossip.web.internal.rendering.FragmentCache;
+import io.gossip.web.internal.rendering.JsonDocument;
+import io.gossip.web.internal.rendering.JsonEncoder;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the bodies of {@code GET /api/v1/members} and {@code GET /api/v1/members/{nodeId}} from one fragment per member.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+final class MemberSummaryRenderer {
+    static final String LIST = "members-v1";
+    static final String ONE = "member";
+
+    private final FragmentCache<byte[]> fragments = new FragmentCache<>(member -> JsonEncoder.bytes(json(member)));
+
+    /**
+     * Which members.
+     *
+     * @param state those in this state; empty for all
+     * @param service those that offer this type of service; empty for all
+     * @param nodeId those of this name; empty for all
+     */
+    record Filter(Optional<MemberState> state, Optional<String> service, Optional<String> nodeId) {
+        boolean lets(MemberPicture member) {
+            return state.map(wanted -> member.state() == wanted).orElse(true)
+                    && nodeId.map(wanted -> member.identity().nodeId().equals(wanted))
+                            .orElse(true)
+                    && service.map(wanted -> member.service()
+                                    .filter(offered -> offered.type().equals(wanted))
+                                    .isPresent())
+                            .orElse(true);
+        }
+    }
+
+    /** Members that pass a filter. */
+    JsonDocument list(Filter filter, ClusterPicture picture) {
+        List<byte[]> members = fragments.of(picture);
+        ChunkedBodyBuilder target = new ChunkedBodyBuilder();
+        target.append("{\"sequence\":" + Long.toUnsignedString(picture.sequence()) + ",\"cluster_id\":");
+        target.append(JsonEncoder.bytes(picture.clusterId()));
+        target.append(",\"members\":");
+        target.appendArray(members, i -> filter.lets(picture.members().get(i)));
+        target.append("}");
+        return new JsonDocument(EntityTag.of(picture, LIST), target.finish());
+    }
+
+    /** One member. */
+    static JsonDocument one(ClusterPicture picture, MemberPicture member) {
+        return JsonDocument.of(EntityTag.of(picture, ONE), json(member));
+    }
+
+    /** How many members' fragments were written so far. */
+    long fragmentsMade() {
+        return fragments.made();
+    }
+
+    private static JsonObject json(MemberPicture member) {
+        JsonObject json = member.summary().toJson();
+        member.since().ifPresent(since -> json.put("since_ms", since.toEpochMilli()));
+        member.zone().ifPresent(zone -> json.put("zone", zone));
+        Optional<String> http =
+                member.value(ReservedKeys.HTTP).flatMap(HttpAddress::parse).map(HttpAddress::toString);
+        return json.put("http", http.orElse(null))
+                .put("protocol_versions", protocolVersions(member.value(ReservedKeys.PROTOCOL)));
+    }
+
+    // Members may write anything there, and later ones will know of later versions.
+    private static @Nullable JsonArray protocolVersions(Optional<String> told) {
+        return told.filter(text -> text.matches("[0-9]{1,3}(,[0-9]{1,3}){0,9}"))
+                .map(text -> new JsonArray(Arrays.stream(text.split(",", -1))
+                        .map(number -> "v" + number)
+                        .toList()))
+                .orElse(null);
+    }
+}

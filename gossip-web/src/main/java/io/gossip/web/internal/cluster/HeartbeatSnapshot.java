@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.cluster;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.MemberPicture;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The heartbeats of all members, which change without a publication, as one snapshot had them.
+ *
+ * <p><b>Threads:</b> immutable.
+ */
+public final class HeartbeatSnapshot {
+    private final Map<NodeIdentity, Long> byMember = new HashMap<>();
+
+    public HeartbeatSnapshot(ClusterPicture snapshot) {
+        snapshot.members().forEach(member -> byMember.put(member.identity(), member.heartbeat()));
+    }
+
+    /** The unsigned heartbeat of a member; what its picture says if the snapshot did not list it. */
+    public long of(MemberPicture member) {
+        return byMember.getOrDefault(member.identity(), member.heartbeat());
+    }
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.rendering;
+
+import io.vertx.core.json.JsonObject;
+
+/**
+ * One representation, ready to be sent to any number of readers.
+ *
+ * @param tag its entity tag
+ * @param body its JSON
+ */
+public record JsonDocument(EntityTag tag, ChunkedBody body) {
+    public static JsonDocument of(EntityTag tag, JsonObject json) {
+        ChunkedBodyBuilder target = new ChunkedBodyBuilder();
+        target.append(JsonEncoder.bytes(json));
+        return new JsonDocument(tag, target.finish());
+    }
+}

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.sse;
+
+import io.gossip.eventbus.ClusterPublication;
+import io.gossip.eventbus.MembersPublication;
+import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.web.internal.rendering.ChunkedBody;
+import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
+import io.gossip.web.internal.rendering.JsonEncoder;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+
+/** Writes events in the form of Server-Sent Events; the data is one line of JSON, which has no line ends of its own. */
+final class EventEncoder {
+    private EventEncoder() {}
+
+    /** The event of a publication: its body, and when the node published it, in milliseconds since 1970. */
+    static ChunkedBody of(long generation, ClusterPublication publication, long timeMillis) {
+        return event(
+                publication instanceof MembersPublication ? "members" : "keys",
+                id(generation, publication.sequence()),
+                publication.toJson().put("time_ms", timeMillis));
+    }
+
+    /** Tells that events may be missing. */
+    static ChunkedBody reset(long generation, long sequence, String reason) {
+        return event(
+                "reset",
+                id(generation, sequence),
+                new JsonObject().put("sequence", JsonFields.unsigned(sequence)).put("reason", reason));
+    }
+
+    /** The last event of a stream. It has no id, so the reader may come back with that of the event before. */
+    static ChunkedBody end(String reason) {
+        return event("end", "", new JsonObject().put("reason", reason));
+    }
+
+    /** What a stream begins with: no event, but from now on the reader knows where it is. */
+    static String opening(long generation, long sequence) {
+        return "retry: 1000\n" + id(generation, sequence) + "\n";
+    }
+
+    private static String id(long generation, long sequence) {
+        return "id: " + Long.toUnsignedString(generation) + "-" + Long.toUnsignedString(sequence) + "\n";
+    }
+
+    private static ChunkedBody event(String name, String id, JsonObject data) {
+        ChunkedBodyBuilder target = new ChunkedBodyBuilder();
+        target.append(("event: " + name + "\n" + id + "data: ").getBytes(StandardCharsets.US_ASCII));
+        target.append(JsonEncoder.bytes(data));
+        target.append("\n\n".getBytes(StandardCharsets.US_ASCII));
+        return target.finish();
+    }
+}
