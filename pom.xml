@@ -604,7 +604,7 @@
                 <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
                 <failOnMissingClasses>false</failOnMissingClasses>
                 <excludes>
-                  <exclude>io/gossip/transport/internal/timer/VertxTimers.class</exclude>
+                  <exclude>io/gossip/transport/internal/vertx/VertxTimers.class</exclude>
                 </excludes>
               </configuration>
             </execution>

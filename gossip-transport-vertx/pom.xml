@@ -149,7 +149,7 @@
                 <configuration>
                   <parameter>
                     <includes>
-                      <include>io.gossip.transport.lifeline.Mail</include>
+                      <include>io.gossip.transport.internal.peer.PeerChannel</include>
                       <include>io.gossip.transport.option.OptionException</include>
                       <include>io.gossip.transport.tls.ConnectionSecurity</include>
                     </includes>

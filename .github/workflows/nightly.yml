@@ -107,7 +107,7 @@ jobs:
             minutes: 30
           - name: unauthenticated-datagrams
             command: >-
-              mvn -Pquick -pl gossip-transport-vertx -am test -Dtest=SealedClusterTest -Dsurefire.failIfNoSpecifiedTests=false
+              mvn -Pquick -pl gossip-transport-vertx -am test -Dtest=EncryptedClusterTest -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.seal.datagrams=1000000 -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 30
 

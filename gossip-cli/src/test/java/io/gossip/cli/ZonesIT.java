@@ -11,6 +11,7 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -92,8 +93,8 @@ final class ZonesIT {
 
     @Test
     void showsTheZonesOfVotersAndTheWarningsOfTheGroup() {
-        serveOne()
-                .takePart(new ReportedGroup(new GroupStatus(
+        NodeInternals.of(serveOne())
+                .registerGroup(new ReportedGroup(new GroupStatus(
                         "g", "one", List.of("one", "two", "lost"), true, false, 0, null, List.of("first", "a\nb"))));
         joinTwoInAZone();
 

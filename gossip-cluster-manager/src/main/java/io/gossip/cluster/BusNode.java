@@ -12,7 +12,8 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.address.HostEnvironment;
-import io.gossip.transport.internal.vertx.DedicatedLoop;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -46,7 +47,7 @@ final class BusNode {
     private static final long DRAIN_MILLIS = 20;
 
     private final Vertx vertx;
-    private final DedicatedLoop loop;
+    private final DedicatedEventLoop loop;
     private final ContextInternal context = Objects.requireNonNull(ContextInternal.current());
     private final GossipNode node;
     private final BusMembers members;
@@ -65,7 +66,7 @@ final class BusNode {
     /** In a field, since Vert.x holds its hooks weakly. */
     private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
 
-    private BusNode(Vertx vertx, DedicatedLoop loop, GossipNode node, BusMembers members) {
+    private BusNode(Vertx vertx, DedicatedEventLoop loop, GossipNode node, BusMembers members) {
         this.loop = loop;
         this.vertx = vertx;
         this.node = node;
@@ -106,12 +107,12 @@ final class BusNode {
     static Future<BusNode> start(Vertx vertx, GossipNodeOptions options, Consumer<BusMembers> begun) {
         BusAddress.usePort(vertx, options.getBusPort());
         HostEnvironment embedding = new HostEnvironment(true, BusAddress.clusterHost(vertx));
-        DedicatedLoop loop = new DedicatedLoop(vertx);
+        DedicatedEventLoop loop = new DedicatedEventLoop(vertx);
         // A node has a peer port only if some option asks for one.
         GossipNodeOptions withPeerPort = options.isLifeLine()
                 ? options
                 : new GossipNodeOptions(options).setMaxMapBytes(MapLimits.mapBytes(options));
-        return loop.start(() -> GossipNode.startEmbedded(vertx, withPeerPort, embedding)
+        return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, embedding)
                 .compose(node -> Future.succeededFuture()
                         .compose(started -> {
                             BusMembers members = new BusMembers(node.self());
@@ -124,7 +125,7 @@ final class BusNode {
     // Called on the loop, so the observer is called within each step of the node.
     private Future<BusNode> follow() {
         ((VertxInternal) vertx).closeFuture().add(closeHook);
-        node.attach(ClusterManagerMonitor.class, monitor);
+        NodeInternals.of(node).attach(ClusterManagerMonitor.class, monitor);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()
                 .compose(started -> node.observe(

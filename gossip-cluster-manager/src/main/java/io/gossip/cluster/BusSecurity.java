@@ -6,6 +6,7 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.security.TlsHandshake;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -122,7 +123,7 @@ final class BusSecurity {
     }
 
     private Future<NetSocket> secured(NetSocket socket) {
-        return security.handshake(socket).otherwise(failure -> {
+        return TlsHandshake.perform(security, socket).otherwise(failure -> {
             if (!(failure instanceof SSLException)) { // the node has logged those
                 warn("The TLS handshake of the event bus with " + socket.remoteAddress() + " failed: "
                         + ErrorText.oneLine(failure));

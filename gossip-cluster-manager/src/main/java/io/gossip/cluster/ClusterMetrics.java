@@ -4,6 +4,7 @@ package io.gossip.cluster;
 import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.ClusterManagerMonitor;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
@@ -59,7 +60,9 @@ public final class ClusterMetrics implements AutoCloseable {
     private void sample() {
         if (!closed) {
             context.timer(1, TimeUnit.SECONDS).onSuccess(elapsed -> sample());
-            node.extension(ClusterManagerMonitor.class).ifPresent(monitor -> meters.update(monitor.status()));
+            NodeInternals.of(node)
+                    .extension(ClusterManagerMonitor.class)
+                    .ifPresent(monitor -> meters.update(monitor.status()));
         }
     }
 

@@ -6,7 +6,7 @@ import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Context;
 import java.util.LinkedHashMap;
 import java.util.Map;

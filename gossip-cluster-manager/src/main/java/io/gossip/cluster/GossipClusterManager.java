@@ -8,9 +8,10 @@ import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.address.ManagerPresence;
 import io.gossip.transport.internal.address.StartupAddresses;
 import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.node.ClusterManagerMarker;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.CallbackDispatcher;
 import io.gossip.transport.internal.vertx.VertxVersion;
 import io.vertx.core.Completable;
@@ -140,7 +141,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void init(Vertx vertx) {
-        ManagerPresence.mark(vertx);
+        ClusterManagerMarker.mark(vertx);
         this.vertx = vertx;
         listeners.init(vertx);
     }
@@ -236,9 +237,10 @@ public class GossipClusterManager implements ClusterManager {
 
     private Future<Void> announce(BusNode running, NodeInfo own) {
         if (info == null) { // the last step of the start, and the first one that knows the port of the bus
-            StartupAddresses report =
-                    running.node().extension(StartupAddresses.class).orElseThrow();
-            LOG.log(Level.INFO, report.line(BusAddress.text(own), getNodes().size()));
+            StartupAddresses report = NodeInternals.of(running.node())
+                    .extension(StartupAddresses.class)
+                    .orElseThrow();
+            LOG.log(Level.INFO, report.logLine(BusAddress.text(own), getNodes().size()));
         }
         info = own;
         return running.announce(BusKeys.NODE, BusKeys.write(own));
@@ -278,7 +280,8 @@ public class GossipClusterManager implements ClusterManager {
     }
 
     private <T> Future<T> afterUpdates(BusNode running, Future<T> result) {
-        return listeners.afterUpdates(result, running.node().callbacks().promise());
+        return listeners.afterUpdates(
+                result, NodeInternals.of(running.node()).callbacks().promise());
     }
 
     @Override
@@ -297,7 +300,7 @@ public class GossipClusterManager implements ClusterManager {
             return Future.succeededFuture(eventual);
         }
         MapKinds kinds = running.mapKinds();
-        CallbackDispatcher callbacks = running.node().callbacks();
+        CallbackDispatcher callbacks = NodeInternals.of(running.node()).callbacks();
         AgreedData data = agreed;
         if (data != null) {
             return Future.succeededFuture(

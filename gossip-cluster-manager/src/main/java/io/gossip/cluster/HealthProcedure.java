@@ -4,6 +4,7 @@ package io.gossip.cluster;
 import io.gossip.common.internal.status.ClusterManagerJson;
 import io.gossip.common.internal.status.ClusterManagerMonitor;
 import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -30,7 +31,7 @@ final class HealthProcedure implements ClusterHealthCheck {
             return;
         }
         promise.tryComplete(Optional.ofNullable(manager.node())
-                .flatMap(node -> node.extension(ClusterManagerMonitor.class))
+                .flatMap(node -> NodeInternals.of(node).extension(ClusterManagerMonitor.class))
                 .map(monitor -> joined(monitor.status()))
                 .orElseGet(() -> result(false, JsonObject.of("cause", ManagerLookup.NOT_JOINED))));
     }

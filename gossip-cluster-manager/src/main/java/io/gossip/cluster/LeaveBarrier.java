@@ -6,7 +6,7 @@ import io.gossip.cluster.internal.replication.Replica;
 import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

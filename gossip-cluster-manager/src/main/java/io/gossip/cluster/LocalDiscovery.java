@@ -5,7 +5,8 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.address.StartupAddresses;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -38,7 +39,7 @@ final class LocalDiscovery {
     LocalDiscovery(Context context, GossipNode node) {
         this.context = context;
         this.node = node;
-        silent = node.extension(StartupAddresses.class).orElseThrow().localRange().stream()
+        silent = NodeInternals.of(node).extension(StartupAddresses.class).orElseThrow().localRange().stream()
                 .filter(address -> !address.equals(node.listenAddress()))
                 .toList();
     }

@@ -10,6 +10,7 @@ import io.gossip.cluster.internal.store.MapKey;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
@@ -68,7 +69,7 @@ final class MapOperations {
             return onNode(() -> valueOf(key));
         }
         byte[] value = valueOf(key);
-        Promise<byte @Nullable []> result = node.callbacks().promise();
+        Promise<byte @Nullable []> result = NodeInternals.of(node).callbacks().promise();
         ContextInternal caller = ContextInternal.current();
         if (caller == null) {
             result.complete(value);
@@ -89,7 +90,7 @@ final class MapOperations {
 
     /** {@return the values of a map by key, collected on a worker thread after the writes that were called before} */
     Future<Map<String, byte[]>> entries(String map) {
-        Promise<Map<String, byte[]>> result = node.callbacks().promise();
+        Promise<Map<String, byte[]>> result = NodeInternals.of(node).callbacks().promise();
         submit(access -> context.executeBlockingInternal(() -> collect(map)).onComplete(result), result);
         return result.future();
     }
@@ -116,7 +117,7 @@ final class MapOperations {
      * @return the previous value, when the other members have the write
      */
     Future<byte @Nullable []> write(MapKey key, byte @Nullable [] value, long ttlMillis) {
-        Promise<byte @Nullable []> result = node.callbacks().promise();
+        Promise<byte @Nullable []> result = NodeInternals.of(node).callbacks().promise();
         int keyChars = key.map().length() + key.key().length();
         if (keyChars > MAX_KEY_CHARS) {
             if (value == null) {
@@ -214,7 +215,7 @@ final class MapOperations {
     }
 
     private <T extends @Nullable Object> Future<T> onNode(Supplier<T> task) {
-        Promise<T> result = node.callbacks().promise();
+        Promise<T> result = NodeInternals.of(node).callbacks().promise();
         submit(access -> complete(result, task.get(), null), result);
         return result.future();
     }

@@ -12,8 +12,9 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.security.KeyPair;
@@ -80,7 +81,8 @@ final class ReplicatedMaps implements Environment {
     /** Accepts connections and announces them. This must precede the key with which the member joins the bus. */
     Future<Void> start() {
         ticker = VertxTimers.setTimer(context, Replica.TICK_MILLIS, this::tick);
-        return node.openStreams(connections)
+        return NodeInternals.of(node)
+                .openStreams(connections)
                 .compose(port -> node.withState(access -> controlKeys.set(
                         access, MapMember.ENDPOINT_KEY, Optional.of(connections.open(port.orElse(null))))))
                 .mapEmpty();

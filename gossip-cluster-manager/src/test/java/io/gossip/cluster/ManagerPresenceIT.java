@@ -4,7 +4,7 @@ package io.gossip.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.address.ManagerPresence;
+import io.gossip.transport.internal.node.ClusterManagerMarker;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -18,7 +18,7 @@ class ManagerPresenceIT {
                 .buildClustered()
                 .await(60, TimeUnit.SECONDS);
         try {
-            assertThat(ManagerPresence.isIn(vertx)).isTrue();
+            assertThat(ClusterManagerMarker.isIn(vertx)).isTrue();
         } finally {
             vertx.close().await(60, TimeUnit.SECONDS);
         }

@@ -5,6 +5,7 @@ import io.gossip.common.internal.status.ClusterManagerMonitor;
 import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -43,7 +44,7 @@ final class Managers {
     }
 
     static ClusterManagerStatus status(GossipClusterManager manager) {
-        return Objects.requireNonNull(manager.node())
+        return NodeInternals.of(Objects.requireNonNull(manager.node()))
                 .extension(ClusterManagerMonitor.class)
                 .orElseThrow()
                 .status();

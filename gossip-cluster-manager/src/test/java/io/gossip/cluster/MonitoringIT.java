@@ -10,6 +10,7 @@ import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
 import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
@@ -149,7 +150,7 @@ class MonitoringIT {
     private void report(List<Problem> problems, List<MapUsage> maps) {
         ClusterManagerStatus status =
                 new ClusterManagerStatus(problems, maps, 0, 1 << 20, List.of(), List.of(), 0, Map.of());
-        Objects.requireNonNull(manager.node()).attach(ClusterManagerMonitor.class, () -> status);
+        NodeInternals.of(Objects.requireNonNull(manager.node())).attach(ClusterManagerMonitor.class, () -> status);
     }
 
     private static int serveReadiness(Vertx vertx) {

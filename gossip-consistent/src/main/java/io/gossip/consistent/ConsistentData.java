@@ -14,6 +14,7 @@ import io.gossip.transport.QuorumRecovery;
 import io.gossip.transport.SingletonDirectory;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.CallbackDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -70,7 +71,7 @@ public final class ConsistentData implements GroupPart {
     private final long leaseMillis;
 
     private ConsistentData(GossipNode node, NodeEnvironment environment) {
-        this.callbacks = node.callbacks();
+        this.callbacks = NodeInternals.of(node).callbacks();
         this.singletons = new NodeSingletons(node, environment);
         this.directory = new SingletonDirectory(node);
         this.leaseMillis = node.options().getLockLease().toMillis();
@@ -103,7 +104,7 @@ public final class ConsistentData implements GroupPart {
             begun.future().onFailure(failure -> JOINED.remove(node));
             node.termination().onComplete(ended -> JOINED.remove(node));
         }
-        Promise<ConsistentData> answer = node.callbacks().promise();
+        Promise<ConsistentData> answer = NodeInternals.of(node).callbacks().promise();
         (former == null ? begun.future() : former).onComplete(answer);
         return answer.future();
     }
@@ -125,7 +126,7 @@ public final class ConsistentData implements GroupPart {
         return NodeEnvironment.join(node, settings).map(joined -> {
             ConsistentData data = new ConsistentData(node, joined);
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
-            node.takePart(data);
+            NodeInternals.of(node).registerGroup(data);
             return data;
         });
     }

@@ -5,6 +5,7 @@ import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.address.StartupAddresses;
+import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
 
 /**
@@ -32,7 +33,7 @@ final class LoneFounder {
     LoneFounder(GossipNode node, Neighbours neighbours) {
         this.node = node;
         this.neighbours = neighbours;
-        this.lowerPorts = node.extension(StartupAddresses.class).orElseThrow().localRange().stream()
+        this.lowerPorts = NodeInternals.of(node).extension(StartupAddresses.class).orElseThrow().localRange().stream()
                 .filter(address -> address.port() < node.listenAddress().port())
                 .toList();
         this.hasLifeLine = node.options().isLifeLine();

@@ -14,9 +14,10 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.peer.PeerChannel;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.VertxTimers;
-import io.gossip.transport.lifeline.Mail;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.System.Logger;
@@ -43,7 +44,7 @@ final class NodeEnvironment implements Environment {
     private final @Nullable LoneFounder founder;
     private final SilentSeeds seeds;
     private final boolean requiresSignatures;
-    private @Nullable Mail mail;
+    private @Nullable PeerChannel mail;
     private boolean isLeaving;
 
     private NodeEnvironment(GossipNode node, GroupSettings settings, ContextInternal context) {
@@ -60,7 +61,8 @@ final class NodeEnvironment implements Environment {
     static Future<NodeEnvironment> join(GossipNode node, GroupSettings settings) {
         return node.withState(access ->
                         new NodeEnvironment(node, settings, Objects.requireNonNull(ContextInternal.current())))
-                .compose(made -> node.openMail(made::received)
+                .compose(made -> NodeInternals.of(node)
+                        .openChannel(made::received)
                         .compose(mail -> node.withState(access -> {
                             made.mail = mail;
                             return mail;
@@ -208,7 +210,7 @@ final class NodeEnvironment implements Environment {
 
     @Override
     public void send(String target, byte[] message) {
-        Mail open = mail;
+        PeerChannel open = mail;
         Neighbours.Address address = neighbours.address(target);
         if (open != null && address != null) {
             open.send(address.member(), address.port(), message);

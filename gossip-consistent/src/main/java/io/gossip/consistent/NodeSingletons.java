@@ -5,7 +5,7 @@ import io.gossip.consistent.internal.singleton.SingletonScheduler;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.group.SingletonKey;
+import io.gossip.transport.internal.singleton.SingletonKey;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;

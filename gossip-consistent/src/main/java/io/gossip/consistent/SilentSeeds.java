@@ -4,6 +4,7 @@ package io.gossip.consistent;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -70,7 +71,8 @@ final class SilentSeeds {
         boolean isTurn = steps++ % STEPS_BETWEEN_PROBES == 0;
         boolean isFirst = steps == 1;
         // The names come first, so that a seed that resolves in between is in one of the two lists.
-        Future<List<String>> names = isTurn ? node.retryUnresolvedSeeds() : Future.succeededFuture(unresolved);
+        Future<List<String>> names =
+                isTurn ? NodeInternals.of(node).retryUnresolvedSeeds() : Future.succeededFuture(unresolved);
         names.onSuccess(missing -> node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
             unresolved = missing;
             seeds = resolved;

@@ -20,7 +20,8 @@ import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.Transport;
 import io.gossip.transport.UdpTransport;
-import io.gossip.transport.internal.address.ManagerPresence;
+import io.gossip.transport.internal.node.ClusterManagerMarker;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.store.MemberStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.AsyncResult;
@@ -179,7 +180,7 @@ public class GossipVerticle extends VerticleBase {
 
     /** A second node with the settings of the cluster manager would take its address and its node id. */
     static boolean readsProcessSettings(Vertx vertx, JsonObject config) {
-        return config.getValue("node") == null && !ManagerPresence.isIn(vertx);
+        return config.getValue("node") == null && !ClusterManagerMarker.isIn(vertx);
     }
 
     private Future<?> startWith(GossipOptions options) {
@@ -318,7 +319,7 @@ public class GossipVerticle extends VerticleBase {
         member.serve(service);
         // Publishing runs the application's interceptors, which must stay off the event loop of a cluster manager's
         // node.
-        Executor publishing = node.callbacks().executor();
+        Executor publishing = NodeInternals.of(node).callbacks().executor();
         member.notifyOn(publishing);
         Publisher publisher =
                 new Publisher(node.clusterId(), told(member, addresses, publishing, options.isJsonPublications()));

@@ -8,7 +8,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.address.ManagerPresence;
+import io.gossip.transport.internal.node.ClusterManagerMarker;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
@@ -33,7 +33,7 @@ class GossipVerticleTest {
         assertThat(GossipVerticle.readsProcessSettings(neighbourhood.vertx, new JsonObject()))
                 .isTrue();
 
-        ManagerPresence.mark(neighbourhood.vertx);
+        ClusterManagerMarker.mark(neighbourhood.vertx);
 
         assertThat(GossipVerticle.readsProcessSettings(neighbourhood.vertx, new JsonObject()))
                 .isFalse();

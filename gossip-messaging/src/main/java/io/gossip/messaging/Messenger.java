@@ -7,7 +7,7 @@ import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.outgoing.OutgoingMessage;
 import io.gossip.messaging.internal.outgoing.PendingReplies;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

@@ -16,7 +16,7 @@ import io.gossip.messaging.internal.peers.PeerDirectory;
 import io.gossip.messaging.internal.peers.Routes;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.gossip.transport.option.Option;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

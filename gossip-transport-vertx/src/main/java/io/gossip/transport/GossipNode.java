@@ -15,15 +15,18 @@ import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
 import io.gossip.transport.internal.address.HostEnvironment;
-import io.gossip.transport.internal.persistence.NodeMemory;
+import io.gossip.transport.internal.node.MailFactory;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.peer.PeerChannel;
+import io.gossip.transport.internal.peer.PeerPort;
+import io.gossip.transport.internal.peer.PeerStreams;
+import io.gossip.transport.internal.persistence.NodePersistence;
 import io.gossip.transport.internal.vertx.CallbackDispatcher;
 import io.gossip.transport.internal.vertx.EventDelivery;
-import io.gossip.transport.internal.vertx.NodeCalls;
 import io.gossip.transport.internal.vertx.NodeContext;
+import io.gossip.transport.internal.vertx.NodeInvoker;
 import io.gossip.transport.internal.vertx.VertxVersion;
-import io.gossip.transport.lifeline.LifePort;
 import io.gossip.transport.lifeline.Mail;
-import io.gossip.transport.lifeline.PeerStreams;
 import io.gossip.transport.store.MemberStore;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.transport.tls.ConnectionSecurity;
@@ -38,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -54,31 +56,36 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> thread-safe; what touches the state is run on the context of the node.
  */
+@SuppressWarnings("deprecation") // Handover is deprecated only for applications
 public final class GossipNode {
+    static {
+        NodeInternals.install(new InternalsProvider());
+    }
+
     private final NodeContext context;
     private final NodeIdentity self;
-    private final SocketKeeper socket;
-    private final @Nullable NodeMemory memory;
-    private final NodeLoop loop;
-    private final @Nullable LifePort port;
-    private final NodeCalls calls;
+    private final SocketSupervisor socket;
+    private final @Nullable NodePersistence memory;
+    private final EngineDriver loop;
+    private final @Nullable PeerPort port;
+    private final NodeInvoker calls;
     private final Handover handover;
-    private final Map<Class<?>, Object> extensions = new ConcurrentHashMap<>();
+    private final NodeInternals internals = new Internals();
 
     GossipNode(
             NodeContext context,
             NodeIdentity self,
-            SocketKeeper socket,
-            @Nullable NodeMemory memory,
-            NodeLoop loop,
-            @Nullable LifePort port) {
+            SocketSupervisor socket,
+            @Nullable NodePersistence memory,
+            EngineDriver loop,
+            @Nullable PeerPort port) {
         this.context = context;
         this.self = self;
         this.socket = socket;
         this.memory = memory;
         this.loop = loop;
         this.port = port;
-        calls = new NodeCalls(context, loop::isRunning, loop.ended());
+        calls = new NodeInvoker(context, loop::isRunning, loop.ended());
         handover = new Handover(loop.ended());
     }
 
@@ -123,14 +130,8 @@ public final class GossipNode {
             Transport transport,
             @Nullable MemberStore store) {
         VertxVersion.require();
-        return NodeStart.on(
+        return NodeStarter.on(
                 vertx, new GossipNodeOptions(options), initialKeyValues, transport, store, HostEnvironment.NONE);
-    }
-
-    /** For the modules of gossip: starts a member over UDP without keys, inside something that affects its address. */
-    public static Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, HostEnvironment embedding) {
-        return NodeStart.on(
-                vertx, new GossipNodeOptions(options), self -> Map.of(), UdpTransport.of(options), null, embedding);
     }
 
     /** Starts a member over UDP without keys; else as {@link #start(Vertx, GossipNodeOptions, Map, Transport)}. */
@@ -193,7 +194,8 @@ public final class GossipNode {
      * @throws io.gossip.core.engine.RefusedWriteException if one of the keys could not be set then
      */
     public Reconfiguration preview(GossipNodeOptions wanted, Map<String, String> keyValues) {
-        return OptionChange.of(loop.options(), wanted, self, socket.transport()).outcomeWith(keyValues);
+        return ReconfigurationPlan.of(loop.options(), wanted, self, socket.transport())
+                .outcomeWith(keyValues);
     }
 
     /**
@@ -259,15 +261,6 @@ public final class GossipNode {
      */
     public Future<Void> gossip(GossipAddress target) {
         return calls.whileRunning(() -> loop.handle(new Input.GossipRequested(target)));
-    }
-
-    /**
-     * Starts another lookup of the seeds if one of their names has never resolved, without waiting for the refresh interval.
-     *
-     * @return the seeds, as {@code host:port}, whose names have not resolved so far; fails if the node is closed
-     */
-    public Future<List<String>> retryUnresolvedSeeds() {
-        return calls.whileRunning(() -> Future.succeededFuture(loop.retryUnresolvedSeeds()));
     }
 
     /** {@return this node and all live members, in identity order} */
@@ -400,8 +393,7 @@ public final class GossipNode {
         return this;
     }
 
-    /** For the modules of gossip: promises and executors that keep the caller's code off a dedicated event loop. */
-    public CallbackDispatcher callbacks() {
+    private CallbackDispatcher callbacks() {
         return context.callbacks();
     }
 
@@ -426,20 +418,26 @@ public final class GossipNode {
         return socket.security();
     }
 
-    /** For the modules of gossip: letters over TCP, read and sent on the node's context. Fails for a node without a TCP port. */
+    /**
+     * Opens the message channel of the peer port. Messages are sent and received on the node's context.
+     *
+     * @param reader receives the messages of other members
+     * @return the channel; fails with {@link IllegalStateException} if the node has no peer port or is closed
+     * @deprecated The channel carries the Raft traffic of {@code gossip-consistent}, and opening it again takes that
+     *     traffic away from Raft. Use the direct messages of {@code gossip-messaging} instead.
+     */
+    @Deprecated(since = "0.3.0")
     public Future<Mail> openMail(Mail.Reader reader) {
-        return calls.whileRunning(() -> port == null
-                ? Future.failedFuture(new IllegalStateException("the node has no TCP port"))
-                : Future.succeededFuture(port.openMail(reader)));
+        return internals.openChannel(reader::received).map(MailFactory::wrap);
     }
 
-    /** For the modules of gossip: message streams over TCP, used on the node's context. Empty for a node without a TCP port. */
-    public Future<Optional<PeerStreams>> openStreams(PeerStreams.Acceptor acceptor) {
-        return calls.whileRunning(
-                () -> Future.succeededFuture(Optional.ofNullable(port).map(open -> open.openStreams(acceptor))));
-    }
-
-    /** For the modules of gossip: the node takes part in consistent data, and hands that over before it says goodbye. */
+    /**
+     * Registers the node's participation in the Raft group. The node leaves the group before it leaves the cluster.
+     *
+     * @param part the participation, which {@link #group} then returns
+     * @deprecated {@code gossip-consistent} registers itself. Applications have no reason to call this method.
+     */
+    @Deprecated(since = "0.3.0")
     public void takePart(GroupPart part) {
         handover.takePart(part);
     }
@@ -447,30 +445,6 @@ public final class GossipNode {
     /** {@return its part in consistent data; empty if it takes none} */
     public Optional<GroupPart> group() {
         return handover.part();
-    }
-
-    /**
-     * Attaches an extension to this node, replacing any earlier one of the same type. This method is for the modules of
-     * gossip: it lets one module offer an object to another without either depending on the other. The node only stores
-     * the extension. May be called from any thread.
-     *
-     * @param type the type under which {@link #extension} finds it
-     * @param extension the object to attach; must be thread-safe
-     * @param <T> the type of the extension
-     */
-    public <T> void attach(Class<T> type, T extension) {
-        extensions.put(type, type.cast(extension));
-    }
-
-    /**
-     * Looks up an extension. This method is for the modules of gossip, and may be called from any thread.
-     *
-     * @param type exactly the type that was passed to {@link #attach}
-     * @param <T> the type of the extension
-     * @return the extension, or empty if none has been attached under this type
-     */
-    public <T> Optional<T> extension(Class<T> type) {
-        return Optional.ofNullable(type.cast(extensions.get(type)));
     }
 
     /**
@@ -514,5 +488,53 @@ public final class GossipNode {
     /** {@return how the store is doing, now} */
     public StoreHealth storeHealth() {
         return memory == null ? new StoreHealth(StoreHealth.State.NONE, 0, Optional.empty()) : memory.health();
+    }
+
+    private final class Internals extends NodeInternals {
+        @Override
+        public CallbackDispatcher callbacks() {
+            return context.callbacks();
+        }
+
+        @Override
+        public Future<PeerChannel> openChannel(PeerChannel.Receiver receiver) {
+            return calls.whileRunning(() -> port == null
+                    ? Future.failedFuture(new IllegalStateException("the node has no TCP port"))
+                    : Future.succeededFuture(port.openChannel(receiver)));
+        }
+
+        @Override
+        public Future<Optional<PeerStreams>> openStreams(PeerStreams.Acceptor acceptor) {
+            return calls.whileRunning(
+                    () -> Future.succeededFuture(Optional.ofNullable(port).map(open -> open.openStreams(acceptor))));
+        }
+
+        @Override
+        public Future<List<String>> retryUnresolvedSeeds() {
+            return calls.whileRunning(() -> Future.succeededFuture(loop.retryUnresolvedSeeds()));
+        }
+
+        @Override
+        public void registerGroup(GroupPart part) {
+            handover.takePart(part);
+        }
+    }
+
+    private static final class InternalsProvider implements NodeInternals.Provider {
+        @Override
+        public NodeInternals of(GossipNode node) {
+            return node.internals;
+        }
+
+        @Override
+        public Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, HostEnvironment environment) {
+            return NodeStarter.on(
+                    vertx,
+                    new GossipNodeOptions(options),
+                    self -> Map.of(),
+                    UdpTransport.of(options),
+                    null,
+                    environment);
+        }
     }
 }

@@ -35,7 +35,7 @@ public final class InMemoryNetwork {
     private final RandomGenerator random;
     private final Map<GossipAddress, InMemorySocket> sockets = new HashMap<>();
     private final Set<Link> cuts = new HashSet<>();
-    private final InMemoryStreams streams = new InMemoryStreams(this::isPartitioned);
+    private final InMemoryStreamTransport streams = new InMemoryStreamTransport(this::isPartitioned);
     private double loss;
     private double duplication;
     private double reordering;
@@ -221,7 +221,7 @@ public final class InMemoryNetwork {
     }
 
     /** A member's end; datagrams arrive from any thread, all else is confined. */
-    private final class InMemorySocket extends AbstractSocket {
+    private final class InMemorySocket extends AbstractGossipSocket {
         private final Vertx vertx;
         private final Context context;
         private final GossipAddress localAddress;

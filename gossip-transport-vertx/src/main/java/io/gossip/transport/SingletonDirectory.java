@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.transport.group.SingletonKey;
 import io.gossip.transport.group.SingletonStatus;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.singleton.SingletonKey;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.List;
@@ -27,13 +28,13 @@ public final class SingletonDirectory {
 
     /** {@return all singletons that a live member has deployed, in the order of their names} */
     public Future<List<SingletonStatus>> list() {
-        return node.withState(access -> SingletonStatus.of(SingletonKey.readAll(access)));
+        return node.withState(access -> SingletonKey.statuses(SingletonKey.readAll(access)));
     }
 
     /** {@return the status of a singleton, which has no owner and no candidates if no live member has deployed it} */
     public Future<SingletonStatus> status(String name) {
         Objects.requireNonNull(name, "name");
-        return node.withState(access -> SingletonStatus.of(
+        return node.withState(access -> SingletonKey.status(
                 name,
                 SingletonKey.readAll(access).stream()
                         .filter(key -> key.name().equals(name))
@@ -63,7 +64,7 @@ public final class SingletonDirectory {
     private final class Watch {
         private final String name;
         private final Handler<SingletonStatus> handler;
-        private final Executor caller = node.callbacks().executor();
+        private final Executor caller = NodeInternals.of(node).callbacks().executor();
         private @Nullable SingletonStatus reported;
         private volatile boolean isCancelled;
 

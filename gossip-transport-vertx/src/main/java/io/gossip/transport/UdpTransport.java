@@ -4,10 +4,10 @@ package io.gossip.transport;
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.logging.Loggers;
-import io.gossip.transport.internal.udp.LoopBuffers;
+import io.gossip.transport.internal.udp.EventLoopBuffers;
+import io.gossip.transport.internal.vertx.NettyContext;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
@@ -27,7 +27,7 @@ public final class UdpTransport implements Transport {
     /** Size of the receive buffer unless another one is asked for: 1 MiB. */
     public static final int DEFAULT_RECEIVE_BUFFER_BYTES = 1024 * 1024;
 
-    static final int MAX_DATAGRAM_BYTES = LoopBuffers.MAX_DATAGRAM_BYTES;
+    static final int MAX_DATAGRAM_BYTES = EventLoopBuffers.MAX_DATAGRAM_BYTES;
 
     private final int receiveBufferBytes;
     private final boolean plainSocket;
@@ -95,9 +95,8 @@ public final class UdpTransport implements Transport {
     private Future<GossipSocket> open(Vertx vertx, GossipAddress listenAddress, boolean plain) {
         return Future.succeededFuture()
                 .compose(begun -> plain
-                        ? PlainUdpSocket.open(vertx, listenAddress, receiveBufferBytes)
-                        : UdpSocket.open(
-                                (ContextInternal) vertx.getOrCreateContext(), listenAddress, receiveBufferBytes));
+                        ? VertxUdpSocket.open(vertx, listenAddress, receiveBufferBytes)
+                        : NettyUdpSocket.open(NettyContext.current(vertx), listenAddress, receiveBufferBytes));
     }
 
     private static BindException named(GossipAddress listenAddress, Throwable failure) {

@@ -183,8 +183,8 @@ class GossipNodeOptionsTest {
         "17179869184, 16777216, 1073741824"
     })
     void takesLessMemoryByDefaultWhereThereIsLittle(long heapBytes, int streamBytes, long stateBytes) {
-        assertThat(EngineConfig.maxStreamBytes(heapBytes)).isEqualTo(streamBytes);
-        assertThat(EngineConfig.maxStateBytes(heapBytes)).isEqualTo(stateBytes);
+        assertThat(EngineConfigFactory.maxStreamBytes(heapBytes)).isEqualTo(streamBytes);
+        assertThat(EngineConfigFactory.maxStateBytes(heapBytes)).isEqualTo(stateBytes);
     }
 
     /** Prints the default; to be run with a heap of its own. */
@@ -228,12 +228,12 @@ class GossipNodeOptionsTest {
         GossipNodeOptions unset = new GossipNodeOptions();
 
         assertThat(unset.toJson().fieldNames()).doesNotContain("maxStreamBytes", "maxStateBytes");
-        assertThat(EngineConfig.maxStreamBytes(unset, 64L << 20)).isEqualTo(2 << 20);
-        assertThat(EngineConfig.maxStateBytes(unset, 64L << 20)).isEqualTo(16L << 20);
+        assertThat(EngineConfigFactory.maxStreamBytes(unset, 64L << 20)).isEqualTo(2 << 20);
+        assertThat(EngineConfigFactory.maxStateBytes(unset, 64L << 20)).isEqualTo(16L << 20);
         GossipNodeOptions set =
                 new GossipNodeOptions().setMaxStreamBytes(70_000).setMaxStateBytes(2_000_000L);
-        assertThat(EngineConfig.maxStreamBytes(set, 64L << 20)).isEqualTo(70_000);
-        assertThat(EngineConfig.maxStateBytes(set, 64L << 20)).isEqualTo(2_000_000);
+        assertThat(EngineConfigFactory.maxStreamBytes(set, 64L << 20)).isEqualTo(70_000);
+        assertThat(EngineConfigFactory.maxStateBytes(set, 64L << 20)).isEqualTo(2_000_000);
         assertThat(set.setMaxStreamBytes(null).setMaxStateBytes(null)).isEqualTo(unset);
     }
 

@@ -10,6 +10,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.TransportHealth.State;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -98,14 +99,14 @@ class GossipNodeTest {
     @Test
     void findsTheLatestExtensionUnderTheTypeItWasAttachedWith() {
         GossipNode node = fixture.start(fixture.options("x"));
-        assertThat(node.extension(CharSequence.class)).isEmpty();
+        assertThat(NodeInternals.of(node).extension(CharSequence.class)).isEmpty();
 
-        node.attach(CharSequence.class, "first");
-        node.attach(CharSequence.class, "second");
+        NodeInternals.of(node).attach(CharSequence.class, "first");
+        NodeInternals.of(node).attach(CharSequence.class, "second");
 
-        assertThat(node.extension(CharSequence.class)).contains("second");
-        assertThat(node.extension(String.class)).isEmpty();
-        assertThat(fixture.start(fixture.options("y")).extension(CharSequence.class))
+        assertThat(NodeInternals.of(node).extension(CharSequence.class)).contains("second");
+        assertThat(NodeInternals.of(node).extension(String.class)).isEmpty();
+        assertThat(NodeInternals.of(fixture.start(fixture.options("y"))).extension(CharSequence.class))
                 .isEmpty();
     }
 
@@ -275,7 +276,7 @@ class GossipNodeTest {
         GossipNode b = udp.start("b");
         GossipNode a = Waiting.result(GossipNode.start(udp.vertx, udp.options("a", b), Map.of(), killable));
         udp.untilAllSeeAll(a, b);
-        ((UdpSocket) opened.get(0)).breakChannel();
+        ((NettyUdpSocket) opened.get(0)).breakChannel();
         Waiting.until(udp.vertx, () -> Future.succeededFuture(a.health().reopens() == 1));
         Waiting.result(a.withState(state -> state.set("after", "repair")));
         udp.untilReads(b, a.self(), "after", Optional.of("repair"));
@@ -349,7 +350,7 @@ class GossipNodeTest {
         GossipNode a = startOnJammableNetwork("a");
         jammed.set(true); // so that the squatter comes first
         network.breakSocket(a.listenAddress(), new IOException("cable pulled"));
-        Endpoint squatter = Endpoint.open(fixture.vertx, network.transport(), a.listenAddress());
+        RecordingSocket squatter = RecordingSocket.open(fixture.vertx, network.transport(), a.listenAddress());
         jammed.set(false);
         Waiting.until(
                 fixture.vertx,
@@ -466,7 +467,7 @@ class GossipNodeTest {
     @Timeout(120)
     void survivesNoiseOnItsPort() {
         GossipNode a = udp.start("a");
-        Endpoint noisy = Endpoint.open(udp.vertx, new UdpTransport(), LOOPBACK);
+        RecordingSocket noisy = RecordingSocket.open(udp.vertx, new UdpTransport(), LOOPBACK);
         var random = TestRandom.create();
         // Some of it may be lost: whoever is slow to read has a full buffer.
         while (refused(a) < 50) {

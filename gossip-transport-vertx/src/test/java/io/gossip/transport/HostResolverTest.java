@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.dns.HostResolver;
-import io.gossip.transport.internal.dns.PatientResolver;
+import io.gossip.transport.internal.dns.RetryingResolver;
 import io.vertx.core.Future;
 import java.net.UnknownHostException;
 import java.util.ArrayDeque;
@@ -77,7 +77,7 @@ class HostResolverTest {
     }
 
     private HostResolver patient(HostResolver resolver) {
-        return new PatientResolver(resolver, "advertiseAddress", timers, logger);
+        return new RetryingResolver(resolver, "advertiseAddress", timers, logger);
     }
 
     private static Future<List<byte[]>> unknown(String host) {

@@ -21,8 +21,8 @@ class InMemoryNetworkTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final InMemoryNetwork network = new InMemoryNetwork(TestRandom.create());
-    private final Endpoint one = open("10.0.0.1:7000");
-    private final Endpoint other = open("10.0.0.2:7000");
+    private final RecordingSocket one = open("10.0.0.1:7000");
+    private final RecordingSocket other = open("10.0.0.2:7000");
 
     @Nested
     class KeepsTheContract extends TransportContract {
@@ -130,11 +130,11 @@ class InMemoryNetworkTest {
         assertThatThrownBy(() -> network.reordering(Double.NaN)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    private Endpoint open(String address) {
-        return Endpoint.open(vertx, network.transport(), GossipAddress.parse(address));
+    private RecordingSocket open(String address) {
+        return RecordingSocket.open(vertx, network.transport(), GossipAddress.parse(address));
     }
 
-    private static void send(Endpoint from, Endpoint to, int datagrams) {
+    private static void send(RecordingSocket from, RecordingSocket to, int datagrams) {
         for (int i = 0; i < datagrams; i++) {
             Waiting.result(from.send(new byte[] {(byte) (i >>> 8), (byte) i}, to.address()));
         }

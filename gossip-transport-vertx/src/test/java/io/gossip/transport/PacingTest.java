@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.address.NodeIdGenerator;
 import io.gossip.transport.internal.logging.RateLimitedLog;
-import io.gossip.transport.internal.vertx.RoundScheduler;
+import io.gossip.transport.internal.timer.RoundScheduler;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.Set;

@@ -4,8 +4,8 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.internal.persistence.PendingRecords;
 import io.gossip.transport.internal.persistence.StoreWriter;
-import io.gossip.transport.internal.persistence.WaitingRecords;
 import io.gossip.transport.internal.vertx.NodeContext;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
@@ -31,7 +31,7 @@ class StoreWriterTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final NodeContext context = NodeContext.create(vertx);
-    private final HeldStore store = new HeldStore();
+    private final BlockingStore store = new BlockingStore();
     private final RecordingLogger logger = new RecordingLogger();
 
     @AfterEach
@@ -42,7 +42,7 @@ class StoreWriterTest {
 
     @Test
     void ofRecordsThatOverrideEachOtherOnlyTheLastWaits() {
-        WaitingRecords waiting = new WaitingRecords(MUCH, List::of);
+        PendingRecords waiting = new PendingRecords(MUCH, List::of);
         waiting.add(new MemberRecord.Configured(Map.of("k", "1")));
         for (int i = 0; i < 1_000; i++) {
             waiting.add(set("k", "" + i));
@@ -171,7 +171,7 @@ class StoreWriterTest {
     @Test
     void churnOfEverNewKeysIsBoundedAndWhatIsThereInTheEndIsStored() {
         List<MemberMemory.Key> there = List.of(new MemberMemory.Key("last", "v", Optional.empty()));
-        WaitingRecords waiting = new WaitingRecords(10_000, () -> there);
+        PendingRecords waiting = new PendingRecords(10_000, () -> there);
         waiting.add(new MemberRecord.GenerationUsed(7));
         long most = 0;
         for (int i = 0; i < 100_000; i++) {

@@ -30,10 +30,10 @@ abstract class TransportContract {
     abstract GossipAddress anyPort();
 
     @SuppressWarnings("NullAway.Init")
-    private Endpoint one;
+    private RecordingSocket one;
 
     @SuppressWarnings("NullAway.Init")
-    private Endpoint other;
+    private RecordingSocket other;
 
     @BeforeEach
     void openTwoSockets() {
@@ -46,8 +46,8 @@ abstract class TransportContract {
         Waiting.result(vertx.close());
     }
 
-    Endpoint open(Transport transport, GossipAddress address) {
-        return Endpoint.open(vertx, transport, address);
+    RecordingSocket open(Transport transport, GossipAddress address) {
+        return RecordingSocket.open(vertx, transport, address);
     }
 
     @Test
@@ -66,7 +66,7 @@ abstract class TransportContract {
 
     @Test
     void failsWithABindExceptionThatNamesAnAddressInUse_3() {
-        assertThat(Waiting.failure(Endpoint.tryOpen(vertx, transport(), one.address())))
+        assertThat(Waiting.failure(RecordingSocket.tryOpen(vertx, transport(), one.address())))
                 .isInstanceOf(BindException.class)
                 .hasMessageContaining(one.address().toString())
                 .hasMessageContaining("in use");
@@ -136,7 +136,7 @@ abstract class TransportContract {
         Waiting.result(other.close());
         Waiting.result(one.send(new byte[] {1}, nobody));
         Waiting.result(one.send(new byte[] {2}, nobody));
-        Endpoint third = open(transport(), anyPort());
+        RecordingSocket third = open(transport(), anyPort());
         Waiting.result(third.send(new byte[] {5}, one.address()));
         assertThat(one.next().bytes()).containsExactly(5);
         assertThat(one.broken).isEmpty();
@@ -146,7 +146,7 @@ abstract class TransportContract {
     void closesAnyNumberOfTimesAndFreesTheAddress_8() {
         Waiting.result(one.close());
         Waiting.result(one.close());
-        Endpoint again = open(transport(), one.address());
+        RecordingSocket again = open(transport(), one.address());
         assertThat(again.address()).isEqualTo(one.address());
     }
 
@@ -158,7 +158,7 @@ abstract class TransportContract {
         Waiting.result(other.close());
         Waiting.result(one.send(new byte[] {2}, address));
         assertThat(Waiting.failure(other.send(new byte[] {3}, one.address()))).isNotNull();
-        Endpoint again = open(transport(), address);
+        RecordingSocket again = open(transport(), address);
         Waiting.result(one.send(new byte[] {4}, address));
         while (again.next().bytes()[0] != 4) {
             // the network may have kept the one before; what matters is that the closed socket hears nothing

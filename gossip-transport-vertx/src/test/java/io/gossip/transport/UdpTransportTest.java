@@ -109,7 +109,7 @@ class UdpTransportTest {
         try (java.net.DatagramSocket plain =
                 new java.net.DatagramSocket(0, java.net.InetAddress.getLoopbackAddress())) {
             plain.setSoTimeout(1_000 * Waiting.TIMEOUT_SECONDS);
-            Endpoint ours = Endpoint.open(vertx, new UdpTransport(), GossipAddress.parse("127.0.0.1:0"));
+            RecordingSocket ours = RecordingSocket.open(vertx, new UdpTransport(), GossipAddress.parse("127.0.0.1:0"));
             plain.send(new DatagramPacket(
                     new byte[] {1, 2, 3},
                     3,
@@ -132,7 +132,8 @@ class UdpTransportTest {
         Vertx vertx = Vertx.vertx();
         try {
             // TEST-NET-1 of RFC 5737 is never an address of this machine.
-            assertThat(Waiting.failure(Endpoint.tryOpen(vertx, new UdpTransport(), GossipAddress.parse("192.0.2.1:0"))))
+            assertThat(Waiting.failure(
+                            RecordingSocket.tryOpen(vertx, new UdpTransport(), GossipAddress.parse("192.0.2.1:0"))))
                     .isInstanceOf(BindException.class)
                     .hasMessageStartingWith("cannot listen on UDP 192.0.2.1:0: ");
         } finally {
@@ -150,7 +151,7 @@ class UdpTransportTest {
                         .open(vertx, GossipAddress.parse("127.0.0.1:0"))
                         .compose(socket -> {
                             socket.brokenHandler(broken::add);
-                            ((UdpSocket) socket).breakChannel();
+                            ((NettyUdpSocket) socket).breakChannel();
                             return socket.send(new byte[] {1}, socket.localAddress())
                                     .transform(first -> socket.send(new byte[] {1}, socket.localAddress()))
                                     .transform(second -> socket.close());
@@ -168,7 +169,7 @@ class UdpTransportTest {
         try {
             GossipSocket socket = Waiting.result(Waiting.onContext(
                     vertx, () -> new UdpTransport().open(ofAnotherVersion(vertx), GossipAddress.parse("127.0.0.1:0"))));
-            assertThat(socket).isInstanceOf(PlainUdpSocket.class);
+            assertThat(socket).isInstanceOf(VertxUdpSocket.class);
         } finally {
             Waiting.result(vertx.close());
         }

@@ -12,6 +12,7 @@ import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
@@ -67,7 +68,7 @@ class MapsResourceTest {
                 List.of("old"),
                 3,
                 Map.of(Operation.WRITE, 4L));
-        server.node().attach(ClusterManagerMonitor.class, () -> status);
+        NodeInternals.of(server.node()).attach(ClusterManagerMonitor.class, () -> status);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.web.internal.monitoring.MetricsResource;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.micrometer.core.instrument.Gauge;
@@ -142,7 +143,7 @@ class MetricsTest {
         GossipServer server = startCluster();
         ClusterManagerStatus status =
                 new ClusterManagerStatus(List.of(), List.of(), 0, 1, List.of(), List.of(), 0, Map.of());
-        server.node().attach(ClusterManagerMonitor.class, () -> status);
+        NodeInternals.of(server.node()).attach(ClusterManagerMonitor.class, () -> status);
         WebFixture.await("the cluster manager's meters", () -> scrape(server).contains("gossip_maps_rejected_writes"));
         Set<String> scraped = namesIn(scrape(server));
         JsonObject dashboard = new JsonObject(Files.readString(DOCS.resolve("grafana-dashboard.json")));

@@ -121,7 +121,7 @@ final class UdpProbe {
         byte[] syn = writer.finish();
         return secret == null
                 ? syn
-                : new DatagramEncryption(node.clusterId(), List.of(secret), new SecureRandom()).seal(syn);
+                : new DatagramEncryption(node.clusterId(), List.of(secret), new SecureRandom()).encrypt(syn);
     }
 
     private Udp attempt(DatagramSocket socket, byte[] syn) throws IOException {
@@ -137,7 +137,7 @@ final class UdpProbe {
                 return Udp.SILENT;
             }
             byte[] answer = Arrays.copyOf(buffer, packet.getLength());
-            if (secret != null && DatagramEncryption.isSealed(answer)) {
+            if (secret != null && DatagramEncryption.isEncrypted(answer)) {
                 return Udp.ANSWERS; // the question that a seal puts to every sender that it does not know
             }
             Decoded decoded = new MessageCodec(MAX_STREAM, new IdentityTable()).decode(answer);

@@ -9,7 +9,7 @@ import io.gossip.config.internal.file.FileWatch;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.config.internal.text.Redaction;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.gossip.web.GossipServer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -5,6 +5,7 @@ import io.gossip.common.internal.status.ClusterManagerMonitor;
 import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import java.util.Objects;
 
 /**
@@ -16,7 +17,7 @@ final class AcknowledgementProbe {
     private final ClusterManagerStatus before;
 
     AcknowledgementProbe(GossipNode node) {
-        monitor = node.extension(ClusterManagerMonitor.class).orElseThrow();
+        monitor = NodeInternals.of(node).extension(ClusterManagerMonitor.class).orElseThrow();
         before = monitor.status();
     }
 

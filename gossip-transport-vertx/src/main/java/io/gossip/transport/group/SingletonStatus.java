@@ -2,7 +2,6 @@
 package io.gossip.transport.group;
 
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,34 +19,5 @@ public record SingletonStatus(
     public SingletonStatus {
         candidates = List.copyOf(candidates);
         failed = List.copyOf(failed);
-    }
-
-    /** {@return the status of each singleton that is announced, in the order of the names} */
-    public static List<SingletonStatus> of(List<SingletonKey> keys) {
-        return SingletonKey.byName(keys).entrySet().stream()
-                .map(singleton -> of(singleton.getKey(), singleton.getValue()))
-                .toList();
-    }
-
-    /** {@return the status of one singleton, from its announcements} */
-    public static SingletonStatus of(String name, List<SingletonKey> keys) {
-        Optional<SingletonKey> running =
-                SingletonKey.holder(keys).filter(holder -> holder.state() == SingletonKey.State.RUNNING);
-        return new SingletonStatus(
-                name,
-                running.map(holder -> holder.member().nodeId()).orElse(null),
-                running.map(SingletonKey::number).orElse(0L),
-                nodeIds(keys),
-                nodeIds(keys.stream()
-                        .filter(key -> key.state() == SingletonKey.State.FAILED)
-                        .toList()));
-    }
-
-    private static List<String> nodeIds(List<SingletonKey> keys) {
-        return keys.stream()
-                .map(key -> key.member().nodeId())
-                .distinct()
-                .sorted()
-                .toList();
     }
 }

@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * The life line: idle TCP connections between neighbours, by whose end the death of a process is known at once; and letters
- * between members, over the same port. For the modules of gossip.
- */
+/** A deprecated facade over the message channel of the peer port, kept for compatibility with 0.2.0. */
 @NullMarked
 package io.gossip.transport.lifeline;
 

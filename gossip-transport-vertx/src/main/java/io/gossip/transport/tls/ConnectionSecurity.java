@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.tls;
 
+import io.gossip.transport.internal.vertx.NetSockets;
 import io.netty.channel.Channel;
-import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
-import java.nio.channels.ClosedChannelException;
 
 /**
  * Protects the TCP connections between members, below whatever is said on them. Their users write and read as ever; a connection
@@ -30,7 +28,7 @@ public interface ConnectionSecurity {
 
     /** The same for a socket of Vert.x, from any thread; {@return that socket, when it may be written to} */
     default Future<NetSocket> outgoing(NetSocket socket) {
-        Channel channel = channel(socket);
+        Channel channel = NetSockets.channelOf(socket);
         Promise<NetSocket> taken = Promise.promise();
         Runnable take = () -> {
             outgoing(channel);
@@ -44,39 +42,12 @@ public interface ConnectionSecurity {
         return taken.future();
     }
 
-    /** Like {@link #outgoing(NetSocket)}, but completes only after the TLS handshake, if there is one, and fails if that does. */
-    default Future<NetSocket> handshake(NetSocket socket) {
-        Channel channel = channel(socket);
-        return outgoing(socket).compose(taken -> {
-            SslHandler tls = channel.pipeline().get(SslHandler.class);
-            Promise<NetSocket> secured = Promise.promise();
-            if (!channel.isActive()) {
-                secured.fail(new ClosedChannelException());
-            } else if (tls == null) {
-                secured.complete(socket);
-            } else {
-                tls.handshakeFuture().addListener(done -> {
-                    if (done.isSuccess() && channel.isActive()) {
-                        secured.complete(socket);
-                    } else {
-                        secured.fail(done.isSuccess() ? new ClosedChannelException() : done.cause());
-                    }
-                });
-            }
-            return secured.future();
-        });
-    }
-
     /** Takes a connection that another one has opened, on its event loop and before anything is read from it. */
     void incoming(Channel channel);
 
     /** The same for a socket of Vert.x; {@return that socket} */
     default NetSocket incoming(NetSocket socket) {
-        incoming(channel(socket));
+        incoming(NetSockets.channelOf(socket));
         return socket;
-    }
-
-    private static Channel channel(NetSocket socket) {
-        return ((NetSocketInternal) socket).channelHandlerContext().channel();
     }
 }

@@ -13,6 +13,7 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.web.AccessToken;
 import io.gossip.web.GossipServer;
 import io.gossip.web.GossipServerOptions;
@@ -121,7 +122,7 @@ class DashboardIT {
                 new GossipOptions().setAddressPrefix("zones").setNode(node),
                 new GossipWebOptions().setAddressPrefix("zones").setPort(0));
         GossipServer server = DashboardCluster.await(GossipServer.start(cluster.vertx(), options, new UdpTransport()));
-        server.node().takePart(new GroupPart() {
+        NodeInternals.of(server.node()).registerGroup(new GroupPart() {
             @Override
             public Future<GroupStatus> status() {
                 return Future.succeededFuture(new GroupStatus(

@@ -9,6 +9,7 @@ import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
 import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
 import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
+import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ class MapsPanelIT {
             assertThat(browser.find("#maps").isDisplayed()).isFalse();
             assertThat(browser.find("#maps-link").isDisplayed()).isFalse();
 
-            cluster.member(0).server().node().attach(ClusterManagerMonitor.class, () -> TROUBLED);
+            NodeInternals.of(cluster.member(0).server().node()).attach(ClusterManagerMonitor.class, () -> TROUBLED);
 
             browser.awaitText("#maps-view", MARKUP);
             assertThat(browser.text("#maps-view")).contains("vertx-web.sessions", "40,000", "48.0 MiB", "900 B");
@@ -58,7 +59,7 @@ class MapsPanelIT {
             browser.click("#maps-link");
             browser.picture("maps");
 
-            cluster.member(0).server().node().attach(ClusterManagerMonitor.class, () -> EMPTY);
+            NodeInternals.of(cluster.member(0).server().node()).attach(ClusterManagerMonitor.class, () -> EMPTY);
 
             browser.awaitNoText("#maps-view", MARKUP);
             assertThat(browser.text("#maps-problems")).isEmpty();

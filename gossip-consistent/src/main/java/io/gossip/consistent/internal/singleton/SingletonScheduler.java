@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.singleton;
 import io.gossip.consistent.internal.group.Environment;
 import io.gossip.consistent.internal.group.GroupMember;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.group.SingletonKey;
+import io.gossip.transport.internal.singleton.SingletonKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@
 package io.gossip.consistent.internal.singleton;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.group.SingletonKey;
-import io.gossip.transport.group.SingletonKey.State;
+import io.gossip.transport.internal.singleton.SingletonKey;
+import io.gossip.transport.internal.singleton.SingletonKey.State;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

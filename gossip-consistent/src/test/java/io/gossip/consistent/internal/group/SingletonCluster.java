@@ -8,7 +8,7 @@ import io.gossip.consistent.internal.singleton.StopLimits;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.group.SingletonKey;
+import io.gossip.transport.internal.singleton.SingletonKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

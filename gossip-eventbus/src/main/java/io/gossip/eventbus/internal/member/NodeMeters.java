@@ -15,9 +15,10 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.transport.group.SingletonKey;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.singleton.SingletonKey;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.gossip.transport.store.StoreHealth;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -184,7 +185,9 @@ public final class NodeMeters {
     }
 
     private void sampleClusterManager() {
-        node.extension(ClusterManagerMonitor.class).ifPresent(monitor -> managerMeters.update(monitor.status()));
+        NodeInternals.of(node)
+                .extension(ClusterManagerMonitor.class)
+                .ifPresent(monitor -> managerMeters.update(monitor.status()));
     }
 
     private void note(GroupStatus status) {

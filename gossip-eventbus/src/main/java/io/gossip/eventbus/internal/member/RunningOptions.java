@@ -15,6 +15,7 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.store.NotStoredException;
 import io.vertx.core.Future;
@@ -77,7 +78,8 @@ public final class RunningOptions {
     public Readiness readiness(EngineStats stats) {
         Readiness ofNode = ReadinessRule.of(node, inForce.getReadyTimeoutMillis(), startNanos)
                 .judge(stats, node.health(), System.nanoTime());
-        return node.extension(ClusterManagerMonitor.class)
+        return NodeInternals.of(node)
+                .extension(ClusterManagerMonitor.class)
                 .map(monitor -> ReadinessRule.combine(ofNode, monitor.status()))
                 .orElse(ofNode);
     }

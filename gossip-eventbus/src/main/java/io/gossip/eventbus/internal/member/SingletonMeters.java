@@ -2,8 +2,8 @@
 package io.gossip.eventbus.internal.member;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.group.SingletonKey;
 import io.gossip.transport.group.SingletonStatus;
+import io.gossip.transport.internal.singleton.SingletonKey;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -46,7 +46,7 @@ final class SingletonMeters {
                 .filter(key -> key.member().equals(self) && key.state() == SingletonKey.State.RUNNING)
                 .map(SingletonKey::name)
                 .collect(Collectors.toSet());
-        statuses = SingletonStatus.of(announcements).stream()
+        statuses = SingletonKey.statuses(announcements).stream()
                 .limit(MAX_SINGLETONS)
                 .collect(Collectors.toMap(SingletonStatus::name, status -> status));
         for (String name : List.copyOf(meters.keySet())) {

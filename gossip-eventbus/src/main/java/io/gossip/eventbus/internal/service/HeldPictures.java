@@ -3,7 +3,7 @@ package io.gossip.eventbus.internal.service;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;

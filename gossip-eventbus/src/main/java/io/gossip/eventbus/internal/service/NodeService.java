@@ -34,8 +34,9 @@ import io.gossip.eventbus.internal.table.KeyTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.transport.group.SingletonKey;
 import io.gossip.transport.group.SingletonStatus;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.singleton.SingletonKey;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -119,12 +120,13 @@ public final class NodeService implements GossipService {
 
     @Override
     public Future<Optional<ClusterManagerStatus>> clusterManagerStatus() {
-        return call(access -> node.extension(ClusterManagerMonitor.class).map(ClusterManagerMonitor::status));
+        return call(access ->
+                NodeInternals.of(node).extension(ClusterManagerMonitor.class).map(ClusterManagerMonitor::status));
     }
 
     @Override
     public Future<List<SingletonStatus>> singletons() {
-        return call(access -> SingletonStatus.of(SingletonKey.readAll(access)));
+        return call(access -> SingletonKey.statuses(SingletonKey.readAll(access)));
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.gossip.messaging.frame.FrameReader;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;

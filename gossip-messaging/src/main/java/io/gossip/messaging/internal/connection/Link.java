@@ -5,7 +5,7 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;

@@ -3,7 +3,7 @@ package io.gossip.messaging.internal.outgoing;
 
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.VertxTimers;
+import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -35,8 +35,8 @@ public record StartupAddresses(
     }
 
     /** {@return the log line of a node that runs by itself} */
-    public String line() {
-        return line(null, 0);
+    public String logLine() {
+        return logLine(null, 0);
     }
 
     /**
@@ -45,7 +45,7 @@ public record StartupAddresses(
      * @param bus the advertised address of the event bus; null to omit it
      * @param members the number of members on the bus; 0 to omit it
      */
-    public String line(@Nullable String bus, int members) {
+    public String logLine(@Nullable String bus, int members) {
         StringJoiner line = new StringJoiner(
                 ", ",
                 "Member " + ErrorText.oneLine(self.nodeId()) + " of cluster '" + ErrorText.oneLine(clusterId)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.logging;
 
+import io.gossip.transport.internal.vertx.VertxLogger;
 import java.lang.System.Logger;
 
 /**

@@ -63,7 +63,7 @@ public final class StoreWriter {
     private final Logger logger;
     private final RateLimitedLog limited;
     private final Patience patience;
-    private final WaitingRecords waiting;
+    private final PendingRecords waiting;
     private Supplier<List<MemberMemory.Key>> allKeys = List::of;
     private @Nullable Future<Void> underWay;
     private long bytesUnderWay;
@@ -84,7 +84,7 @@ public final class StoreWriter {
         this.logger = logger;
         this.limited = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
         this.patience = patience;
-        this.waiting = new WaitingRecords(patience.waitingBytes(), () -> allKeys.get());
+        this.waiting = new PendingRecords(patience.waitingBytes(), () -> allKeys.get());
         this.next = context.promise();
     }
 

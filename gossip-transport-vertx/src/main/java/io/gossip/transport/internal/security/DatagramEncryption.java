@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DatagramEncryption {
     /** So many bytes are added to each message. */
-    public static final int BYTES = Header.BYTES + Header.TAG_BYTES;
+    public static final int BYTES = EncryptionHeader.BYTES + EncryptionHeader.TAG_BYTES;
 
     private static final byte MESSAGE = 0;
     private static final byte GREETING = 1;
@@ -43,13 +43,13 @@ public final class DatagramEncryption {
         void send(byte[] sealed, GossipAddress target);
 
         /** It was dropped. */
-        void refused(Refusal why);
+        void refused(DatagramRejection why);
     }
 
-    private final Ciphers ciphers;
-    private final RandomNumber self;
-    private final KnownStarts known;
-    private final HeldMessages held = new HeldMessages(MOST_HELD_BYTES);
+    private final DatagramCipher ciphers;
+    private final Random128 self;
+    private final PeerSessions known;
+    private final UnverifiedMessages held = new UnverifiedMessages(MOST_HELD_BYTES);
     private final List<GossipAddress> lastTargets = new ArrayList<>();
     private byte @Nullable [] lastMessage;
     private byte[] lastSealed = {};
@@ -66,9 +66,9 @@ public final class DatagramEncryption {
     }
 
     DatagramEncryption(String clusterId, List<SharedSecret> secrets, RandomGenerator random, int mostStarts) {
-        this.self = RandomNumber.of(random);
-        this.ciphers = new Ciphers(clusterId, self, secrets);
-        this.known = new KnownStarts(mostStarts, random);
+        this.self = Random128.of(random);
+        this.ciphers = new DatagramCipher(clusterId, self, secrets);
+        this.known = new PeerSessions(mostStarts, random);
     }
 
     /**
@@ -77,43 +77,43 @@ public final class DatagramEncryption {
      */
     public static void warmUp() {
         SecureRandom random = new SecureRandom();
-        Ciphers ciphers =
-                new Ciphers("", RandomNumber.of(random), List.of(SharedSecret.of(SharedSecret.create(random))));
-        KnownStart sender = new KnownStart(RandomNumber.NONE, 0, GossipAddress.of(new byte[Integer.BYTES], 0));
+        DatagramCipher ciphers =
+                new DatagramCipher("", Random128.of(random), List.of(SharedSecret.of(SharedSecret.create(random))));
+        PeerSession sender = new PeerSession(Random128.NONE, 0, GossipAddress.of(new byte[Integer.BYTES], 0));
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-            byte[] sealed = ciphers.seal(MESSAGE, new byte[Header.BYTES]);
-            ciphers.open(Header.read(sealed), sealed, sender);
+            byte[] sealed = ciphers.encrypt(MESSAGE, new byte[EncryptionHeader.BYTES]);
+            ciphers.open(EncryptionHeader.read(sealed), sealed, sender);
         }
     }
 
     /** Goes over to other secrets: the first seals, all open. */
-    public void use(List<SharedSecret> secrets) {
-        ciphers.use(secrets);
+    public void rotateKeys(List<SharedSecret> secrets) {
+        ciphers.rotateKeys(secrets);
         lastMessage = null;
     }
 
     /** {@return whether a datagram says that it is sealed} */
-    public static boolean isSealed(byte[] datagram) {
-        return Header.isAt(datagram);
+    public static boolean isEncrypted(byte[] datagram) {
+        return EncryptionHeader.isAt(datagram);
     }
 
     /** {@return the name of the secret that a sealed datagram was sealed with, as it says} */
     public static String secretOf(byte[] datagram) {
-        return SharedSecret.name(Header.read(datagram).secret());
+        return SharedSecret.name(EncryptionHeader.read(datagram).secret());
     }
 
     /** {@return a message, sealed} */
-    public byte[] seal(byte[] message) {
-        return ciphers.seal(MESSAGE, message);
+    public byte[] encrypt(byte[] message) {
+        return ciphers.encrypt(MESSAGE, message);
     }
 
     /**
      * {@return a message, sealed for a target} The SYN of a round and a push go to several, one after the other: these get the same
      * bytes, each of them once. The message must not be changed afterwards.
      */
-    public byte[] seal(byte[] message, GossipAddress target) {
+    public byte[] encrypt(byte[] message, GossipAddress target) {
         if (message != lastMessage || lastTargets.size() == MOST_TARGETS || lastTargets.contains(target)) {
-            lastSealed = seal(message);
+            lastSealed = encrypt(message);
             lastMessage = message;
             lastTargets.clear();
         }
@@ -121,66 +121,72 @@ public final class DatagramEncryption {
         return lastSealed;
     }
 
-    /** Opens a datagram that {@linkplain #isSealed is sealed}. */
+    /** Opens a datagram that {@linkplain #isEncrypted is sealed}. */
     public void open(byte[] datagram, GossipAddress source, Outlet outlet) {
         if (datagram.length < BYTES) {
-            outlet.refused(Refusal.NOT_OPENED);
+            outlet.refused(DatagramRejection.NOT_OPENED);
             return;
         }
-        Header header = Header.read(datagram);
-        KnownStart sender = known.find(header.start());
+        EncryptionHeader header = EncryptionHeader.read(datagram);
+        PeerSession sender = known.find(header.start());
         // Looked at before it is opened, so that the processor waits for this and for the cipher at the same time.
         boolean isKnownThere = sender != null && sender.source.equals(source);
         boolean cameBefore = sender != null && !sender.counters.isNew(header.counter());
         byte[] content = ciphers.open(header, datagram, sender);
         if (content == null) {
-            outlet.refused(ciphers.knows(header.secret()) ? Refusal.NOT_OPENED : Refusal.UNKNOWN_SECRET);
+            outlet.refused(
+                    ciphers.knows(header.secret()) ? DatagramRejection.NOT_OPENED : DatagramRejection.UNKNOWN_SECRET);
         } else if (cameBefore || header.start().equals(self)) {
-            outlet.refused(Refusal.REPLAYED);
+            outlet.refused(DatagramRejection.REPLAYED);
         } else if (header.kind() == MESSAGE && sender != null && isKnownThere) {
             said(sender, header.counter(), content, source, outlet);
         } else if (header.kind() == MESSAGE) {
-            held.add(new HeldMessages.Message(header.start(), header.counter(), content, source));
-            outlet.send(greeting(known.number(header.start(), source), RandomNumber.NONE), source);
-        } else if (header.kind() == GREETING && content.length == 2 * RandomNumber.BYTES) {
+            held.add(new UnverifiedMessages.Message(header.start(), header.counter(), content, source));
+            outlet.send(greeting(known.number(header.start(), source), Random128.NONE), source);
+        } else if (header.kind() == GREETING && content.length == 2 * Random128.BYTES) {
             greeted(header, sender, ByteBuffer.wrap(content), source, outlet);
         } else {
-            outlet.refused(Refusal.NOT_OPENED); // of a later release
+            outlet.refused(DatagramRejection.NOT_OPENED); // of a later release
         }
     }
 
-    private static void said(KnownStart sender, long counter, byte[] content, GossipAddress source, Outlet outlet) {
+    private static void said(PeerSession sender, long counter, byte[] content, GossipAddress source, Outlet outlet) {
         if (sender.counters.take(counter)) {
             outlet.opened(content, source);
         } else {
-            outlet.refused(Refusal.REPLAYED);
+            outlet.refused(DatagramRejection.REPLAYED);
         }
     }
 
     /** {@code sender} is null if it is not known yet. */
     private void greeted(
-            Header header, @Nullable KnownStart sender, ByteBuffer content, GossipAddress source, Outlet outlet) {
-        RandomNumber asked = RandomNumber.read(content);
-        RandomNumber answered = RandomNumber.read(content);
+            EncryptionHeader header,
+            @Nullable PeerSession sender,
+            ByteBuffer content,
+            GossipAddress source,
+            Outlet outlet) {
+        Random128 asked = Random128.read(content);
+        Random128 answered = Random128.read(content);
         if (sender != null) {
             sender.counters.take(header.counter());
         }
-        RandomNumber number = known.number(header.start(), source);
-        KnownStart met = answered.equals(number) ? known.met(header.start(), header.counter(), source) : null;
-        if (!asked.equals(RandomNumber.NONE)) {
+        Random128 number = known.number(header.start(), source);
+        PeerSession met = answered.equals(number) ? known.met(header.start(), header.counter(), source) : null;
+        if (!asked.equals(Random128.NONE)) {
             boolean isKnownThere = met != null || (sender != null && sender.source.equals(source));
-            outlet.send(greeting(isKnownThere ? RandomNumber.NONE : number, asked), source);
+            outlet.send(greeting(isKnownThere ? Random128.NONE : number, asked), source);
         }
         if (met != null) {
-            for (HeldMessages.Message message : held.take(header.start(), source)) {
+            for (UnverifiedMessages.Message message : held.take(header.start(), source)) {
                 said(met, message.counter(), message.content(), source, outlet);
             }
         }
     }
 
     /** Questions are answered for whoever knows the secret: an answer helps nobody but who asked. */
-    private byte[] greeting(RandomNumber asked, RandomNumber answered) {
-        ByteBuffer content = ByteBuffer.allocate(2 * RandomNumber.BYTES);
-        return ciphers.seal(GREETING, answered.writeTo(asked.writeTo(content)).array());
+    private byte[] greeting(Random128 asked, Random128 answered) {
+        ByteBuffer content = ByteBuffer.allocate(2 * Random128.BYTES);
+        return ciphers.encrypt(
+                GREETING, answered.writeTo(asked.writeTo(content)).array());
     }
 }

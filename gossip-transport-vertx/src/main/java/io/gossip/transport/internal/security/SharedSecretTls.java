@@ -34,7 +34,7 @@ public final class SharedSecretTls implements ConnectionSecurity {
     /** Anybody can ask for a handshake, which takes milliseconds: neither gossip nor the application's workers wait for that. */
     private static final Executor HANDSHAKES = handshakes();
 
-    private final Set<Gate> gates = ConcurrentHashMap.newKeySet();
+    private final Set<TlsGate> gates = ConcurrentHashMap.newKeySet();
     private final RateLimitedLog log;
     private volatile TlsCredentials credentials;
     private volatile boolean takesPlain;
@@ -69,17 +69,17 @@ public final class SharedSecretTls implements ConnectionSecurity {
     }
 
     private void guard(Channel channel, boolean isOutgoing) {
-        Gate gate = new Gate(this, channel, isOutgoing);
+        TlsGate gate = new TlsGate(this, channel, isOutgoing);
         gates.add(gate);
         channel.closeFuture().addListener(closed -> gates.remove(gate));
         channel.pipeline().addFirst(gate);
     }
 
     /** Sets whether plain connections are taken, and whether new ones of ours are plain. Those no longer taken are closed. */
-    public void plain(boolean takes, boolean sends) {
+    public void setPlaintextPolicy(boolean takes, boolean sends) {
         sendsPlain = sends;
         takesPlain = takes;
-        gates.forEach(Gate::reviewPlain);
+        gates.forEach(TlsGate::reviewPlain);
     }
 
     /** {@return what new connections begin with} */
@@ -88,12 +88,12 @@ public final class SharedSecretTls implements ConnectionSecurity {
     }
 
     /** Has new connections begin with other secrets. */
-    public void use(TlsCredentials others) {
+    public void rotateKeys(TlsCredentials others) {
         credentials = others;
     }
 
     /** Closes the connections of who has none of the present secrets; {@code serials} are all that members have published. */
-    public void review(Set<String> serials) {
+    public void closeUntrusted(Set<String> serials) {
         gates.forEach(gate -> gate.reviewPeer(serials));
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node on a shared event loop completes futures on the caller's context if there is one, and calls handlers directly.
  *
- * <p>A node on a {@link DedicatedLoop} runs both on the caller's context, or on a shared Vert.x context if the caller has none. The
+ * <p>A node on a {@link DedicatedEventLoop} runs both on the caller's context, or on a shared Vert.x context if the caller has none. The
  * rule also covers code that belongs to the node: what is called from the node's loop is called back there, and handlers that were
  * set from there are called directly, within the step that caused the event.
  *

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.vertx;
 
+import io.gossip.transport.internal.timer.RoundScheduler;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.Timers;
-import io.gossip.transport.internal.timer.VertxTimers;
 import io.vertx.core.Closeable;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * goodbye. A context with its own {@link CloseFuture} keeps its socket until the node, told by a hook of the caller's
  * context, has left.
  */
-public final class NodeContext implements Timers {
+public final class NodeContext implements Timers, RoundScheduler.NanoTimers {
     private final VertxInternal vertx;
     private final ContextInternal context;
     private final CloseFuture parent;
@@ -111,7 +111,7 @@ public final class NodeContext implements Timers {
     }
 
     /**
-     * Runs asynchronous code of the application on an event loop of Vert.x, never on a {@link DedicatedLoop}. To be called on this
+     * Runs asynchronous code of the application on an event loop of Vert.x, never on a {@link DedicatedEventLoop}. To be called on this
      * context, and completes on it.
      */
     public <T> Future<T> callApplication(Callable<Future<T>> task) {
@@ -133,7 +133,8 @@ public final class NodeContext implements Timers {
     }
 
     /** Runs a task at a time of {@link System#nanoTime}; those of one moment wake the event loop once, which timers in milliseconds do not. */
-    ScheduledFuture<?> runAt(long dueNanos, Runnable task) {
+    @Override
+    public ScheduledFuture<?> runAt(long dueNanos, Runnable task) {
         return context.nettyEventLoop()
                 .schedule(
                         () -> context.emit(ignored -> task.run()), dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);

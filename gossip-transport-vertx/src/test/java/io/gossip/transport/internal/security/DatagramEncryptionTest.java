@@ -39,7 +39,7 @@ class DatagramEncryptionTest {
         GossipAddress address;
         final DatagramEncryption seal;
         final List<String> heard = new ArrayList<>();
-        final List<Refusal> refused = new ArrayList<>();
+        final List<DatagramRejection> refused = new ArrayList<>();
 
         Member(GossipAddress address, DatagramEncryption seal) {
             this.address = address;
@@ -48,7 +48,7 @@ class DatagramEncryptionTest {
         }
 
         void say(String text, Member to) {
-            send(seal.seal(text.getBytes(StandardCharsets.UTF_8)), to.address);
+            send(seal.encrypt(text.getBytes(StandardCharsets.UTF_8)), to.address);
         }
 
         @Override
@@ -64,7 +64,7 @@ class DatagramEncryptionTest {
         }
 
         @Override
-        public void refused(Refusal why) {
+        public void refused(DatagramRejection why) {
             refused.add(why);
         }
     }
@@ -95,25 +95,25 @@ class DatagramEncryptionTest {
     void sealsAsTheProtocolSays() {
         SharedSecret secret = SharedSecret.of(
                 HEX.formatHex(HEX.parseHex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f")));
-        Ciphers ciphers = new Ciphers(CLUSTER, numberFrom(0), List.of(secret));
+        DatagramCipher ciphers = new DatagramCipher(CLUSTER, numberFrom(0), List.of(secret));
 
         assertThat(secret.name()).isEqualTo("16f9083d");
-        assertThat(HEX.formatHex(ciphers.seal((byte) 0, HEX.parseHex("53b0000200"))))
+        assertThat(HEX.formatHex(ciphers.encrypt((byte) 0, HEX.parseHex("53b0000200"))))
                 .isEqualTo("5ea10016f9083d000102030405060708090a0b0c0d0e0f0100000000000000"
                         + "0d4799547d787fd477de198dd831d6b4058a926578");
         byte[] question = ByteBuffer.allocate(32).put(numberFrom(16).bytes()).array();
-        assertThat(HEX.formatHex(ciphers.seal((byte) 1, question)))
+        assertThat(HEX.formatHex(ciphers.encrypt((byte) 1, question)))
                 .isEqualTo("5ea10116f9083d000102030405060708090a0b0c0d0e0f0200000000000000"
                         + "e179dbadae1cd05c7b075ba77fd2aeff37b52df9490ca25dbf19f5a7dee4a6e0"
                         + "54c2944ce9b4e13282fa4e9b3d2aacaa");
     }
 
-    private static RandomNumber numberFrom(int first) {
+    private static Random128 numberFrom(int first) {
         ByteBuffer bytes = ByteBuffer.allocate(16);
         for (int i = 0; i < 16; i++) {
             bytes.put((byte) (first + i));
         }
-        return RandomNumber.read(bytes.flip());
+        return Random128.read(bytes.flip());
     }
 
     @Test
@@ -124,15 +124,16 @@ class DatagramEncryptionTest {
         byte[] message = "all".getBytes(StandardCharsets.UTF_8);
 
         for (Member to : List.of(b, c, b)) {
-            a.send(a.seal.seal(message, to.address), to.address);
+            a.send(a.seal.encrypt(message, to.address), to.address);
         }
         deliver();
-        a.seal.use(List.of(next));
+        a.seal.rotateKeys(List.of(next));
 
         assertThat(recorded.get(1).datagram()).isEqualTo(recorded.get(0).datagram());
         assertThat(b.heard).containsExactly("all", "all");
         assertThat(c.heard).containsExactly("all");
-        assertThat(DatagramEncryption.secretOf(a.seal.seal(message, c.address))).isEqualTo(next.name());
+        assertThat(DatagramEncryption.secretOf(a.seal.encrypt(message, c.address)))
+                .isEqualTo(next.name());
     }
 
     @Test
@@ -146,23 +147,23 @@ class DatagramEncryptionTest {
             deliver();
         }
 
-        rotated.seal.use(List.of(next));
+        rotated.seal.rotateKeys(List.of(next));
         former.say("three", lagging);
         former.say("three", rotated);
         deliver();
 
         assertThat(lagging.heard).containsExactly("one", "two", "three");
         assertThat(rotated.heard).containsExactly("one", "two");
-        assertThat(rotated.refused).containsExactly(Refusal.UNKNOWN_SECRET);
+        assertThat(rotated.refused).containsExactly(DatagramRejection.UNKNOWN_SECRET);
     }
 
     @Test
     void aStartThatBeginsLikeAKnownOneIsNotTakenForIt() {
-        KnownStarts starts = new KnownStarts(10, random);
+        PeerSessions starts = new PeerSessions(10, random);
         GossipAddress address = GossipAddress.parse("10.0.0.1:1");
-        RandomNumber known = new RandomNumber(1, 1);
-        RandomNumber alike = new RandomNumber(1, 2);
-        RandomNumber answered = starts.number(known, address);
+        Random128 known = new Random128(1, 1);
+        Random128 alike = new Random128(1, 2);
+        Random128 answered = starts.number(known, address);
         starts.met(known, 1, address);
         assertThat(starts.find(alike)).isNull();
 
@@ -193,7 +194,7 @@ class DatagramEncryptionTest {
 
     @Test
     void addsAsManyBytesAsItSays() {
-        assertThat(member(old).seal.seal(new byte[1_000])).hasSize(1_000 + DatagramEncryption.BYTES);
+        assertThat(member(old).seal.encrypt(new byte[1_000])).hasSize(1_000 + DatagramEncryption.BYTES);
     }
 
     @Test
@@ -205,9 +206,9 @@ class DatagramEncryptionTest {
         a.say("hello", elsewhere);
         deliver();
         assertThat(other.heard).isEmpty();
-        assertThat(other.refused).containsExactly(Refusal.UNKNOWN_SECRET);
+        assertThat(other.refused).containsExactly(DatagramRejection.UNKNOWN_SECRET);
         assertThat(elsewhere.heard).isEmpty();
-        assertThat(elsewhere.refused).containsExactly(Refusal.NOT_OPENED);
+        assertThat(elsewhere.refused).containsExactly(DatagramRejection.NOT_OPENED);
         assertThat(recorded).as("and nobody is answered").hasSize(2);
     }
 
@@ -217,11 +218,11 @@ class DatagramEncryptionTest {
         Member b = member(old);
         a.say("hello", b);
         deliver();
-        byte[] sealed = a.seal.seal(new byte[] {1, 2, 3});
+        byte[] sealed = a.seal.encrypt(new byte[] {1, 2, 3});
         for (int bit = 0; bit < sealed.length * 8; bit++) {
             byte[] changed = sealed.clone();
             changed[bit / 8] ^= (byte) (1 << (bit % 8));
-            if (DatagramEncryption.isSealed(changed)) {
+            if (DatagramEncryption.isEncrypted(changed)) {
                 b.seal.open(changed, a.address, b);
             }
         }
@@ -229,7 +230,7 @@ class DatagramEncryptionTest {
             b.seal.open(Arrays.copyOf(sealed, length), a.address, b);
         }
         assertThat(b.heard).containsExactly("hello");
-        assertThat(b.refused).doesNotContain(Refusal.REPLAYED);
+        assertThat(b.refused).doesNotContain(DatagramRejection.REPLAYED);
 
         b.seal.open(sealed, a.address, b);
         assertThat(b.heard).hasSize(2);
@@ -260,7 +261,7 @@ class DatagramEncryptionTest {
         Member other = member(old);
         a.say("hello", b);
         deliver();
-        b.seal.open(a.seal.seal(new byte[] {'?'}), other.address, b);
+        b.seal.open(a.seal.encrypt(new byte[] {'?'}), other.address, b);
         deliver();
         assertThat(b.heard).containsExactly("hello");
 
@@ -288,7 +289,7 @@ class DatagramEncryptionTest {
 
         yesterday.forEach(this::arrive);
         deliver(); // a is asked, and answers: what it said long ago is old all the same
-        assertThat(again.heard).hasSizeLessThan(Window.WIDTH).doesNotContain("word 0", "word 100");
+        assertThat(again.heard).hasSizeLessThan(ReplayWindow.WIDTH).doesNotContain("word 0", "word 100");
 
         Member afterA = new Member(a.address, new DatagramEncryption(CLUSTER, List.of(old), random));
         Member third = new Member(b.address, new DatagramEncryption(CLUSTER, List.of(old), random));
@@ -323,7 +324,7 @@ class DatagramEncryptionTest {
         int rounds = 0;
         for (List<SharedSecret> step : steps) {
             for (Member changing : all) {
-                changing.seal.use(step);
+                changing.seal.rotateKeys(step);
                 for (Member from : all) {
                     all.forEach(to -> from.say("hello", to));
                 }
@@ -335,25 +336,25 @@ class DatagramEncryptionTest {
             assertThat(member.heard).hasSize(2 * rounds);
             assertThat(member.refused)
                     .as("but its own")
-                    .containsOnly(Refusal.REPLAYED)
+                    .containsOnly(DatagramRejection.REPLAYED)
                     .hasSize(rounds);
         }
-        all.get(0).seal.use(List.of(next));
+        all.get(0).seal.rotateKeys(List.of(next));
         all.get(0).say("no more", all.get(1));
-        all.get(1).seal.use(List.of(old));
+        all.get(1).seal.rotateKeys(List.of(old));
         deliver();
         assertThat(all.get(1).heard).doesNotContain("no more");
     }
 
     @Test
     void strangersMakeItKeepLittle() {
-        HeldMessages held = new HeldMessages(10_000);
+        UnverifiedMessages held = new UnverifiedMessages(10_000);
         GossipAddress source = GossipAddress.parse("10.0.0.1:1");
         RandomGenerator starts = new Random(1);
-        RandomNumber last = RandomNumber.NONE;
+        Random128 last = Random128.NONE;
         for (int i = 0; i < 1_000; i++) {
-            last = RandomNumber.of(starts);
-            held.add(new HeldMessages.Message(last, 1, new byte[900], source));
+            last = Random128.of(starts);
+            held.add(new UnverifiedMessages.Message(last, 1, new byte[900], source));
         }
         assertThat(held.take(last, source)).hasSize(1);
         assertThat(held.size()).isLessThan(10);

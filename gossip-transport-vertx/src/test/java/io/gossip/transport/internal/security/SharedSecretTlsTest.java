@@ -88,16 +88,16 @@ class SharedSecretTlsTest {
 
     @Test
     void muchMayBeSaidBeforeTheHandshakeIsDone() throws InterruptedException {
-        String much = "x".repeat(100 * HandshakeLimit.MOST_BYTES);
+        String much = "x".repeat(100 * HandshakeReadLimit.MOST_BYTES);
         assertThat(call(member(CLUSTER, OLD), serve(server)).say(much)).hasSameSizeAs(much);
     }
 
     @Test
     void readingPausesWhileTooMuchWaitsForAHandshake() {
         EmbeddedChannel channel = new EmbeddedChannel();
-        HandshakeLimit limit = new HandshakeLimit(channel);
+        HandshakeReadLimit limit = new HandshakeReadLimit(channel);
         channel.pipeline().addFirst(limit);
-        channel.writeInbound(Unpooled.wrappedBuffer(new byte[HandshakeLimit.MOST_BYTES + 1]));
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[HandshakeReadLimit.MOST_BYTES + 1]));
         assertThat(channel.config().isAutoRead()).isFalse();
         limit.lift();
         assertThat(channel.config().isAutoRead()).isTrue();
@@ -151,7 +151,7 @@ class SharedSecretTlsTest {
 
     @Test
     void plainAndTlsGoSideBySideUntilPlainIsRefused() throws InterruptedException {
-        server.plain(true, true);
+        server.setPlaintextPolicy(true, true);
         int port = serve(server);
         Call in = call(ConnectionSecurity.NONE, port);
         Call out = call(server, serve(ConnectionSecurity.NONE));
@@ -160,7 +160,7 @@ class SharedSecretTlsTest {
             assertThat(call.say("one")).isEqualTo("one");
         }
 
-        server.plain(false, false);
+        server.setPlaintextPolicy(false, false);
 
         assertThat(in.answers.take()).isEqualTo(CLOSED);
         assertThat(out.answers.take()).isEqualTo(CLOSED);
@@ -176,9 +176,9 @@ class SharedSecretTlsTest {
         Call ends = call(former, port);
         assertThat(List.of(stays.say("one"), ends.say("one"))).containsOnly("one");
 
-        staying.use(staying.credentials().with(secrets(NEW, OLD)));
-        server.use(server.credentials().with(secrets(NEW)));
-        server.review(Stream.of(staying, former)
+        staying.rotateKeys(staying.credentials().with(secrets(NEW, OLD)));
+        server.rotateKeys(server.credentials().with(secrets(NEW)));
+        server.closeUntrusted(Stream.of(staying, former)
                 .flatMap(member -> member.credentials().serials().stream())
                 .collect(Collectors.toSet()));
 

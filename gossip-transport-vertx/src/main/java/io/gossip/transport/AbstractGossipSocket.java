@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport;
+
+import io.gossip.core.identity.GossipAddress;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import java.nio.channels.ClosedChannelException;
+import org.jspecify.annotations.Nullable;
+
+/** What all sockets have in common: whom they tell, and that a closed or broken one does nothing more. Confined. */
+abstract class AbstractGossipSocket implements GossipSocket {
+    private final Promise<Void> closed = Promise.promise();
+    private @Nullable Handler<Datagram> datagramHandler;
+    private @Nullable Handler<Throwable> brokenHandler;
+    private boolean closing;
+    private boolean broken;
+
+    /** Hands a datagram over that is short enough. */
+    abstract Future<Void> handOver(byte[] datagram, GossipAddress target);
+
+    /** Stops receiving; called once. Completes when the address is free. */
+    abstract Future<Void> release();
+
+    @Override
+    public final Future<Void> send(byte[] datagram, GossipAddress target) {
+        if (closing || broken) {
+            return Future.failedFuture(new ClosedChannelException());
+        }
+        return datagram.length > UdpTransport.MAX_DATAGRAM_BYTES
+                ? Future.failedFuture(new IllegalArgumentException("a datagram must be at most "
+                        + UdpTransport.MAX_DATAGRAM_BYTES + " bytes, was " + datagram.length))
+                : handOver(datagram, target);
+    }
+
+    @Override
+    public final GossipSocket datagramHandler(Handler<Datagram> handler) {
+        datagramHandler = handler;
+        return this;
+    }
+
+    @Override
+    public final GossipSocket brokenHandler(Handler<Throwable> handler) {
+        brokenHandler = handler;
+        return this;
+    }
+
+    @Override
+    public final Future<Void> close() {
+        if (!closing) {
+            closing = true;
+            release().onComplete(released -> closed.complete());
+        }
+        return closed.future();
+    }
+
+    final void received(Datagram datagram) {
+        Handler<Datagram> handler = datagramHandler;
+        if (handler != null && !closing && !broken) {
+            handler.handle(datagram);
+        }
+    }
+
+    /** Who sends may learn that a channel is gone before the channel tells, or be the only one who does. */
+    final void sendFailed(Throwable failure) {
+        if (failure instanceof ClosedChannelException) {
+            broke(failure);
+        }
+    }
+
+    final void broke(Throwable failure) {
+        Handler<Throwable> handler = brokenHandler;
+        if (handler != null && !closing && !broken) {
+            broken = true;
+            handler.handle(failure);
+        }
+    }
+}

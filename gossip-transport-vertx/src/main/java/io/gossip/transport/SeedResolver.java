@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport;
+
+import io.gossip.config.internal.text.ErrorText;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.timer.Backoff;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.Timers;
+import io.vertx.core.Future;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the seed source and resolves the names among the seeds, before the first round and then periodically. While the node
+ * is alone it retries sooner, with back-off, because it may have no other way to find the others. Confined.
+ */
+final class SeedResolver {
+    private static final long FIRST_RETRY_MILLIS = 1_000;
+    private static final long LONGEST_RETRY_MILLIS = 60_000;
+
+    /** What is known of each seed node: its address, or the last good answer for its name. */
+    private Map<HostPort, Set<GossipAddress>> known;
+
+    private List<HostPort> configured;
+    private final @Nullable SeedSourcePoller supplied;
+
+    /** Counts the lookups, so that the result of one that was overtaken is dropped. */
+    private long lookups;
+
+    private final Set<HostPort> failing = new HashSet<>();
+    private final HostResolver resolver;
+    private final Timers timers;
+    private final Logger logger;
+    private long refreshMillis;
+    private Backoff whileAlone;
+    private Consumer<Set<GossipAddress>> resolved = addresses -> {};
+    private Set<GossipAddress> handedOut = Set.of();
+    private boolean alone = true;
+    private boolean stopped;
+    private TimerHandle timer = TimerHandle.NONE;
+
+    SeedResolver(
+            List<String> seedNodes,
+            @Nullable SeedSourcePoller supplied,
+            HostResolver resolver,
+            Timers timers,
+            Logger logger,
+            long refreshMillis) {
+        this.configured = parse(seedNodes);
+        this.supplied = supplied;
+        this.known = known(configured, supplied, Map.of());
+        this.resolver = resolver;
+        this.timers = timers;
+        this.logger = logger;
+        this.refreshMillis = refreshMillis;
+        this.whileAlone = backoff(refreshMillis);
+    }
+
+    private static List<HostPort> parse(List<String> seedNodes) {
+        return seedNodes.stream().map(text -> HostPort.parse("seedNodes", text)).toList();
+    }
+
+    private static Map<HostPort, Set<GossipAddress>> known(
+            List<HostPort> configured, @Nullable SeedSourcePoller supplied, Map<HostPort, Set<GossipAddress>> before) {
+        List<HostPort> all = new ArrayList<>(configured);
+        if (supplied != null) {
+            all.addAll(supplied.latest());
+        }
+        Map<HostPort, Set<GossipAddress>> known = new LinkedHashMap<>();
+        for (HostPort seedNode : all) {
+            known.put(
+                    seedNode, seedNode.literal().map(Set::of).orElseGet(() -> before.getOrDefault(seedNode, Set.of())));
+        }
+        return known;
+    }
+
+    private void updateKnown() {
+        known = known(configured, supplied, known);
+        failing.retainAll(known.keySet());
+    }
+
+    private boolean needsLookups() {
+        return supplied != null || !names().isEmpty();
+    }
+
+    private List<HostPort> names() {
+        return known.keySet().stream()
+                .filter(seedNode -> seedNode.literal().isEmpty())
+                .toList();
+    }
+
+    private static Backoff backoff(long refreshMillis) {
+        return new Backoff(FIRST_RETRY_MILLIS, Math.min(LONGEST_RETRY_MILLIS, refreshMillis));
+    }
+
+    /**
+     * Hands out the literals, and all addresses whenever the set has changed.
+     *
+     * @return completes when every name was looked up once, whatever came of it
+     */
+    Future<Void> start(Consumer<Set<GossipAddress>> receiver) {
+        resolved = receiver;
+        handOut();
+        return needsLookups() ? lookUp() : Future.succeededFuture();
+    }
+
+    /** Goes over to other seed nodes: hands out what is known of them, and looks all names up at once. */
+    void change(List<String> seedNodes, long newRefreshMillis) {
+        configured = parse(seedNodes);
+        lookups++;
+        updateKnown();
+        refreshMillis = newRefreshMillis;
+        whileAlone = backoff(newRefreshMillis);
+        timer.cancel();
+        timer = TimerHandle.NONE;
+        handOut();
+        if (!stopped && needsLookups()) {
+            lookUp();
+        }
+    }
+
+    /** Tells whether any other member is live now. */
+    void alone(boolean nowAlone) {
+        boolean lostTheLast = nowAlone && !alone;
+        alone = nowAlone;
+        if (lostTheLast) {
+            whileAlone.reset();
+            // Without a timer a lookup is under way, which sets the next one.
+            if (timer != TimerHandle.NONE) {
+                timer.cancel();
+                schedule();
+            }
+        }
+    }
+
+    /** {@return the names that have never resolved} If there are any, a lookup starts now, unless one is under way. */
+    List<String> retryUnresolved() {
+        if (timer != TimerHandle.NONE && !unresolved().isEmpty()) {
+            timer.cancel();
+            lookUp();
+        }
+        return unresolved();
+    }
+
+    private List<String> unresolved() {
+        return known.entrySet().stream()
+                .filter(seed -> seed.getValue().isEmpty())
+                .map(seed -> seed.getKey().toString())
+                .toList();
+    }
+
+    void stop() {
+        stopped = true;
+        timer.cancel();
+        timer = TimerHandle.NONE;
+    }
+
+    private Future<Void> lookUp() {
+        timer = TimerHandle.NONE;
+        long lookup = ++lookups;
+        if (supplied == null) {
+            return resolveNames(lookup);
+        }
+        return supplied.refresh().compose(seeds -> {
+            if (lookup != lookups) {
+                return Future.succeededFuture();
+            }
+            updateKnown();
+            return resolveNames(lookup);
+        });
+    }
+
+    private Future<Void> resolveNames(long lookup) {
+        Map<HostPort, Set<GossipAddress>> asked = known;
+        List<Future<Void>> answers =
+                names().stream().map(name -> lookUp(asked, name)).toList();
+        return Future.join(answers).transform(all -> {
+            if (lookup == lookups) { // else the seed nodes have changed meanwhile, and another lookup is under way
+                handOut();
+                schedule();
+            }
+            return Future.<Void>succeededFuture();
+        });
+    }
+
+    private Future<Void> lookUp(Map<HostPort, Set<GossipAddress>> asked, HostPort name) {
+        return resolver.resolve(name.host()).transform(answer -> {
+            if (answer.failed()) {
+                failed(name, ErrorText.oneLine(answer.cause()));
+            } else if (answer.result().isEmpty()) {
+                failed(name, "no addresses");
+            } else {
+                asked.put(
+                        name,
+                        answer.result().stream()
+                                .map(ip -> GossipAddress.of(ip, name.port()))
+                                .collect(Collectors.toSet()));
+                if (failing.remove(name)) {
+                    logger.log(Level.INFO, "seed node " + name + " resolves again");
+                }
+            }
+            return Future.succeededFuture();
+        });
+    }
+
+    private void failed(HostPort name, String reason) {
+        if (failing.add(name)) {
+            logger.log(Level.WARNING, "cannot resolve seed node " + name + ", will keep trying: " + reason);
+        }
+    }
+
+    private void handOut() {
+        Set<GossipAddress> addresses =
+                known.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        if (!stopped && !addresses.equals(handedOut)) {
+            handedOut = addresses;
+            resolved.accept(addresses);
+        }
+    }
+
+    private void schedule() {
+        if (!stopped) {
+            timer = timers.setTimer(alone ? whileAlone.nextMillis() : refreshMillis, this::lookUp);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.node;
+
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.group.GroupPart;
+import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.peer.PeerChannel;
+import io.gossip.transport.internal.peer.PeerStreams;
+import io.gossip.transport.internal.vertx.CallbackDispatcher;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of a {@link GossipNode} that only the other modules of this library may use.
+ *
+ * <p>Java cannot limit a public method to some modules, but it can limit a package. So {@code GossipNode} keeps these
+ * operations private and registers a {@link Provider} here when it is initialized, as the JDK does with its
+ * {@code SharedSecrets}.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+public abstract class NodeInternals {
+    /** The entry points that {@link GossipNode} registers. */
+    public interface Provider {
+        NodeInternals of(GossipNode node);
+
+        Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, HostEnvironment environment);
+    }
+
+    private static volatile @Nullable Provider provider;
+
+    private final Map<Class<?>, Object> extensions = new ConcurrentHashMap<>();
+
+    protected NodeInternals() {}
+
+    /** Registers the provider. Only {@link GossipNode} calls this method. */
+    public static void install(Provider value) {
+        provider = value;
+    }
+
+    /** Returns the internals of a node. */
+    public static NodeInternals of(GossipNode node) {
+        return Objects.requireNonNull(provider).of(node);
+    }
+
+    /** Starts a node over UDP, without initial keys, in an environment that affects the choice of its address. */
+    public static Future<GossipNode> startEmbedded(
+            Vertx vertx, GossipNodeOptions options, HostEnvironment environment) {
+        try {
+            MethodHandles.lookup().ensureInitialized(GossipNode.class);
+        } catch (IllegalAccessException e) {
+            throw new AssertionError("GossipNode is public", e);
+        }
+        return Objects.requireNonNull(provider).startEmbedded(vertx, options, environment);
+    }
+
+    /** Returns the source of promises and executors that keep the caller's code off a dedicated event loop. */
+    public abstract CallbackDispatcher callbacks();
+
+    /**
+     * Opens the message channel of the peer port, which is used on the node's context. Fails if the node has no peer
+     * port or is closed.
+     */
+    public abstract Future<PeerChannel> openChannel(PeerChannel.Receiver receiver);
+
+    /**
+     * Starts to accept streams on the peer port. They are used on the node's context. The result is empty if the node
+     * has no peer port.
+     */
+    public abstract Future<Optional<PeerStreams>> openStreams(PeerStreams.Acceptor acceptor);
+
+    /**
+     * Starts another lookup of the seeds if one of their names has never resolved, without waiting for the refresh
+     * interval.
+     *
+     * @return the seeds, as {@code host:port}, whose names have not resolved so far; fails if the node is closed
+     */
+    public abstract Future<List<String>> retryUnresolvedSeeds();
+
+    /** Registers the node's participation in the Raft group. The node leaves the group before it leaves the cluster. */
+    public abstract void registerGroup(GroupPart part);
+
+    /**
+     * Attaches an extension to the node, replacing any earlier one of the same type. This lets one module offer an
+     * object to another without either depending on the other. The extension must be thread-safe.
+     */
+    public final <T> void attach(Class<T> type, T extension) {
+        extensions.put(type, type.cast(extension));
+    }
+
+    /** Returns the extension that was {@linkplain #attach attached} under exactly this type, if any. */
+    public final <T> Optional<T> extension(Class<T> type) {
+        return Optional.ofNullable(type.cast(extensions.get(type)));
+    }
+}

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.peer;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.NettyContext;
+import io.netty.channel.Channel;
+
+/** One attempt to open a {@link PeerStream}, which reports its result exactly once. Confined to the context of the node. */
+@SuppressWarnings("FutureReturnValueIgnored") // a channel that cannot be closed is closed already
+final class PeerStreamAttempt implements PeerPortConnection.Owner, NettyPeerConnection.Upgrade {
+    /** A proxy may accept the connection and then forward nothing. */
+    private static final long GREETING_TIMEOUT_MILLIS = 10_000;
+
+    private final NettyContext context;
+    private final NodeIdentity target;
+    private final PeerStreams.Acceptor acceptor;
+    private TimerHandle timeout = TimerHandle.NONE;
+    private boolean isOver;
+
+    PeerStreamAttempt(NettyContext context, NodeIdentity target, PeerStreams.Acceptor acceptor) {
+        this.context = context;
+        this.target = target;
+        this.acceptor = acceptor;
+    }
+
+    void begin(PeerPortConnection connection) {
+        timeout = context.setTimer(GREETING_TIMEOUT_MILLIS, () -> {
+            connection.close();
+            ended(PeerPortConnection.End.FAILED);
+        });
+    }
+
+    @Override
+    public void take(GreetingFrame.Purpose purpose, Channel channel, NodeIdentity peer) {
+        if (isOver || !peer.equals(target)) {
+            channel.close(); // a later process has the address; closing ends the attempt
+            return;
+        }
+        isOver = true;
+        timeout.cancel();
+        context.dispatch(new PeerStream(channel, context), stream -> acceptor.opened(peer, stream, true));
+    }
+
+    @Override
+    public void greeted(NodeIdentity other) {
+        // The response has another purpose than the request, so the attempt runs into its timeout.
+    }
+
+    @Override
+    public void ended(PeerPortConnection.End how) {
+        if (!isOver) {
+            isOver = true;
+            timeout.cancel();
+            acceptor.connectFailed(target);
+        }
+    }
+}

@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.MemberSnapshot;
+import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.testkit.Waiting;
+import io.gossip.transport.internal.security.SharedSecret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clusters whose members share a secret, and those who do not know it. */
+class EncryptedClusterTest {
+    private static final String CLUSTER = "a-cluster-of-ours";
+    private static final String OLD = "0123456789abcdef0123456789abcdef";
+    private static final String NEW = "fedcba9876543210fedcba9876543210";
+
+    /** More for the long proof. */
+    private static final int STRANGERS_DATAGRAMS = Integer.getInteger("gossip.seal.datagrams", 5_000);
+
+    private final RandomGenerator random = TestRandom.create();
+    private final RecordingTransport listener = new RecordingTransport(new InMemoryNetwork(random).transport());
+    private final NodeFixture fixture = new NodeFixture(listener, GossipAddress.parse("10.9.0.1:0"));
+
+    @TempDir
+    Path directory = Path.of("unset");
+
+    @AfterEach
+    void closeAll() {
+        fixture.close();
+    }
+
+    private Path secrets(String name, String... secrets) {
+        try {
+            return Files.writeString(directory.resolve(name), String.join("\n", secrets) + "\n");
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private GossipNodeOptions sealed(String nodeId, String secret, GossipNode... seedNodes) {
+        return fixture.options(nodeId, seedNodes)
+                .setClusterId(CLUSTER)
+                .setSecretFile(secrets(nodeId, secret).toString());
+    }
+
+    @Test
+    void whoListensSeesNoName() {
+        GossipNode one = fixture.start(sealed("member-one", OLD));
+        GossipNode two = fixture.start(sealed("member-two", OLD, one));
+        Waiting.result(one.withState(access -> access.set("the-color", "blue-as-the-sky")));
+        fixture.untilReads(two, one.self(), "the-color", Optional.of("blue-as-the-sky"));
+        fixture.untilAllSeeAll(one, two);
+
+        assertThat(listener.recorded()).isNotEmpty().allSatisfy(sent -> {
+            for (String name : List.of("member-", "the-color", "blue-as", CLUSTER, "gossip:", OLD)) {
+                assertThat(sent.contains(name)).as(name).isFalse();
+            }
+        });
+    }
+
+    @Test
+    void strangersChangeNothing() {
+        GossipNode one = fixture.start(sealed("one", OLD));
+        GossipNode two = fixture.start(sealed("two", OLD, one));
+        fixture.untilAllSeeAll(one, two);
+        List<RecordingTransport.Sent> recorded = listener.recorded();
+        // The same address again: what was recorded is for its former run.
+        Waiting.result(two.abort());
+        GossipNode again = fixture.start(
+                sealed("two", OLD, one).setListenAddress(two.listenAddress().toString()));
+        fixture.untilAllSeeAll(one, again);
+        GossipNode plain = fixture.start(fixture.options("plain", one, again).setClusterId(CLUSTER));
+        GossipNode former = fixture.start(sealed("former", NEW, one, again));
+        GossipNode elsewhere =
+                fixture.start(sealed("elsewhere", OLD, one, again).setClusterId("another"));
+        RecordingSocket stranger = RecordingSocket.open(fixture.vertx, listener, GossipAddress.parse("10.9.0.9:0"));
+        Waiting.result(again.withState(access -> access.set("now", "all is said")));
+        fixture.untilReads(one, again.self(), "now", Optional.of("all is said"));
+        Map<NodeIdentity, Long> before = versions(one);
+
+        for (int i = 0; i < STRANGERS_DATAGRAMS; i++) {
+            byte[] datagram =
+                    recorded.get(random.nextInt(recorded.size())).datagram().clone();
+            switch (random.nextInt(3)) {
+                case 0 -> datagram = Arrays.copyOf(datagram, random.nextInt(datagram.length));
+                case 1 -> datagram[random.nextInt(datagram.length)] ^= (byte) (1 << random.nextInt(8));
+                default -> {} // as it was
+            }
+            Waiting.result(stranger.send(datagram, (random.nextBoolean() ? one : again).listenAddress()));
+        }
+        Waiting.until(fixture.vertx, () -> plain.stats().map(stats -> stats.rounds() > 20));
+        Waiting.until(fixture.vertx, () -> former.stats().map(stats -> stats.rounds() > 20));
+        Waiting.until(fixture.vertx, () -> elsewhere.stats().map(stats -> stats.rounds() > 20));
+
+        assertThat(versions(one)).isEqualTo(before);
+        Waiting.result(one.withState(access -> access.set("still", "here")));
+        fixture.untilReads(again, one.self(), "still", Optional.of("here"));
+        assertThat(versions(one).keySet()).containsExactlyInAnyOrder(one.self(), two.self(), again.self());
+        // A member does not list a replaced run of which it has only heard the name.
+        assertThat(versions(again).keySet())
+                .contains(one.self(), again.self())
+                .isSubsetOf(versions(one).keySet());
+        for (GossipNode lonely : List.of(plain, former, elsewhere)) {
+            assertThat(versions(lonely).keySet()).containsExactly(lonely.self());
+        }
+        assertThat(one.health().refused().keySet())
+                .containsExactlyInAnyOrder("PLAIN", "UNKNOWN_SECRET", "NOT_OPENED", "REPLAYED");
+        assertThat(one.health().refused().values())
+                .allSatisfy(count -> assertThat(count).isPositive());
+        assertThat(plain.health().refused()).isEmpty();
+    }
+
+    private static Map<NodeIdentity, Long> versions(GossipNode node) {
+        return Waiting.result(node.snapshot()).members().stream()
+                .map(MemberSnapshot::node)
+                .collect(Collectors.toMap(state -> state.identity(), state -> state.maxVersion()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {65_507, 1_232})
+    void muchStateReachesANewcomer(int datagramBytes) {
+        GossipNode one = fixture.start(sealed("one", OLD).setMaxDatagramBytes(datagramBytes));
+        Waiting.result(one.withState(access -> {
+            for (int i = 0; i < 2_000; i++) {
+                byte[] value = new byte[750]; // random, or compression would leave no datagram full
+                random.nextBytes(value);
+                access.set("key-" + i, Base64.getEncoder().encodeToString(value));
+            }
+            return null;
+        }));
+        GossipNode two = fixture.start(sealed("two", OLD, one).setMaxDatagramBytes(datagramBytes));
+
+        fixture.until(
+                two,
+                snapshot -> snapshot.members().stream()
+                        .anyMatch(member -> member.node().identity().equals(one.self())
+                                && member.node().entries().stream()
+                                                .filter(entry -> entry.key().startsWith("key-"))
+                                                .count()
+                                        == 2_000));
+        assertThat(listener.recorded())
+                .allSatisfy(sent -> assertThat(sent.datagram().length).isLessThanOrEqualTo(datagramBytes));
+    }
+
+    @Test
+    void aDatagramHasToHoldMoreThanTheSeal() {
+        assertThat(Waiting.failure(fixture.tryStart(sealed("one", OLD).setMaxDatagramBytes(512))))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("maxDatagramBytes must be at least 559, for the transport adds 47, was 512");
+    }
+
+    @Test
+    void theRulesForStrangersHoldOnlyWhereStrangersCanAsk() {
+        NodeIdentity self = new NodeIdentity("one", 1, GossipAddress.parse("10.9.0.1:1"));
+        GossipNodeOptions options = sealed("one", OLD);
+        assertThat(EngineConfigFactory.of(options, self, listener).authenticated())
+                .isTrue();
+        for (PlainDatagrams plain : List.of(PlainDatagrams.ACCEPT, PlainDatagrams.SEND)) {
+            assertThat(EngineConfigFactory.of(options.setPlain(plain), self, listener)
+                            .authenticated())
+                    .isFalse();
+        }
+    }
+
+    /** No heartbeat counts from the removal on, so it takes as long as with a member that crashed then. */
+    @Test
+    void aFormerMemberIsOutLikeOneThatFellSilent() {
+        GossipNode one = fixture.start(sealed("one", NEW + "\n" + OLD));
+        GossipNode former = fixture.start(sealed("former", OLD + "\n" + NEW, one));
+        fixture.untilAllSeeAll(one, former);
+
+        secrets("one", NEW);
+        fixture.untilReads(
+                one,
+                one.self(),
+                ReservedKeys.SECRETS,
+                Optional.of(SharedSecret.of(NEW).name()));
+        long atRemoval = heartbeat(former, former);
+        Waiting.result(one.reconfigure(one.options().setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD)));
+
+        fixture.untilSees(one, former.self(), MemberState.DEAD);
+        Waiting.until(
+                fixture.vertx,
+                () -> former.stats().map(stats -> one.health().refused().getOrDefault("UNKNOWN_SECRET", 0L) > 10));
+        assertThat(heartbeat(one, former)).isLessThanOrEqualTo(atRemoval);
+    }
+
+    private static long heartbeat(GossipNode viewer, GossipNode of) {
+        return Waiting.result(viewer.snapshot()).members().stream()
+                .filter(member -> member.identity().equals(of.self()))
+                .findFirst()
+                .orElseThrow()
+                .node()
+                .heartbeat();
+    }
+}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.internal.security.DatagramEncryption;
+import io.gossip.transport.internal.security.EncryptedTransport;
+import io.gossip.transport.internal.security.SharedSecret;
+import java.security.SecureRandom;
+import java.util.List;
+
+/** Whoever seals keeps to the contract as well. */
+class EncryptedTransportTest extends TransportContract {
+    private static final List<SharedSecret> SECRETS = List.of(SharedSecret.of("0123456789abcdef0123456789abcdef"));
+
+    @Override
+    Transport transport() {
+        return new EncryptedTransport(
+                new UdpTransport(),
+                new DatagramEncryption("cluster", SECRETS, new SecureRandom()),
+                PlainDatagrams.REFUSE,
+                System.getLogger("seal"));
+    }
+
+    @Override
+    GossipAddress anyPort() {
+        return GossipAddress.parse("127.0.0.1:0");
+    }
+}

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport;
+
+import io.gossip.core.identity.GossipAddress;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A transport that records what goes over the wire. */
+final class RecordingTransport implements Transport {
+    private static final int MOST = 20_000;
+
+    private final Transport actual;
+    private final ConcurrentLinkedQueue<Sent> recorded = new ConcurrentLinkedQueue<>();
+
+    private final AtomicInteger counter = new AtomicInteger();
+
+    /** A datagram on its way. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Sent(byte[] datagram, GossipAddress target) {
+        boolean contains(String text) {
+            return new String(datagram, StandardCharsets.ISO_8859_1)
+                    .contains(new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    RecordingTransport(Transport actual) {
+        this.actual = actual;
+    }
+
+    /** The first of them. */
+    List<Sent> recorded() {
+        return List.copyOf(recorded);
+    }
+
+    void forget() {
+        recorded.clear();
+        counter.set(0);
+    }
+
+    @Override
+    public Future<GossipSocket> open(Vertx vertx, GossipAddress listenAddress) {
+        return actual.open(vertx, listenAddress).map(Recording::new);
+    }
+
+    private final class Recording extends GossipSocket.Forwarding {
+
+        Recording(GossipSocket socket) {
+            super(socket);
+        }
+
+        @Override
+        public Future<Void> send(byte[] datagram, GossipAddress target) {
+            if (counter.incrementAndGet() <= MOST) {
+                recorded.add(new Sent(datagram.clone(), target));
+            }
+            return super.send(datagram, target);
+        }
+    }
+}
