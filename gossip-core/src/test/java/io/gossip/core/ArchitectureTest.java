@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The folders are the architecture diagram; this keeps the diagram true. */
+/** Checks the dependencies between the packages of this module, and that the module opens no sockets. */
 class ArchitectureTest {
-    /** Each package may use those before it, never one after it. */
+    /** All packages of the module. Each may depend only on those before it, so there are no cycles. */
     private static final List<String> LAYERS = List.of(
             "identity",
             "state",
@@ -29,22 +29,30 @@ class ArchitectureTest {
             "ownership",
             "admission",
             "message",
-            "bytes",
+            "internal.encoding",
+            "internal.compression",
             "wire",
             "signature",
-            "report",
-            "member",
-            "trust",
+            "internal.slots",
+            "internal.heartbeat",
             "detection",
-            "life",
-            "compact",
-            "outgoing",
-            "signed",
+            "internal.effects",
+            "internal.membership",
+            "internal.admission",
+            "internal.failuredetection",
+            "internal.signedstate",
+            "internal.negotiation",
+            "internal.protocolv2",
+            "internal.sending",
+            "internal.eagerpush",
+            "internal.receipts",
+            "internal.catchup",
+            "internal.statelimit",
             "engine");
 
-    /** They speak in the engine's settings, effects and totals, which stand beside the engine for those who embed it. */
-    private static final Set<String> ROOMS_OF_THE_ENGINE =
-            Set.of("report", "member", "trust", "life", "compact", "outgoing", "signed");
+    /** The parts of the engine. They may also use its public value types, such as the configuration and the effects. */
+    private static final List<String> ENGINE_PARTS =
+            LAYERS.subList(LAYERS.indexOf("internal.effects"), LAYERS.indexOf("engine"));
 
     /** Addresses are values; everything else in java.net opens something. */
     private static final Set<String> NETWORK_VALUES = Set.of(
@@ -80,13 +88,23 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @MethodSource("layers")
-    void usesOnlyTheLayersBefore(String layer) {
+    void dependsOnlyOnLowerLayers(String layer) {
         noClasses()
                 .that()
                 .resideInAPackage(packageOf(layer))
                 .should()
                 .dependOnClassesThat(describe("come after " + layer, used -> comesAfter(layer, used)))
-                .allowEmptyShould(true)
+                .check(CORE);
+    }
+
+    @Test
+    void assignsEveryPackageToALayer() {
+        classes()
+                .that()
+                .resideOutsideOfPackage("io.gossip.core")
+                .should()
+                .resideInAnyPackage(
+                        LAYERS.stream().map(ArchitectureTest::packageOf).toArray(String[]::new))
                 .check(CORE);
     }
 
@@ -95,16 +113,16 @@ class ArchitectureTest {
     }
 
     private static boolean comesAfter(String layer, JavaClass used) {
-        boolean isValueOfTheEngine = used.getPackageName().equals("io.gossip.core.engine")
+        boolean isEngineValueType = used.getPackageName().equals("io.gossip.core.engine")
                 && used.getModifiers().contains(JavaModifier.PUBLIC)
                 && !used.getSimpleName().equals("Gossiper");
-        return !(isValueOfTheEngine && ROOMS_OF_THE_ENGINE.contains(layer))
+        return !(isEngineValueType && ENGINE_PARTS.contains(layer))
                 && LAYERS.subList(LAYERS.indexOf(layer) + 1, LAYERS.size()).stream()
                         .anyMatch(after -> resideInAPackage(packageOf(after)).test(used));
     }
 
     private static String packageOf(String layer) {
-        return "io.gossip.core." + layer + "..";
+        return "io.gossip.core." + layer;
     }
 
     private static boolean opensSocketsOrChannels(JavaClass used) {

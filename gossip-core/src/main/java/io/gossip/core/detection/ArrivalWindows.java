@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import io.gossip.core.member.Columns;
+import io.gossip.core.internal.slots.SlotArrays;
 import java.util.Arrays;
 
 /**
@@ -42,7 +42,7 @@ final class ArrivalWindows {
     /** Begins the window of a member, or begins it anew. Nothing else may be asked of a slot before. */
     void clear(int member) {
         if (member >= size.length) {
-            int slots = Columns.roomFor(member);
+            int slots = SlotArrays.roomFor(member);
             size = Arrays.copyOf(size, slots);
             newest = Arrays.copyOf(newest, slots);
             newestNanos = Arrays.copyOf(newestNanos, slots);

@@ -9,7 +9,7 @@ public enum DetectorRule {
     REFERENCE {
         @Override
         public Hearing hearing(long intervalNanos, int fanout) {
-            return new TrustedHearing();
+            return new RealTimeClock();
         }
 
         @Override
@@ -25,7 +25,7 @@ public enum DetectorRule {
     SELF_DOUBTING {
         @Override
         public Hearing hearing(long intervalNanos, int fanout) {
-            return new DoubtedHearing(intervalNanos, fanout);
+            return new LocalHealthClock(intervalNanos, fanout);
         }
 
         @Override

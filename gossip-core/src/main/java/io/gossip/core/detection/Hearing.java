@@ -10,7 +10,7 @@ package io.gossip.core.detection;
  *
  * <p><b>Threads:</b> confined to one thread.
  */
-public sealed interface Hearing permits TrustedHearing, DoubtedHearing {
+public sealed interface Hearing permits RealTimeClock, LocalHealthClock {
     /**
      * A round began.
      *

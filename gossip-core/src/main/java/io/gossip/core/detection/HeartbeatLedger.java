@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import io.gossip.core.trust.BelievedHeartbeats;
+import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 
 /**
  * Decides which heartbeat of each member to believe, by the rules of the engine. A member is named by its slot, a small
@@ -10,7 +10,7 @@ import io.gossip.core.trust.BelievedHeartbeats;
  * <p><b>Threads:</b> confined to one thread.
  */
 public final class HeartbeatLedger {
-    private final BelievedHeartbeats heartbeats;
+    private final HeartbeatValidator heartbeats;
 
     /** What became of an observed heartbeat. */
     public enum Verdict {
@@ -33,7 +33,7 @@ public final class HeartbeatLedger {
 
         /** {@return whether the member is to be counted as heard from} */
         public boolean isSignOfLife() {
-            return BelievedHeartbeats.Verdict.valueOf(name()).isSignOfLife();
+            return HeartbeatValidator.Verdict.valueOf(name()).isSignOfLife();
         }
     }
 
@@ -43,7 +43,7 @@ public final class HeartbeatLedger {
      * @param phiThreshold phi above which the member counts as dead
      */
     public HeartbeatLedger(double phiThreshold) {
-        this.heartbeats = new BelievedHeartbeats(phiThreshold);
+        this.heartbeats = new HeartbeatValidator(phiThreshold);
     }
 
     /**

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import io.gossip.core.member.Columns;
-import io.gossip.core.trust.ToldHeartbeats;
+import io.gossip.core.internal.heartbeat.HeartbeatRelayLimiter;
+import io.gossip.core.internal.slots.SlotArrays;
 import java.util.Arrays;
 
 /**
@@ -12,7 +12,7 @@ import java.util.Arrays;
  * <p><b>Threads:</b> confined to one thread.
  */
 public final class HeartbeatRelay {
-    private final ToldHeartbeats heartbeats = new ToldHeartbeats();
+    private final HeartbeatRelayLimiter heartbeats = new HeartbeatRelayLimiter();
     private long[] told = {};
 
     /** A relay that knows nobody. */
@@ -36,7 +36,7 @@ public final class HeartbeatRelay {
      */
     public void start(int member, long trusted) {
         if (member >= told.length) {
-            told = Arrays.copyOf(told, Columns.roomFor(member));
+            told = Arrays.copyOf(told, SlotArrays.roomFor(member));
         }
         heartbeats.start(member);
         told[member] = trusted;

@@ -7,9 +7,10 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.life.Members;
-import io.gossip.core.member.Member;
-import io.gossip.core.report.Effects;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.membership.Member;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.negotiation.ProtocolNegotiator;
 import io.gossip.core.state.AppliedDelta;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
@@ -25,23 +26,23 @@ import org.jspecify.annotations.Nullable;
 
 /** The engine's state for the time of one function, at one moment. */
 final class EngineAccess implements ClusterAccess {
-    private final Members members;
-    private final OwnState ownState;
-    private final Rounds rounds;
-    private final PeerVersions versions;
-    private final Effects effects;
-    private final EngineReport report;
+    private final MemberRegistry members;
+    private final LocalState ownState;
+    private final GossipRounds rounds;
+    private final ProtocolNegotiator versions;
+    private final EffectBuffer effects;
+    private final EngineStatsCollector report;
     private final long nowNanos;
     private final boolean closed;
     private boolean wroteKeys;
 
     EngineAccess(
-            Members members,
-            OwnState ownState,
-            Rounds rounds,
-            PeerVersions versions,
-            Effects effects,
-            EngineReport report,
+            MemberRegistry members,
+            LocalState ownState,
+            GossipRounds rounds,
+            ProtocolNegotiator versions,
+            EffectBuffer effects,
+            EngineStatsCollector report,
             long nowNanos,
             boolean closed) {
         this.members = members;
@@ -58,7 +59,7 @@ final class EngineAccess implements ClusterAccess {
         return wroteKeys;
     }
 
-    private OwnState keysToWrite() {
+    private LocalState keysToWrite() {
         requireRunning();
         wroteKeys = true;
         return ownState;
@@ -97,8 +98,8 @@ final class EngineAccess implements ClusterAccess {
 
     @Override
     public void validate(String key, String value) {
-        WriteRules.checkUserKey(key, members.config());
-        new WriteRules(members.config()).checkEntry(key, value);
+        WriteValidator.checkUserKey(key, members.config());
+        new WriteValidator(members.config()).checkEntry(key, value);
     }
 
     @Override

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
-import io.gossip.core.life.Members;
 import io.gossip.core.wire.DecodeError;
 import java.util.Map;
 

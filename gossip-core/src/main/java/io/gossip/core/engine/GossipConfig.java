@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
-import static io.gossip.core.report.Bounds.between;
-import static io.gossip.core.report.Bounds.require;
-import static io.gossip.core.report.Bounds.requireSame;
+import static io.gossip.core.engine.ConfigChecks.between;
+import static io.gossip.core.engine.ConfigChecks.require;
+import static io.gossip.core.engine.ConfigChecks.requireSame;
 
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
-import io.gossip.core.member.Abilities;
+import io.gossip.core.internal.membership.MemberCapabilities;
 import io.gossip.core.signature.SignatureRules;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.state.SharedInstances;
@@ -71,8 +71,8 @@ public final class GossipConfig {
      * @throws RefusedWriteException if it must not
      */
     public void requireWritable(String key, String value) {
-        WriteRules.checkUserKey(key, this);
-        new WriteRules(this).checkEntry(key, value);
+        WriteValidator.checkUserKey(key, this);
+        new WriteValidator(this).checkEntry(key, value);
     }
 
     /** {@return this node's identity} */
@@ -114,7 +114,7 @@ public final class GossipConfig {
     public String abilities() {
         boolean pushes = !settings.pushPause.isZero();
         long intervalMillis = Math.max(1, settings.gossipInterval.toMillis());
-        return new Abilities(pushes, pushes, settings.quickStart ? intervalMillis : 0).toString();
+        return new MemberCapabilities(pushes, pushes, settings.quickStart ? intervalMillis : 0).toString();
     }
 
     /** {@return whether this node does more than usual to join soon, and has others join soon} */

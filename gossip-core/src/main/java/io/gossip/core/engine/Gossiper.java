@@ -2,17 +2,23 @@
 package io.gossip.core.engine;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.life.LivenessSweep;
-import io.gossip.core.life.Members;
-import io.gossip.core.member.Abilities;
+import io.gossip.core.internal.admission.MemberAdmission;
+import io.gossip.core.internal.admission.SolicitedResponseFilter;
+import io.gossip.core.internal.catchup.CatchUpDriver;
+import io.gossip.core.internal.eagerpush.EagerPush;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.failuredetection.LivenessSweep;
+import io.gossip.core.internal.membership.MemberCapabilities;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.receipts.ReceiptTracker;
+import io.gossip.core.internal.sending.OutgoingMessages;
+import io.gossip.core.internal.signedstate.LocalStateSigner;
+import io.gossip.core.internal.signedstate.VerificationScheduler;
+import io.gossip.core.internal.statelimit.ReadAheadRequester;
+import io.gossip.core.internal.statelimit.StateLimiter;
 import io.gossip.core.message.Message;
-import io.gossip.core.outgoing.Outgoing;
-import io.gossip.core.report.Counters;
-import io.gossip.core.report.Effects;
-import io.gossip.core.signed.Beliefs;
-import io.gossip.core.signed.OwnSignature;
-import io.gossip.core.trust.Admission;
-import io.gossip.core.trust.Solicited;
 import io.gossip.core.wire.Decoded;
 import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.IdentityTable;
@@ -44,23 +50,23 @@ import org.jspecify.annotations.Nullable;
 public final class Gossiper {
     private static final long RECOGNISE_PAUSE_NANOS = 100_000_000;
 
-    private final Counters counters = new Counters();
-    private final Effects effects = new Effects(counters);
+    private final EngineCounters counters = new EngineCounters();
+    private final EffectBuffer effects = new EffectBuffer(counters);
     private final IdentityTable identities = new IdentityTable();
     private MessageCodec codec;
-    private final Members members;
-    private final OwnState ownState;
-    private final OwnSignature signature;
-    private final Beliefs beliefs;
-    private final PeerVersions versions;
-    private final Outgoing outgoing;
-    private final CatchUp catchUp;
-    private final Push push;
-    private final Receipts receipts;
-    private final ReadAhead readAhead;
-    private final Exchange exchange;
-    private final Rounds rounds;
-    private final EngineReport report;
+    private final MemberRegistry members;
+    private final LocalState ownState;
+    private final LocalStateSigner signature;
+    private final VerificationScheduler beliefs;
+    private final ProtocolNegotiator versions;
+    private final OutgoingMessages outgoing;
+    private final CatchUpDriver catchUp;
+    private final EagerPush push;
+    private final ReceiptTracker receipts;
+    private final ReadAheadRequester readAhead;
+    private final HandshakeHandler exchange;
+    private final GossipRounds rounds;
+    private final EngineStatsCollector report;
     private long identitiesVersion = -1;
     private long identitiesAtNanos;
 
@@ -90,36 +96,36 @@ public final class Gossiper {
             RandomGenerator random,
             long nowNanos) {
         this.codec = MessageCodec.borrowing(config.maxStreamBytes(), identities);
-        this.members = new Members(config, effects);
-        Solicited solicited = new Solicited(members::config);
-        this.beliefs = new Beliefs(members, effects);
-        StateBounds bounds = new StateBounds(members, beliefs, effects, counters);
-        Admission admission = new Admission(
-                members::config, members, members.strangers, members.deadNodes, effects, counters, random);
+        this.members = new MemberRegistry(config, effects);
+        SolicitedResponseFilter solicited = new SolicitedResponseFilter(members::config);
+        this.beliefs = new VerificationScheduler(members, effects);
+        StateLimiter bounds = new StateLimiter(members, beliefs, effects, counters);
+        MemberAdmission admission = new MemberAdmission(members, effects, counters, random);
         LivenessSweep liveness = new LivenessSweep(members, effects);
-        this.versions = new PeerVersions(members);
-        this.outgoing = new Outgoing(members, effects, counters, random, versions::needsNames, WriteRules::describe);
+        this.versions = new ProtocolNegotiator(members);
+        this.outgoing = new OutgoingMessages(
+                members, effects, counters, random, versions::needsNames, WriteValidator::describe);
 
-        this.push = new Push(members, outgoing, versions, effects, random);
-        this.receipts = new Receipts(members, outgoing, versions, push, effects);
-        this.ownState = new OwnState(members::config, members.self, effects, counters, push, bounds);
-        this.readAhead = new ReadAhead(members, bounds, outgoing, versions, solicited, effects, random);
-        this.catchUp = new CatchUp(members, outgoing, effects, solicited);
-        this.exchange = new Exchange(
+        this.push = new EagerPush(members, outgoing, versions, effects, random);
+        this.receipts = new ReceiptTracker(members, outgoing, versions, push, effects);
+        this.ownState = new LocalState(members::config, members.self, effects, counters, push, bounds);
+        this.readAhead = new ReadAheadRequester(members, bounds, outgoing, versions, solicited, effects, random);
+        this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
+        this.exchange = new HandshakeHandler(
                 members,
-                new DigestIntake(members, admission, ownState, counters, effects, receipts),
-                new DeltaIntake(members, effects, counters, bounds, readAhead, push, receipts),
+                new DigestProcessor(members, admission, ownState, counters, effects, receipts),
+                new DeltaProcessor(members, effects, counters, bounds, readAhead, push, receipts),
                 outgoing,
                 effects,
                 counters,
                 solicited,
                 versions,
                 catchUp);
-        this.rounds = new Rounds(
+        this.rounds = new GossipRounds(
                 members, ownState, outgoing, effects, counters, admission, liveness, bounds, solicited, versions,
                 catchUp, random);
-        this.report = new EngineReport(members, admission, liveness, counters);
-        this.signature = new OwnSignature(members, effects, identityKey, ownState::written);
+        this.report = new EngineStatsCollector(members, admission, liveness, counters);
+        this.signature = new LocalStateSigner(members, effects, identityKey, ownState::written);
         initialKeyValues.forEach((key, value) -> ownState.restore(key, value, false, nowNanos));
         announceVersions(nowNanos);
         signature.renew(nowNanos);
@@ -255,7 +261,7 @@ public final class Gossiper {
         announceVersions(nowNanos);
         if (members.self.get(ReservedKeys.CAN) != null) {
             String former = members.self.value(ReservedKeys.CAN).orElse("");
-            ownState.announce(ReservedKeys.CAN, Abilities.replaceIn(former, wanted.abilities()), nowNanos);
+            ownState.announce(ReservedKeys.CAN, MemberCapabilities.replaceIn(former, wanted.abilities()), nowNanos);
         }
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import static io.gossip.core.detection.OneMember.MEMBER;
+import static io.gossip.core.detection.SingleMemberFixtures.MEMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -22,7 +22,7 @@ class ArrivalWindowsTest {
     void agreesWithAWindowThatKeepsEveryGap(long randomSeed) {
         Random random = new Random(randomSeed);
         int capacity = 1 + random.nextInt(random.nextBoolean() ? 10 : 1_500);
-        var windows = OneMember.window(capacity);
+        var windows = SingleMemberFixtures.window(capacity);
         Deque<Long> naive = new ArrayDeque<>();
         boolean anyLeft = false;
         for (int i = 0; i < 4 * capacity; i++) {
@@ -55,7 +55,7 @@ class ArrivalWindowsTest {
     @Test
     void theMeanOfAUsualRhythmIsOffByLessThanHalfAPercent() {
         Random random = new Random(7);
-        var windows = OneMember.window(1_000);
+        var windows = SingleMemberFixtures.window(1_000);
         Deque<Long> naive = new ArrayDeque<>(Collections.nCopies(1_000, 0L));
         long exactSum = 0;
         double greatest = 0;
@@ -73,7 +73,7 @@ class ArrivalWindowsTest {
     void forgetsWhollyAfterOneAndAHalfWindows() {
         for (int capacity = 1; capacity < 20; capacity++) {
             for (int before = 0; before < 3 * capacity; before++) {
-                var windows = OneMember.window(capacity);
+                var windows = SingleMemberFixtures.window(capacity);
                 record(windows, before, LONGEST);
                 record(windows, capacity + (capacity + 1) / 2, 1_000);
                 assertThat(windows.sumNanos(MEMBER)).isCloseTo(capacity * 1_000.0, within(0.001));
@@ -83,7 +83,7 @@ class ArrivalWindowsTest {
 
     @Test
     void anotherSizeKeepsTheMeanAndAsManyGapsAsFit() {
-        ArrivalWindows windows = OneMember.window(5);
+        ArrivalWindows windows = SingleMemberFixtures.window(5);
         record(windows, 4, 3_000);
         windows.resize(3);
         assertThat(windows.size(MEMBER)).isEqualTo(3);
@@ -97,7 +97,7 @@ class ArrivalWindowsTest {
 
     @Test
     void stretchingMakesGapsLongerUpToALengthAndNoneShorter() {
-        ArrivalWindows windows = OneMember.window(3);
+        ArrivalWindows windows = SingleMemberFixtures.window(3);
         record(windows, 2, 1_000);
         windows.stretch(3, 10_000);
         assertThat(windows.sumNanos(MEMBER)).isEqualTo(2 * 3_000.0);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import static io.gossip.core.detection.OneMember.MEMBER;
+import static io.gossip.core.detection.SingleMemberFixtures.MEMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +18,7 @@ class DetectorRuleTest {
 
     @Test
     void aSignOutOfRhythmEndsTheSilenceAndRecordsNoGap() {
-        PhiAccrualDetector detector = OneMember.detector(DetectorSettings.DEFAULT);
+        PhiAccrualDetector detector = SingleMemberFixtures.detector(DetectorSettings.DEFAULT);
         detector.signOutOfRhythm(MEMBER, 5);
         assertThat(detector.silenceNanos(MEMBER, 7)).isEqualTo(2);
         detector.signOfLife(MEMBER, 10);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import static io.gossip.core.detection.OneMember.MEMBER;
+import static io.gossip.core.detection.SingleMemberFixtures.MEMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -14,7 +14,7 @@ class PhiAccrualDetectorTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_INTERVAL = 10 * SECOND;
 
-    private final PhiAccrualDetector detector = OneMember.detector(DetectorSettings.DEFAULT);
+    private final PhiAccrualDetector detector = SingleMemberFixtures.detector(DetectorSettings.DEFAULT);
     private long nowNanos = Long.MAX_VALUE - SECOND; // an arbitrary origin may overflow
 
     @ParameterizedTest(name = "{0} gaps of 1 s: dead after {2} s")

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import static io.gossip.core.detection.OneMember.MEMBER;
+import static io.gossip.core.detection.SingleMemberFixtures.MEMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -70,7 +70,7 @@ class PhiAccrualPaperTest {
 
     private PhiAccrualDetector fed(int signs, long gapNanos, double threshold) {
         var settings = new DetectorSettings(threshold, 1_000, Duration.ofSeconds(10), Duration.ofSeconds(5));
-        var detector = OneMember.detector(settings);
+        var detector = SingleMemberFixtures.detector(settings);
         feed(detector, signs, gapNanos);
         return detector;
     }

@@ -7,13 +7,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever strangers, peers and callers do, what {@link HostileRun} checks holds. {@code JAZZER_FUZZ=1 mvn -pl gossip-core
+ * Whatever strangers, peers and callers do, what {@link EngineFuzzRun} checks holds. {@code JAZZER_FUZZ=1 mvn -pl gossip-core
  * test -Dtest=HostileEngineFuzzTest} explores; without it, random bytes.
  */
 class HostileEngineFuzzTest {
     @FuzzTest(maxDuration = "5m")
     void nothingAnEnemySaysBreaksAnEngine(byte[] choices) {
-        new HostileRun(choices).run();
+        new EngineFuzzRun(choices).run();
     }
 
     @ParameterizedTest(name = "random seed {0}")
@@ -23,7 +23,7 @@ class HostileEngineFuzzTest {
         for (int i = 0; i < 10; i++) {
             byte[] choices = new byte[8_000];
             random.nextBytes(choices);
-            new HostileRun(choices).run();
+            new EngineFuzzRun(choices).run();
         }
     }
 }

@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.eagerpush.EagerPush;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.membership.Member;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.SourceTrust;
+import io.gossip.core.internal.receipts.ReceiptTracker;
+import io.gossip.core.internal.statelimit.ReadAheadRequester;
+import io.gossip.core.internal.statelimit.StateLimiter;
+import io.gossip.core.reconcile.Delta;
+import io.gossip.core.state.AppliedDelta;
+import io.gossip.core.state.DeltaVerdict;
+import io.gossip.core.state.KeyChange;
+import io.gossip.core.state.NodeDelta;
+import java.util.List;
+
+/** Applies received deltas, node by node, from those who may bring them. */
+final class DeltaProcessor {
+
+    private static final int MOST_BYTES_PER_CHAR = 3;
+    private final MemberRegistry members;
+    private final EffectBuffer effects;
+    private final EngineCounters counters;
+    private final StateLimiter bounds;
+    private final ReadAheadRequester readAhead;
+    private final EagerPush push;
+    private final ReceiptTracker receipts;
+
+    DeltaProcessor(
+            MemberRegistry members,
+            EffectBuffer effects,
+            EngineCounters counters,
+            StateLimiter bounds,
+            ReadAheadRequester readAhead,
+            EagerPush push,
+            ReceiptTracker receipts) {
+        this.members = members;
+        this.effects = effects;
+        this.counters = counters;
+        this.bounds = bounds;
+        this.readAhead = readAhead;
+        this.push = push;
+        this.receipts = receipts;
+    }
+
+    void take(Delta delta, GossipAddress source, long nowNanos) {
+        SourceTrust.Level level = members.trust.of(source);
+        boolean anyReset = false;
+        boolean isReceipt = false;
+        boolean hasReadAhead = false;
+        Member sender = null;
+        for (NodeDelta nodeDelta : delta.nodeDeltas()) {
+            Member member = members.find(nodeDelta.identity());
+            // A receipt counts wherever a digest does, because it corrects the digest of a read-ahead request.
+            if (isReceipt(nodeDelta) && level == SourceTrust.Level.VOUCHES) {
+                isReceipt = push.isOn() && members.trust.isLiveMember(source);
+                receipts.told(source, nodeDelta.maxVersion());
+            } else if (member == null || !maySpeakFor(member, source, level)) {
+                counters.nodeDeltasIgnored++;
+            } else {
+                long scanned = member.node.scannedVersion();
+                anyReset |= apply(member, nodeDelta, source, nowNanos);
+                if (!member.node.isComplete() && member.node.scannedVersion() != scanned) {
+                    readAhead.advanced(member);
+                    hasReadAhead = true;
+                }
+                sender = member.identity().gossipAddress().equals(source) ? member : sender;
+            }
+        }
+        if (isReceipt && sender != null) {
+            receipts.answer(sender);
+        }
+        if (hasReadAhead) {
+            readAhead.followUp(source, nowNanos);
+        }
+        if (anyReset) {
+            effects.add(new Effect.CatchUpSuggested());
+        }
+    }
+
+    private boolean isReceipt(NodeDelta nodeDelta) {
+        return nodeDelta.mutations().isEmpty() && nodeDelta.identity().equals(members.self.identity());
+    }
+
+    // Our own identity is no member in this sense, so deltas about ourselves never get here.
+    private boolean maySpeakFor(Member member, GossipAddress source, SourceTrust.Level level) {
+        GossipAddress advertised = member.identity().gossipAddress();
+        // Who is behind an address translator speaks from elsewhere; who had our address before us does not speak.
+        return level != SourceTrust.Level.STRANGER
+                || (member.origin == Member.Origin.RISEN
+                        && !advertised.equals(members.self.identity().gossipAddress()))
+                || advertised.equals(source);
+    }
+
+    private boolean apply(Member member, NodeDelta nodeDelta, GossipAddress source, long nowNanos) {
+        long before = member.node.maxVersion();
+        long gcBefore = member.node.lastGcVersion();
+        AppliedDelta applied = bounds.apply(member, nodeDelta, nowNanos);
+        if (applied == null) {
+            return false;
+        }
+        boolean grew = member.node.maxVersion() != before;
+        switch (applied.verdict()) {
+            case APPLY, APPLY_AFTER_RESET -> {
+                // At the limit, nothing of it may have been stored.
+                if (grew
+                        || member.node.lastGcVersion() != gcBefore
+                        || !applied.changes().isEmpty()) {
+                    applied(member, applied, nowNanos);
+                }
+            }
+            case REJECT_FROM_FUTURE, REJECT_MISSED_DELETIONS, REJECT_ALREADY_KNOWN, REJECT_BARE -> {
+                counters.nodeDeltasRejected++;
+                counters.deltaEntriesRejected += nodeDelta.mutations().size();
+            }
+        }
+        if (applied.verdict() == DeltaVerdict.APPLY && before != 0 && grew) {
+            push.grew(member.node, before, source);
+        }
+        return applied.reset();
+    }
+
+    private void applied(Member member, AppliedDelta applied, long nowNanos) {
+        counters.deltaEntriesApplied += applied.stored();
+        if (applied.reset()) {
+            counters.resets++;
+        }
+        if (!member.unlisted) {
+            effects.changed(new ClusterEvent.KeysChanged(
+                    member.identity(),
+                    applied.reset(),
+                    member.node.maxVersion(),
+                    member.node.lastGcVersion(),
+                    applied.changes()));
+        }
+        if (applied.reset() || ReservedKeys.anyIn(applied.changes())) {
+            members.noticeKeys(member, nowNanos);
+        }
+        boolean hasEnded = member.unlisted || (member.everLive && !member.isLive());
+        if (!hasEnded && !member.warnedOfLongEntry) {
+            warnOfLongEntry(member, applied.changes());
+        }
+    }
+
+    private void warnOfLongEntry(Member owner, List<KeyChange> changes) {
+        int room = WriteValidator.room(members.config(), owner.identity());
+        for (KeyChange change : changes) {
+            if (isLonger(change, room)) {
+                owner.warnedOfLongEntry = true;
+                effects.notice(
+                        Effect.Notice.Kind.ENTRY_TOO_LONG,
+                        WriteValidator.describe(change.key()) + " of " + owner.identity() + " takes more than the "
+                                + room
+                                + " bytes that surely fit our datagrams: this node may fail to pass it on, and all later"
+                                + " keys of that member. Shorten it, and give all members the same max-datagram");
+                return;
+            }
+        }
+    }
+
+    // Most are too short to be worth counting their bytes.
+    private static boolean isLonger(KeyChange change, int bytes) {
+        long chars = (long) change.key().length() + change.value().length();
+        return MOST_BYTES_PER_CHAR * chars > bytes && Utf8.length(change.key()) + Utf8.length(change.value()) > bytes;
+    }
+}

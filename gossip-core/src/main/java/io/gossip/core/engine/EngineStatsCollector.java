@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.internal.admission.MemberAdmission;
+import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.failuredetection.LivenessSweep;
+import io.gossip.core.internal.membership.Member;
+import io.gossip.core.internal.membership.MemberRegistry;
+
+/** Brings the engine's counters and gauges together. Costs one pass over the members, so it is made on demand. */
+final class EngineStatsCollector {
+    private final MemberRegistry members;
+    private final MemberAdmission admission;
+    private final LivenessSweep liveness;
+    private final EngineCounters counters;
+
+    EngineStatsCollector(
+            MemberRegistry members, MemberAdmission admission, LivenessSweep liveness, EngineCounters counters) {
+        this.members = members;
+        this.admission = admission;
+        this.liveness = liveness;
+        this.counters = counters;
+    }
+
+    EngineStats stats() {
+        int live = 1;
+        int dead = 0;
+        int left = 0;
+        int incomplete = 0;
+        long keys = members.self.visibleKeys();
+        for (Member member : members.inOrder()) {
+            if (member.unlisted) {
+                continue;
+            }
+            keys += member.shown().visibleKeys();
+            incomplete += member.isLive() && !member.node.isComplete() ? 1 : 0;
+            switch (member.state) {
+                case LIVE -> live++;
+                case DEAD -> dead++;
+                case LEFT -> left++;
+            }
+        }
+        return counters.snapshot(
+                new EngineStats.Members(live, dead, left),
+                members.revivals(),
+                admission.hearsaySize(),
+                keys,
+                members.cluster.stateBytes(),
+                liveness.isSuperseded(),
+                incomplete);
+    }
+}

@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.admission.MemberAdmission;
+import io.gossip.core.internal.admission.SolicitedResponseFilter;
+import io.gossip.core.internal.catchup.CatchUpDriver;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.failuredetection.LivenessSweep;
+import io.gossip.core.internal.failuredetection.SuspectSelector;
+import io.gossip.core.internal.membership.LiveNodesPublisher;
+import io.gossip.core.internal.membership.Member;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.sending.OutgoingMessages;
+import io.gossip.core.internal.statelimit.StateLimiter;
+import io.gossip.core.selection.PeerSelection;
+import io.gossip.core.selection.PeerSelector;
+import io.gossip.core.selection.Peers;
+import io.gossip.core.state.ClusterState;
+import io.gossip.core.wire.ProtocolVersion;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** One gossip round: choose targets, beat, collect what is old, send SYNs, judge who is alive. */
+final class GossipRounds {
+    private static final int MAX_ACK_BEATS_PER_ROUND = 128;
+
+    /** The first rounds come ten times as fast, for most of them find out who there is. */
+    private static final int QUICK_ROUNDS = 10;
+
+    private static final int TIMES_AS_FAST = 10;
+
+    /** The clock on which silence is measured may stand still. */
+    private static final double MOST_LOOKS_PER_ROUND = 10;
+
+    /** Faster rounds bring nothing but datagrams. */
+    private static final long SHORTEST_QUICK_NANOS = 100_000_000;
+
+    private final MemberRegistry members;
+    private final LocalState ownState;
+    private final OutgoingMessages outgoing;
+    private final EffectBuffer effects;
+    private final EngineCounters counters;
+    private final MemberAdmission admission;
+    private final LivenessSweep liveness;
+    private final SuspectSelector suspects;
+    private final LiveNodesPublisher liveNodes;
+    private final StateLimiter bounds;
+    private final SolicitedResponseFilter solicited;
+    private final ProtocolNegotiator versions;
+    private final CatchUpDriver catchUp;
+    private final JoinAnnouncer greetings;
+    private final RandomGenerator random;
+    private final PeerSelector selector = new PeerSelector();
+    /** Nothing changes between the SYNs of one round. */
+    private final Map<ProtocolVersion, byte[]> syns = new EnumMap<>(ProtocolVersion.class);
+
+    private Set<GossipAddress> seedNodes = Set.of();
+    private @Nullable Peers peers;
+    private long peersVersion;
+    private boolean isVerdictAwaited;
+    private long verdictAtNanos;
+    private long greetsUntilRound = -1;
+    private long messagesInRound;
+    private long acksInRound;
+
+    GossipRounds(
+            MemberRegistry members,
+            LocalState ownState,
+            OutgoingMessages outgoing,
+            EffectBuffer effects,
+            EngineCounters counters,
+            MemberAdmission admission,
+            LivenessSweep liveness,
+            StateLimiter bounds,
+            SolicitedResponseFilter solicited,
+            ProtocolNegotiator versions,
+            CatchUpDriver catchUp,
+            RandomGenerator random) {
+        this.members = members;
+        this.ownState = ownState;
+        this.outgoing = outgoing;
+        this.effects = effects;
+        this.counters = counters;
+        this.admission = admission;
+        this.liveness = liveness;
+        this.suspects = liveness.suspects();
+        this.liveNodes = new LiveNodesPublisher(members, effects);
+        this.bounds = bounds;
+        this.solicited = solicited;
+        this.versions = versions;
+        this.catchUp = catchUp;
+        this.greetings = new JoinAnnouncer(members, versions);
+        this.random = random;
+    }
+
+    void seedNodes(Set<GossipAddress> addresses) {
+        seedNodes = new TreeSet<>(addresses); // an order of its own: a set's would change from run to run
+        seedNodes.remove(members.config().self().gossipAddress());
+        members.trust.seedNodes(Set.copyOf(seedNodes));
+        peers = null;
+    }
+
+    List<GossipAddress> seedNodes() {
+        return List.copyOf(seedNodes);
+    }
+
+    void run(long nowNanos) {
+        counters.rounds++;
+        messagesInRound = 0;
+        acksInRound = 0;
+        catchUp.roundBegins();
+        Peers peers = peers();
+        PeerSelection targets = selector.select(peers, members.config().fanout(), random);
+        members.hearing.roundBegan(nowNanos, peers.live().size());
+        ownState.beat();
+        collectExpired(nowNanos);
+        GossipAddress reader = versions.roundBegins();
+        syns.clear();
+        sendSyns(targets, nowNanos);
+        greet(targets.live(), nowNanos);
+        if (reader != null) {
+            send(syn(ProtocolVersion.V1, reader), reader, Effect.Purpose.LIVE, nowNanos);
+        }
+        judge(nowNanos);
+        askSuspects(targets, nowNanos);
+        admission.sweep(nowNanos);
+        bounds.roundEnds();
+        liveNodes.check();
+    }
+
+    /**
+     * Raises our heartbeat for a message, but not for each of the many answers to our greetings. It would leap by hundreds, which
+     * others pass on in small steps only: for many seconds we would be heard of rarely, and our crash noticed late.
+     */
+    void beatForMessage() {
+        if (++messagesInRound <= usualMessages() || counters.rounds > greetsUntilRound) {
+            ownState.beat();
+        }
+    }
+
+    /** Raises our heartbeat for an ACK, but not for each of the thousands that a transfer in small datagrams brings. */
+    void beatForAck() {
+        if (++acksInRound <= MAX_ACK_BEATS_PER_ROUND || !members.config().adaptive()) {
+            beatForMessage();
+        }
+    }
+
+    private int usualMessages() {
+        return 2 * Math.max(1, members.config().fanout());
+    }
+
+    /** A silence may end between two rounds: then the verdict does not wait for the next. */
+    private void judge(long nowNanos) {
+        liveness.run(nowNanos);
+        long nextNanos = nextNanos();
+        double leftNanos = Math.max(suspects.soonestVerdictNanos(), nextNanos / MOST_LOOKS_PER_ROUND);
+        isVerdictAwaited = members.config().quickStart() && leftNanos < nextNanos;
+        if (isVerdictAwaited) {
+            verdictAtNanos = nowNanos + (long) leftNanos;
+            effects.wakeWithin((long) leftNanos);
+        }
+    }
+
+    /** The time that we asked for may be over. */
+    void due(long nowNanos) {
+        if (isVerdictAwaited && nowNanos - verdictAtNanos >= 0) {
+            judge(nowNanos);
+        } else if (isVerdictAwaited) {
+            effects.wakeWithin(verdictAtNanos - nowNanos);
+        }
+    }
+
+    long nextNanos() {
+        long intervalNanos = members.config().gossipInterval().toNanos();
+        return isQuick()
+                ? Math.min(intervalNanos, Math.max(SHORTEST_QUICK_NANOS, intervalNanos / TIMES_AS_FAST))
+                : intervalNanos;
+    }
+
+    private boolean isQuick() {
+        return members.config().quickStart() && counters.rounds <= QUICK_ROUNDS;
+    }
+
+    void watchLiveNodes() {
+        liveNodes.begin();
+    }
+
+    /** Says goodbye to as many members as a round would reach. */
+    void farewell(long nowNanos) {
+        PeerSelection targets = selector.select(peers(), members.config().fanout(), random);
+        syns.clear();
+        for (GossipAddress target : targets.live()) {
+            ProtocolVersion version = versions.towards(target);
+            send(
+                    version == ProtocolVersion.V2 ? outgoing.synAboutSelf() : syn(version, target),
+                    target,
+                    Effect.Purpose.FAREWELL,
+                    nowNanos);
+        }
+    }
+
+    void request(GossipAddress target, long nowNanos) {
+        if (target.equals(members.config().self().gossipAddress())) {
+            return;
+        }
+        send(outgoing.syn(versions.towards(target), target), target, Effect.Purpose.REQUESTED, nowNanos);
+    }
+
+    private void collectExpired(long nowNanos) {
+        List<ClusterState.Collected> collected = members.cluster.collectExpired(
+                nowNanos,
+                members.config().tombstoneGrace().toNanos(),
+                members.self,
+                members.config().ownCollectionInterval().toNanos());
+        for (ClusterState.Collected one : collected) {
+            Member member = members.find(one.node().identity());
+            if (member == null || !member.unlisted) {
+                effects.changed(new ClusterEvent.KeysChanged(
+                        one.node().identity(),
+                        false,
+                        one.node().maxVersion(),
+                        one.node().lastGcVersion(),
+                        one.changes()));
+            }
+        }
+    }
+
+    /** In the round that finds them: where a silence of four rounds is too long, the next one may come after the verdict. */
+    private void askSuspects(PeerSelection targets, long nowNanos) {
+        for (Member suspect : suspects.toAsk()) {
+            GossipAddress target = suspect.identity().gossipAddress();
+            boolean reachable = suspect.isLive() && members.canBeElsewhere(target);
+            if (reachable && !targets.live().contains(target)) {
+                sendInTurn(target, Effect.Purpose.LIVE, nowNanos);
+            }
+        }
+    }
+
+    private void sendSyns(PeerSelection targets, long nowNanos) {
+        for (GossipAddress target : targets.live()) {
+            send(syn(versions.inTurnOfLive(target), target), target, Effect.Purpose.LIVE, nowNanos);
+        }
+        if (targets.dead() != null) {
+            sendInTurn(targets.dead(), Effect.Purpose.DEAD, nowNanos);
+        }
+        if (targets.seed() != null) {
+            sendInTurn(targets.seed(), Effect.Purpose.SEED, nowNanos);
+        }
+    }
+
+    private void greet(List<GossipAddress> written, long nowNanos) {
+        List<GossipAddress> due = greetings.due(isQuick(), written);
+        if (due.size() > usualMessages()) {
+            // A JVM that has just started takes several quick rounds to read the answers.
+            greetsUntilRound = Math.max(counters.rounds, QUICK_ROUNDS);
+        }
+        for (GossipAddress address : due) {
+            send(syn(versions.towards(address), address), address, Effect.Purpose.LIVE, nowNanos);
+        }
+    }
+
+    private void sendInTurn(GossipAddress target, Effect.Purpose purpose, long nowNanos) {
+        send(syn(versions.inTurn(target), target), target, purpose, nowNanos);
+    }
+
+    private byte[] syn(ProtocolVersion version, GossipAddress target) {
+        return members.evicted.mayHaveOwnerAt(target)
+                ? outgoing.syn(version, target)
+                : syns.computeIfAbsent(version, outgoing::syn);
+    }
+
+    private void send(byte[] syn, GossipAddress target, Effect.Purpose purpose, long nowNanos) {
+        solicited.asked(target, nowNanos);
+        catchUp.asked(target);
+        effects.send(new Effect.Send(syn, target, purpose, EngineStats.DatagramType.SYN));
+    }
+
+    /** Whom to choose from; collected anew when someone came, went, lived or died. */
+    private Peers peers() {
+        if (peers == null || peersVersion != members.peersVersion()) {
+            peersVersion = members.peersVersion();
+            peers = collectPeers();
+        }
+        return peers;
+    }
+
+    private Peers collectPeers() {
+        Set<GossipAddress> known = new LinkedHashSet<>();
+        Set<GossipAddress> live = new LinkedHashSet<>();
+        Set<GossipAddress> dead = new LinkedHashSet<>();
+        for (Member member : members.inOrder()) {
+            GossipAddress address = member.identity().gossipAddress();
+            if (members.canBeElsewhere(address) && !member.unlisted) {
+                known.add(address);
+                (member.isLive() ? live : dead).add(address);
+            }
+        }
+        dead.removeAll(live); // an older generation at a live member's address needs no SYN of its own
+        return new Peers(
+                new ArrayList<>(known), new ArrayList<>(live), new ArrayList<>(dead), new ArrayList<>(seedNodes));
+    }
+}

@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.engine.EngineStats.DatagramType;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.admission.ReplyLimiter;
+import io.gossip.core.internal.admission.SolicitedResponseFilter;
+import io.gossip.core.internal.catchup.CatchUpDriver;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.protocolv2.ResolvedDigest;
+import io.gossip.core.internal.sending.OutgoingMessages;
+import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Delta;
+import io.gossip.core.reconcile.Digest;
+import io.gossip.core.wire.Envelope;
+import io.gossip.core.wire.ProtocolVersion;
+import org.jspecify.annotations.Nullable;
+
+/** The handshake: what a message does here, and the answer to it. */
+final class HandshakeHandler {
+    private final MemberRegistry members;
+    private final DigestProcessor digests;
+    private final DeltaProcessor deltas;
+    private final OutgoingMessages outgoing;
+    private final EffectBuffer effects;
+    private final EngineCounters counters;
+    private final ReplyLimiter replyLimit;
+    private final SolicitedResponseFilter solicited;
+    private final ProtocolNegotiator versions;
+    private final CatchUpDriver catchUp;
+    private final RecentAddresses foreigners = new RecentAddresses(256);
+    private final RecentAddresses askedBack = new RecentAddresses(1_024);
+
+    HandshakeHandler(
+            MemberRegistry members,
+            DigestProcessor digests,
+            DeltaProcessor deltas,
+            OutgoingMessages outgoing,
+            EffectBuffer effects,
+            EngineCounters counters,
+            SolicitedResponseFilter solicited,
+            ProtocolNegotiator versions,
+            CatchUpDriver catchUp) {
+        this.members = members;
+        this.digests = digests;
+        this.deltas = deltas;
+        this.outgoing = outgoing;
+        this.effects = effects;
+        this.counters = counters;
+        this.replyLimit = new ReplyLimiter(members::config, members.trust);
+        this.solicited = solicited;
+        this.versions = versions;
+        this.catchUp = catchUp;
+    }
+
+    void handle(Envelope envelope, int requestBytes, GossipAddress source, long nowNanos) {
+        // A forged source must not make us write to ourselves, or to where nothing can be sent.
+        if (!members.canBeElsewhere(source)) {
+            return;
+        }
+        Message message = envelope.message();
+        if (message instanceof Message.Syn syn) {
+            counters.received(DatagramType.SYN, requestBytes);
+            syn(syn, envelope.version(), requestBytes, source, nowNanos);
+        } else if (message instanceof Message.SynAck synAck) {
+            counters.received(DatagramType.SYN_ACK, requestBytes);
+            synAck(synAck, envelope.version(), requestBytes, source, nowNanos);
+        } else if (message instanceof Message.Ack ack) {
+            counters.received(DatagramType.ACK, requestBytes);
+            if (solicited.permits(source, nowNanos)) {
+                catchUp.ack(take(ack.delta(), envelope.version(), requestBytes, source, nowNanos), nowNanos);
+            }
+        } else if (message instanceof Message.BadCluster) {
+            counters.received(DatagramType.BAD_CLUSTER, requestBytes);
+            counters.badClusters++;
+            noticeForeigner(
+                    source,
+                    source + " says that our cluster id '" + members.config().clusterId() + "' is not its own");
+        } else {
+            throw new AssertionError("unhandled message: " + message);
+        }
+    }
+
+    private void syn(Message.Syn syn, ProtocolVersion version, int requestBytes, GossipAddress source, long nowNanos) {
+        if (!syn.clusterId().equals(members.config().clusterId())) {
+            counters.badClusters++;
+            noticeForeigner(
+                    source,
+                    source + " belongs to cluster '" + syn.clusterId() + "', not to ours, '"
+                            + members.config().clusterId() + "'");
+            reply(outgoing.badCluster(version), DatagramType.BAD_CLUSTER, source, nowNanos);
+            return;
+        }
+        counters.answered = true;
+        versions.heard(version, source);
+        ResolvedDigest reading = take(syn.digest(), version, source, nowNanos);
+        int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
+        byte[] answer = reading == null
+                ? outgoing.synAck(version, syn.digest(), source, most)
+                : outgoing.compactSynAck(reading, requestBytes, source, most);
+        if (answer == null) {
+            counters.repliesLimited++;
+            return;
+        }
+        charge(answer.length, requestBytes, most, source, nowNanos);
+        reply(answer, DatagramType.SYN_ACK, source, nowNanos);
+        if (!digests.cameFromLiveMember()) {
+            askBack(version, source, nowNanos);
+        }
+    }
+
+    /**
+     * Asks who asked and is not live: it answers with a greater heartbeat, and that is a sign of life. The source may be
+     * forged, so this shares the allowance of long answers, and each address is asked once per round.
+     */
+    private void askBack(ProtocolVersion version, GossipAddress source, long nowNanos) {
+        if (!members.config().quickStart() || members.trust.isLiveMember(source) || !askedBack.add(source)) {
+            return;
+        }
+        byte[] syn = outgoing.syn(version, source);
+        if (replyLimit.mostBytes(0, source, nowNanos) < syn.length) {
+            return;
+        }
+        replyLimit.answered(syn.length, 0, source, nowNanos);
+        solicited.asked(source, nowNanos);
+        catchUp.asked(source);
+        effects.send(new Effect.Send(syn, source, Effect.Purpose.REQUESTED, DatagramType.SYN));
+    }
+
+    void roundBegins() {
+        askedBack.clear();
+        outgoing.roundBegins();
+    }
+
+    private void synAck(
+            Message.SynAck synAck, ProtocolVersion version, int requestBytes, GossipAddress source, long nowNanos) {
+        if (!solicited.permits(source, nowNanos)) {
+            return;
+        }
+        counters.answered = true;
+        versions.heard(version, source);
+        if (version == ProtocolVersion.V2) {
+            compactSynAck(synAck, requestBytes, source, nowNanos);
+            return;
+        }
+        digests.take(synAck.digest(), null, source, nowNanos);
+        CatchUpDriver.Answer answer = take(synAck.delta(), version, requestBytes, source, nowNanos);
+        int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
+        ack(outgoing.ack(version, synAck.digest(), source, most), requestBytes, most, source, nowNanos);
+        catchUp.synAck(answer, synAck.digest(), false, nowNanos);
+    }
+
+    private void compactSynAck(Message.SynAck synAck, int requestBytes, GossipAddress source, long nowNanos) {
+        ResolvedDigest reading = outgoing.read(synAck.digest());
+        Digest shown = reading.numbered();
+        digests.take(shown, reading, source, nowNanos);
+        CatchUpDriver.Answer answer = take(synAck.delta(), ProtocolVersion.V2, requestBytes, source, nowNanos);
+        if (answer.broughtNews() || !reading.isAllSaid()) {
+            int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
+            byte[] back = reading.asksBack() ? outgoing.compactSynAckBack(reading, requestBytes, source, most) : null;
+            if (back != null) {
+                charge(back.length, requestBytes, most, source, nowNanos);
+                reply(back, DatagramType.SYN_ACK, source, nowNanos);
+                catchUp.synAck(answer, shown, true, nowNanos);
+                return;
+            }
+            ack(outgoing.compactAck(reading, source, most), requestBytes, most, source, nowNanos);
+        }
+        catchUp.synAck(answer, shown, false, nowNanos);
+    }
+
+    private void ack(byte[] ack, int requestBytes, int most, GossipAddress target, long nowNanos) {
+        charge(ack.length, requestBytes, most, target, nowNanos);
+        // Nobody waits for an empty one, and a third of all datagrams would be such.
+        if (!outgoing.toldNothing() || members.config().pushPause().isZero()) {
+            reply(ack, DatagramType.ACK, target, nowNanos);
+        }
+    }
+
+    /** Returns how it was read if it is of version 2. */
+    private @Nullable ResolvedDigest take(Digest digest, ProtocolVersion version, GossipAddress source, long nowNanos) {
+        ResolvedDigest reading = version == ProtocolVersion.V2 ? outgoing.read(digest) : null;
+        digests.take(reading == null ? digest : reading.numbered(), reading, source, nowNanos);
+        return reading;
+    }
+
+    private CatchUpDriver.Answer take(
+            Delta delta, ProtocolVersion version, int bytes, GossipAddress source, long nowNanos) {
+        long appliedBefore = counters.deltaEntriesApplied;
+        if (!delta.isEmpty()) {
+            deltas.take(delta, source, nowNanos);
+        }
+        return new CatchUpDriver.Answer(source, version, delta, bytes, counters.deltaEntriesApplied > appliedBefore);
+    }
+
+    private void charge(int answerBytes, int requestBytes, int most, GossipAddress source, long nowNanos) {
+        if (most < members.config().maxDatagramBytes() && outgoing.wasCut()) {
+            counters.repliesLimited++;
+        }
+        replyLimit.answered(answerBytes, requestBytes, source, nowNanos);
+    }
+
+    private void reply(byte[] datagram, DatagramType type, GossipAddress target, long nowNanos) {
+        solicited.asked(target, nowNanos);
+        effects.send(new Effect.Send(datagram, target, Effect.Purpose.REPLY, type));
+    }
+
+    private void noticeForeigner(GossipAddress source, String text) {
+        if (foreigners.add(source)) {
+            effects.notice(Effect.Notice.Kind.BAD_CLUSTER, text);
+        }
+    }
+}

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.engine.WriteResult.Outcome;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.internal.eagerpush.EagerPush;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.statelimit.StateLimiter;
+import io.gossip.core.state.KeyChange;
+import io.gossip.core.state.NodeState;
+import io.gossip.core.state.VersionedValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's own state: the only one that it writes, and that nobody else may.
+ *
+ * <p>When a live member shows more of us than we have (the same generation was started twice, or our state was lost),
+ * our versions move past everything that peers hold, so that they reset to what we have. To adopt what they hold would
+ * bring deleted keys back; to go on above it without a reset would leave them old keys for ever. Our heartbeat
+ * overtakes a greater one that they show, which heals even peers that believe whatever is greatest.
+ */
+final class LocalState {
+    /** Claims about ourselves further above what we know are not believed. */
+    private static final long BELIEVABLE_GAP = 1L << 32;
+
+    /** Room between what peers hold and our new versions: nothing on the way to them can reach across it. */
+    private static final long RENUMBER_STEP = 1L << 20;
+
+    private static final long RENUMBER_PAUSE_NANOS = 60_000_000_000L;
+
+    private final Supplier<GossipConfig> config;
+    private final NodeState node;
+    private final EffectBuffer effects;
+    private final EngineCounters counters;
+    private final EagerPush push;
+    private final StateLimiter bounds;
+    private boolean renumbered;
+    private long renumberedAtNanos;
+
+    LocalState(
+            Supplier<GossipConfig> config,
+            NodeState node,
+            EffectBuffer effects,
+            EngineCounters counters,
+            EagerPush push,
+            StateLimiter bounds) {
+        this.config = config;
+        this.node = node;
+        this.effects = effects;
+        this.counters = counters;
+        this.push = push;
+        this.bounds = bounds;
+    }
+
+    void beat() {
+        node.heartbeat(node.heartbeat() + 1);
+    }
+
+    WriteResult set(String key, String value, long nowNanos) {
+        WriteValidator.checkUserKey(key, config.get());
+        return writeWithinLimit(key, value, nowNanos, () -> node.set(key, value, nowNanos));
+    }
+
+    WriteResult setWithTtl(String key, String value, long nowNanos) {
+        WriteValidator.checkUserKey(key, config.get());
+        return writeWithinLimit(key, value, nowNanos, () -> node.setWithTtl(key, value, nowNanos));
+    }
+
+    WriteResult setReserved(String key, Optional<String> value, long nowNanos) {
+        if (!ReservedKeys.isReserved(key)) {
+            throw new IllegalArgumentException("not a reserved key: '" + key + "'");
+        }
+        return value.isPresent()
+                ? writeWithinLimit(key, value.get(), nowNanos, () -> node.set(key, value.get(), nowNanos))
+                : change(key, node.delete(key, nowNanos));
+    }
+
+    /** Sets a key that the node starts with. The state limit does not apply, because the key would be lost. */
+    WriteResult restore(String key, String value, boolean withTtl, long nowNanos) {
+        WriteValidator.checkUserKey(key, config.get());
+        new WriteValidator(config.get()).checkEntry(key, value);
+        return write(key, () -> withTtl ? node.setWithTtl(key, value, nowNanos) : node.set(key, value, nowNanos));
+    }
+
+    /** Sets one of the engine's own few short keys, which must never fail. */
+    void announce(String key, String value, long nowNanos) {
+        node.set(key, value, nowNanos).ifPresent(this::written);
+    }
+
+    WriteResult delete(String key, long nowNanos) {
+        WriteValidator.checkUserKey(key, config.get());
+        return change(key, node.delete(key, nowNanos));
+    }
+
+    WriteResult deleteAfterTtl(String key, long nowNanos) {
+        WriteValidator.checkUserKey(key, config.get());
+        return change(key, node.deleteAfterTtl(key, nowNanos));
+    }
+
+    WriteResult touch(String key, long nowNanos) {
+        WriteValidator.checkUserKey(key, config.get());
+        return change(key, node.touch(key, nowNanos));
+    }
+
+    private interface Write {
+        Optional<KeyChange> perform();
+    }
+
+    private WriteResult writeWithinLimit(String key, String value, long nowNanos, Write write) {
+        new WriteValidator(config.get()).checkEntry(key, value);
+        String rejection = bounds.admitWrite(key, value, nowNanos);
+        if (rejection != null) {
+            throw new RefusedWriteException(
+                    RefusedWriteException.Reason.STATE_FULL,
+                    "cannot write " + WriteValidator.describe(key) + ": " + rejection);
+        }
+        return write(key, write);
+    }
+
+    private WriteResult write(String key, Write write) {
+        boolean visibleBefore = isVisible(node.get(key));
+        WriteResult result = change(key, write.perform());
+        return result.outcome() == Outcome.UPDATED && !visibleBefore
+                ? new WriteResult(Outcome.CREATED, result.version())
+                : result;
+    }
+
+    private WriteResult change(String key, Optional<KeyChange> change) {
+        if (change.isPresent()) {
+            written(change.get());
+            return new WriteResult(Outcome.UPDATED, change.get().version());
+        }
+        VersionedValue present = node.get(key);
+        return present != null && isVisible(present)
+                ? new WriteResult(Outcome.UNCHANGED, present.version())
+                : new WriteResult(Outcome.ABSENT, 0);
+    }
+
+    void written(KeyChange change) {
+        report(false, List.of(change));
+        push.grew(node, change.version() - 1, null);
+    }
+
+    private static boolean isVisible(@Nullable VersionedValue value) {
+        return value != null && !value.isDeleted();
+    }
+
+    private void report(boolean reset, List<KeyChange> changes) {
+        effects.changed(
+                new ClusterEvent.KeysChanged(node.identity(), reset, node.maxVersion(), node.lastGcVersion(), changes));
+    }
+
+    /** A live member's digest tells what it holds of us. */
+    void heardOfSelf(long heartbeat, long lastGcVersion, long maxVersion, long nowNanos) {
+        boolean beatsAhead = isAhead(heartbeat, node.heartbeat());
+        boolean versionsAhead = isAhead(maxVersion, node.maxVersion());
+        if (beatsAhead) {
+            node.heartbeat(heartbeat + 1);
+        }
+        if ((beatsAhead || versionsAhead) && mayRenumber(nowNanos)) {
+            long known = versionsAhead ? maxVersion : node.maxVersion();
+            // Peers in the middle of a reset hold a last GC version above their max version.
+            boolean gcAhead =
+                    Long.compareUnsigned(lastGcVersion, known) > 0 && isAhead(lastGcVersion, node.maxVersion());
+            renumberAbove(gcAhead ? lastGcVersion : known, nowNanos);
+        }
+    }
+
+    private boolean isAhead(long claimed, long own) {
+        if (Long.compareUnsigned(claimed, own) <= 0) {
+            return false;
+        }
+        if (Long.compareUnsigned(claimed - own, BELIEVABLE_GAP) <= 0) {
+            return true;
+        }
+        disbelieve(claimed, own);
+        return false;
+    }
+
+    private void disbelieve(long claimed, long own) {
+        if (counters.implausibleClaims++ == 0) {
+            effects.notice(
+                    Effect.Notice.Kind.IMPLAUSIBLE_CLAIM,
+                    "a peer holds " + Long.toUnsignedString(claimed) + " of us where we have "
+                            + Long.toUnsignedString(own) + "; ignored, further claims of that kind are only counted");
+        }
+    }
+
+    private boolean mayRenumber(long nowNanos) {
+        return !renumbered || nowNanos - renumberedAtNanos >= RENUMBER_PAUSE_NANOS;
+    }
+
+    private void renumberAbove(long known, long nowNanos) {
+        long newGcVersion = known + RENUMBER_STEP;
+        if (known < 0 || newGcVersion < 0) {
+            disbelieve(known, node.maxVersion());
+            return;
+        }
+        renumbered = true;
+        renumberedAtNanos = nowNanos;
+        counters.renumberings++;
+        report(true, node.renumberAbove(newGcVersion, nowNanos));
+        effects.notice(
+                Effect.Notice.Kind.OWN_STATE_RENUMBERED,
+                "peers held more of us than we have (was this generation started twice?); our versions now start above "
+                        + newGcVersion);
+    }
+}

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.engine.RefusedWriteException.Reason;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.sending.MemberDeltaPolicy;
+
+/** What this node refuses to write, so that nothing it holds can fail to spread or harm a peer. */
+final class WriteValidator {
+    // Header, end of stream, three block heads, node op and key-value op beside their texts.
+    private static final int OVERHEAD_BYTES = 4 + 1 + 3 * 3 + 17 + 14 + 12;
+
+    private final int maxEntryBytes;
+    private final int room;
+    private final boolean sparesRustPeers;
+
+    WriteValidator(GossipConfig config) {
+        this.room = room(config, config.self());
+        this.maxEntryBytes = Math.max(1, Math.min(config.maxEntryBytes(), room));
+        this.sparesRustPeers = config.profile() == Profile.INTEROP;
+    }
+
+    /** How many bytes a key and its value may take that this node is to send. */
+    static int room(GossipConfig config, NodeIdentity owner) {
+        return config.maxDatagramBytes() - OVERHEAD_BYTES - owner.wireLength();
+    }
+
+    static void checkUserKey(String key, GossipConfig config) {
+        if (ReservedKeys.isReserved(key)) {
+            throw new RefusedWriteException(
+                    Reason.RESERVED,
+                    "key '" + shown(key) + "' starts with '" + ReservedKeys.PREFIX + "', which is reserved");
+        }
+        if (key.equals(config.signatures().form().key())) {
+            throw new RefusedWriteException(Reason.RESERVED, "key '" + key + "' is reserved for the node's signature");
+        }
+    }
+
+    void checkEntry(String key, String value) {
+        if (!Utf8.isWellFormed(key) || !Utf8.isWellFormed(value)) {
+            throw new RefusedWriteException(
+                    Reason.NOT_TEXT, "the name or value of " + describe(key) + " holds an unpaired surrogate");
+        }
+        long bytes = (long) Utf8.length(key) + Utf8.length(value);
+        // Our own keys are small and must always be writable: the goodbye is one of them.
+        int most = ReservedKeys.isReserved(key) ? room : maxEntryBytes;
+        if (bytes > most) {
+            throw new RefusedWriteException(
+                    Reason.TOO_LARGE,
+                    describe(key) + " and its value take " + bytes + " bytes, the maximum is " + most);
+        }
+        if (sparesRustPeers && MemberDeltaPolicy.harmsRustPeers(key)) {
+            throw new RefusedWriteException(
+                    Reason.HARMS_PEERS,
+                    "key '" + shown(key) + "' starts with a character outside ASCII, which stops Rust peers; "
+                            + "choose another first character, or profile jvm in a cluster without them");
+        }
+    }
+
+    /** Names a key in a message, unless it is secret. */
+    static String describe(String key) {
+        return ReservedKeys.isSecret(key) ? "an entry of a shared map or of the bus" : "key '" + shown(key) + "'";
+    }
+
+    private static String shown(String key) {
+        return Utf8.shortened(key, 80);
+    }
+}

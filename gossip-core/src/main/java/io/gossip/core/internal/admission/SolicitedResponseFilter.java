@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.admission;
+
+import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.identity.GossipAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Remembers whom we wrote to lately, for those who take answers from nobody else. Off by default. */
+public final class SolicitedResponseFilter {
+    private static final int CAPACITY = 4_096;
+
+    private final Map<GossipAddress, Long> askedAt = new LinkedHashMap<>();
+    private final Supplier<GossipConfig> config;
+
+    public SolicitedResponseFilter(Supplier<GossipConfig> config) {
+        this.config = config;
+    }
+
+    public void asked(GossipAddress target, long nowNanos) {
+        if (!config.get().solicitedAnswersOnly()) {
+            return;
+        }
+        askedAt.remove(target); // so that it goes to the end of the order
+        askedAt.put(target, nowNanos);
+        if (askedAt.size() > CAPACITY) {
+            askedAt.remove(askedAt.keySet().iterator().next());
+        }
+    }
+
+    public boolean permits(GossipAddress source, long nowNanos) {
+        if (!config.get().solicitedAnswersOnly()) {
+            return true;
+        }
+        long patienceNanos =
+                Math.max(5_000_000_000L, 5 * config.get().gossipInterval().toNanos());
+        Long asked = askedAt.get(source);
+        return asked != null && nowNanos - asked <= patienceNanos;
+    }
+}

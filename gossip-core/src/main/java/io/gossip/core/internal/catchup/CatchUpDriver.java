@@ -1,0 +1,244 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.catchup;
+
+import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.EngineStats.DatagramType;
+import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.admission.SolicitedResponseFilter;
+import io.gossip.core.internal.eagerpush.EagerPush;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.encoding.WireFormat;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.SourceTrust;
+import io.gossip.core.internal.sending.OutgoingMessages;
+import io.gossip.core.reconcile.Delta;
+import io.gossip.core.reconcile.Digest;
+import io.gossip.core.wire.ProtocolVersion;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Fetches what a peer has shown and we lack, request after request, so that the time a new member needs follows the amount of
+ * state and not the gossip interval. An {@linkplain GossipConfig#adaptive adaptive} engine also repeats unanswered requests.
+ *
+ * <p>Only the side that lacks data drives a transfer; if the other side did too, everything would be sent twice. The other side
+ * adapts the size of its answers, and a repeated request is what tells it of a loss.
+ *
+ * <p>Nobody can use this to amplify traffic. A transfer starts only when a verified peer answers a SYN of ours. Each further
+ * request needs an answer with new entries or is paid from the {@link RetryBudget}, and all share a limit per round.
+ */
+public final class CatchUpDriver {
+    /** Of the largest size: about 4 MB, or 40,000 small entries. Smaller datagrams count for less. */
+    private static final int DATAGRAMS_PER_ROUND = 64;
+
+    private static final int MAX_TRANSFERS = 64;
+    private static final int MAX_UNANSWERED = 128;
+
+    /**
+     * A SYN-ACK or ACK whose delta has been applied.
+     *
+     * @param bytes the length of the datagram
+     * @param broughtNews whether any of its entries were new
+     */
+    public record Answer(GossipAddress source, ProtocolVersion version, Delta delta, int bytes, boolean broughtNews) {}
+
+    private final MemberRegistry members;
+    private final OutgoingMessages outgoing;
+    private final EffectBuffer effects;
+    private final SolicitedResponseFilter solicited;
+    private final RetryBudget retries = new RetryBudget();
+
+    /** When the last SYN went to each address that has not answered it. */
+    private final Map<GossipAddress, Long> unanswered = new LinkedHashMap<>();
+
+    private final Map<GossipAddress, PeerTransfer> transfers = new LinkedHashMap<>();
+    private int bytesLeft;
+    private long round;
+
+    /** Counts the answers that have advanced a transfer. */
+    private long progress;
+
+    public CatchUpDriver(
+            MemberRegistry members,
+            OutgoingMessages outgoing,
+            EffectBuffer effects,
+            SolicitedResponseFilter solicited) {
+        this.members = members;
+        this.outgoing = outgoing;
+        this.effects = effects;
+        this.solicited = solicited;
+    }
+
+    public void roundBegins() {
+        round++;
+        int maxBytes = members.config().maxDatagramBytes();
+        bytesLeft = DATAGRAMS_PER_ROUND * (WireFormat.MAX_DATAGRAM_BYTES / maxBytes) * maxBytes;
+        retries.roundBegins();
+        if (!transfers.isEmpty()) {
+            transfers.values().removeIf(transfer -> transfer.isAbandoned(round));
+        }
+    }
+
+    /** Notes a SYN that we sent. */
+    public void asked(GossipAddress target) {
+        unanswered.remove(target); // so that it goes to the end of the order
+        unanswered.put(target, effects.nowNanos());
+        if (unanswered.size() > MAX_UNANSWERED) {
+            unanswered.remove(unanswered.keySet().iterator().next());
+        }
+    }
+
+    /**
+     * Notes a SYN-ACK, and asks for more if it shows more.
+     *
+     * @param answeredBack whether we answered it with a SYN-ACK, which already asks for what we lack
+     */
+    public void synAck(Answer answer, Digest digest, boolean answeredBack, long nowNanos) {
+        Long askedNanos = unanswered.remove(answer.source());
+        PeerTransfer running = transfers.get(answer.source());
+        if (running != null && (running.isTimed() || askedNanos == null)) {
+            if (askedNanos != null) {
+                running.want(digest);
+            }
+            proceed(running, answer, nowNanos);
+        } else if (askedNanos != null && (answer.broughtNews() || answeredBack) && isVerified(answer.source())) {
+            PeerTransfer transfer = new PeerTransfer(members, answer.version(), nowNanos - askedNanos);
+            transfer.want(digest);
+            start(transfer, answer, answeredBack, nowNanos);
+        }
+    }
+
+    /** Notes an ACK, and asks for more if it answers a request and was not the last. */
+    public void ack(Answer answer, long nowNanos) {
+        PeerTransfer transfer = transfers.get(answer.source());
+        // Updates are pushed in ACKs too, but never in V2.
+        if (transfer != null
+                && answer.version() == transfer.version()
+                && (answer.version() == ProtocolVersion.V2 || members.config().adaptive())) {
+            proceed(transfer, answer, nowNanos);
+        }
+    }
+
+    /** Repeats the requests that have timed out, and asks to be woken for the others. */
+    public void stepEnds(long nowNanos) {
+        if (transfers.isEmpty()) {
+            return;
+        }
+        for (Iterator<Map.Entry<GossipAddress, PeerTransfer>> all =
+                        transfers.entrySet().iterator();
+                all.hasNext(); ) {
+            Map.Entry<GossipAddress, PeerTransfer> entry = all.next();
+            PeerTransfer transfer = entry.getValue();
+            if (transfer.isTimed() && nowNanos - transfer.deadlineNanos() >= 0) {
+                if (transfer.remaining().isEmpty()) {
+                    all.remove();
+                    continue;
+                }
+                retry(entry.getKey(), transfer, nowNanos);
+            }
+            if (transfer.isTimed()) {
+                effects.wakeWithin(transfer.deadlineNanos() - nowNanos);
+            }
+        }
+    }
+
+    private void start(PeerTransfer transfer, Answer answer, boolean isRequested, long nowNanos) {
+        transfers.remove(answer.source());
+        if (transfer.remaining().isEmpty() || transfers.size() >= MAX_TRANSFERS) {
+            return;
+        }
+        transfers.put(answer.source(), transfer);
+        if (isRequested) {
+            awaitAnswer(transfer, nowNanos);
+        } else {
+            followUp(transfer, answer, nowNanos);
+        }
+    }
+
+    private void proceed(PeerTransfer transfer, Answer answer, long nowNanos) {
+        if (transfer.received(answer.delta(), answer.broughtNews(), nowNanos)) {
+            if (transfer.isRetrying()) {
+                retries.retriesSucceeded();
+            }
+            followUp(transfer, answer, nowNanos);
+        }
+    }
+
+    private void followUp(PeerTransfer transfer, Answer answer, long nowNanos) {
+        GossipAddress peer = answer.source();
+        progress++;
+        retries.earn(answer.bytes());
+        transfer.noteTruncation(answer.delta());
+        if (!mayAsk(peer)) {
+            transfers.remove(peer);
+        } else if (!transfer.remaining().isEmpty()) {
+            send(request(peer, transfer, transfer.hasLoss()), answer.bytes(), nowNanos);
+            transfer.followedUp();
+            awaitAnswer(transfer, nowNanos);
+        } else {
+            transfers.remove(peer);
+            // ACKs have no digest, so they did not show what was written during the transfer.
+            if (transfer.hasFollowedUp() && (transfer.version() == ProtocolVersion.V2 || transfer.hasLoss())) {
+                send(syn(peer, transfer.version()), answer.bytes(), nowNanos);
+            }
+        }
+    }
+
+    private void awaitAnswer(PeerTransfer transfer, long nowNanos) {
+        transfer.requested(nowNanos, round, progress, members.config().adaptive() && transfer.expectsAnswer());
+    }
+
+    private void retry(GossipAddress peer, PeerTransfer transfer, long nowNanos) {
+        // Several peers offer the same data. While one of them delivers, asking the others would fetch it twice.
+        if (transfer.isOvertaken(progress) || !transfer.expectsAnswer() || !mayAsk(peer)) {
+            transfer.stopTimer();
+            return;
+        }
+        if (transfer.mayRetry() && !retries.isEmpty()) {
+            Effect.Send request = request(peer, transfer, true);
+            if (retries.trySpend(request.datagram().length)) {
+                send(request, 0, nowNanos);
+                transfer.retried(nowNanos);
+                return;
+            }
+        }
+        if (transfer.isRetrying()) {
+            retries.retriesFailed();
+        }
+        transfer.stopTimer();
+    }
+
+    private Effect.Send request(GossipAddress peer, PeerTransfer transfer, boolean hasLoss) {
+        if (transfer.version() != ProtocolVersion.V2 && !hasLoss) {
+            return syn(peer, transfer.version());
+        }
+        byte[] request = outgoing.deltaRequest(transfer.version(), transfer.remaining(), peer);
+        return new Effect.Send(request, peer, Effect.Purpose.LIVE, DatagramType.SYN_ACK);
+    }
+
+    private Effect.Send syn(GossipAddress peer, ProtocolVersion version) {
+        return new Effect.Send(outgoing.syn(version, peer), peer, Effect.Purpose.LIVE, DatagramType.SYN);
+    }
+
+    private void send(Effect.Send request, int answerBytes, long nowNanos) {
+        int exchangeBytes = members.config().adaptive()
+                ? Math.max(EagerPush.MOST_BYTES, Math.max(answerBytes, request.datagram().length))
+                : Integer.MAX_VALUE;
+        bytesLeft -= Math.min(exchangeBytes, members.config().maxDatagramBytes());
+        if (request.type() == DatagramType.SYN) {
+            asked(request.target());
+        }
+        solicited.asked(request.target(), nowNanos);
+        effects.send(request);
+    }
+
+    private boolean mayAsk(GossipAddress peer) {
+        return bytesLeft >= members.config().maxDatagramBytes() && isVerified(peer);
+    }
+
+    private boolean isVerified(GossipAddress peer) {
+        return members.trust.of(peer) == SourceTrust.Level.VOUCHES;
+    }
+}

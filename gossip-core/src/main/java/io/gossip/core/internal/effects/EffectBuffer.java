@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.effects;
+
+import io.gossip.core.engine.Effect;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.identity.Utf8;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** What the engine wants done, collected in order during one step. */
+public final class EffectBuffer {
+    private static final int MAX_NOTICE_CHARS = 500;
+
+    private final List<Effect> pending = new ArrayList<>();
+    private final NoticeRateLimiter limit = new NoticeRateLimiter();
+    private final WakeUpTimer alarm = new WakeUpTimer();
+    private final EngineCounters counters;
+    private Predicate<ClusterEvent> filter = event -> true;
+    private long nowNanos;
+
+    public EffectBuffer(EngineCounters counters) {
+        this.counters = counters;
+    }
+
+    /** Begins a step. */
+    public void begin(long stepNanos) {
+        nowNanos = stepNanos;
+    }
+
+    /** The time of the step, ns. */
+    public long nowNanos() {
+        return nowNanos;
+    }
+
+    public void add(Effect effect) {
+        pending.add(effect);
+    }
+
+    /** Has a datagram sent, and counts it: one SYN may go to several. */
+    public void send(Effect.Send send) {
+        counters.sent(send.type(), send.datagram().length);
+        pending.add(send);
+    }
+
+    /**
+     * Has the engine woken after a time, ns, above 0, unless that happens sooner anyway. Whoever is woken too soon asks again.
+     */
+    public void wakeWithin(long delayNanos) {
+        alarm.want(nowNanos + delayNanos);
+    }
+
+    /** The engine was woken. */
+    public void woken() {
+        alarm.rings(nowNanos);
+    }
+
+    /** Sets who is asked of each change whether readers may hear of it. */
+    public void filter(Predicate<ClusterEvent> passes) {
+        filter = passes;
+    }
+
+    public void changed(ClusterEvent event) {
+        if (filter.test(event)) {
+            show(event);
+        }
+    }
+
+    /** Reports a change of believed state, past the filter. */
+    public void show(ClusterEvent event) {
+        pending.add(new Effect.Changed(event));
+    }
+
+    public void notice(Effect.Notice.Kind kind, String text) {
+        switch (limit.judge(kind, nowNanos)) {
+            case SAY -> pending.add(new Effect.Notice(kind, oneLine(text)));
+            case SAY_AS_LAST ->
+                pending.add(new Effect.Notice(
+                        kind, oneLine(text) + " (further " + kind + " notices of the next minute are only counted)"));
+            case COUNT -> counters.noticesWithheld++;
+        }
+    }
+
+    // Names come from strangers: none may forge a line of the log, or fill it.
+    private static String oneLine(String text) {
+        String start = Utf8.shortened(text, MAX_NOTICE_CHARS);
+        StringBuilder line = new StringBuilder(start.length());
+        start.codePoints().forEach(c -> line.appendCodePoint(breaksLine(c) ? '?' : c));
+        return line.toString();
+    }
+
+    private static boolean breaksLine(int codePoint) {
+        int type = Character.getType(codePoint);
+        return type == Character.CONTROL
+                || type == Character.LINE_SEPARATOR
+                || type == Character.PARAGRAPH_SEPARATOR
+                || type == Character.SURROGATE;
+    }
+
+    public List<Effect> drain() {
+        if (alarm.isDueSooner()) {
+            pending.add(new Effect.WakeLater(alarm.wantedNanos() - nowNanos));
+        }
+        List<Effect> drained = List.copyOf(pending);
+        pending.clear();
+        return drained;
+    }
+}

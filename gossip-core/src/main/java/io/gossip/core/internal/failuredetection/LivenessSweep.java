@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.failuredetection;
+
+import io.gossip.core.engine.Effect;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.membership.Member;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.Successors;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Judges every member at the end of a round: who is live, who is retired, whose time is over. */
+public final class LivenessSweep {
+    private final MemberRegistry members;
+    private final EffectBuffer effects;
+    private final List<Member> over = new ArrayList<>();
+    private final SuspectSelector suspects;
+    private boolean superseded;
+
+    public LivenessSweep(MemberRegistry members, EffectBuffer effects) {
+        this.members = members;
+        this.effects = effects;
+        this.suspects = new SuspectSelector(members.detector);
+    }
+
+    /** Those whom the round has to ask. */
+    public SuspectSelector suspects() {
+        return suspects;
+    }
+
+    public boolean isSuperseded() {
+        return superseded;
+    }
+
+    /** Goes through the members from last to first: of one node id, the greatest generation comes first. */
+    public void run(long nowNanos) {
+        NodeIdentity self = members.self.identity();
+        List<Member> inOrder = members.inOrder();
+        long listenedNanos = members.hearing.listenedNanos(nowNanos);
+        double phiThreshold = members.config().detector().phiThreshold();
+        suspects.begin(members.config());
+        members.detector.compareMembers();
+        @Nullable NodeIdentity successor = null;
+        boolean successorOfSelf = false;
+        for (int i = inOrder.size() - 1; i >= 0; i--) {
+            int slot = members.index.slotInOrder(i);
+            assert members.index.isOrdinary(slot) == inOrder.get(i).isOrdinary()
+                    : inOrder.get(i).identity();
+            double phi = members.detector.phi(slot, listenedNanos);
+            if (members.index.isOrdinary(slot) && phi <= phiThreshold && !suspects.isWorthALook(phi)) {
+                continue; // it stays what it is, and almost all do
+            }
+            Member member = inOrder.get(i);
+            NodeIdentity identity = member.identity();
+            boolean mayBeOld = member.sharesNodeId;
+            boolean retired = mayBeOld
+                    && ((successor != null && Successors.hasTakenNodeId(successor, identity))
+                            || Successors.hasTakenNodeId(self, identity));
+            if (member.retired != retired) {
+                member.retired = retired;
+                members.index.update(member);
+            }
+            judge(member, phi, phi <= phiThreshold, nowNanos);
+            if (mayBeOld && member.isLive() && member.maySucceed()) {
+                successor = identity;
+                successorOfSelf |= Successors.hasTakenNodeId(identity, self);
+            }
+        }
+        over.forEach(members::remove);
+        over.clear();
+        noticeSuccessor(successorOfSelf);
+    }
+
+    private void judge(Member member, double phi, boolean beats, long nowNanos) {
+        boolean live = beats && !member.retired && !member.leaving && !member.gone;
+        if (live && !member.isLive()) {
+            members.becomeLive(member, nowNanos);
+        } else if (!live && member.isLive()) {
+            members.becomeDead(member, nowNanos);
+        }
+        if (live) {
+            suspects.consider(member, phi);
+        }
+        if (!beats) {
+            members.detector.forgetIntervals(member.slot());
+        }
+        if (!live && isUnknownPredecessor(member)) {
+            members.unlist(member);
+        }
+        if (!live) {
+            age(member, nowNanos - member.deadSinceNanos);
+        }
+    }
+
+    /**
+     * Whether only the name of a replaced member is known. Peers do not send its keys, so it would stay listed as dead even if it
+     * left gracefully.
+     */
+    private boolean isUnknownPredecessor(Member member) {
+        if (member.unlisted || member.everLive || member.node.maxVersion() != 0) {
+            return false;
+        }
+        NodeIdentity identity = member.identity();
+        return member.retired
+                || Successors.hasTakenAddress(members.self.identity(), identity)
+                || (members.trust.isLiveMember(identity.gossipAddress())
+                        && members.inOrder().stream()
+                                .anyMatch(other ->
+                                        other.isLive() && Successors.hasTakenAddress(other.identity(), identity)));
+    }
+
+    private void age(Member member, long deadNanos) {
+        long graceNanos = members.config().deadNodeGrace().toNanos();
+        members.setScheduledForDeletion(member, deadNanos > graceNanos / 2);
+        if (deadNanos >= graceNanos) {
+            over.add(member);
+        }
+    }
+
+    private void noticeSuccessor(boolean now) {
+        if (now != superseded) {
+            superseded = now;
+            effects.notice(
+                    Effect.Notice.Kind.SUPERSEDED,
+                    now
+                            ? "a live member has our node id with a greater generation; this node is not ready"
+                            : "no live member has our node id with a greater generation any more");
+        }
+    }
+}

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.membership;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.state.NodeDelta;
+import io.gossip.core.state.NodeState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members whose keys were evicted while they were not live; at most all members.
+ *
+ * <p>An evicted copy has no entries but keeps versions, because a peer sends a member again whenever a digest shows less than the
+ * peer has. These versions only say "do not send this". Readers see an empty state at version 0, the copy is never relayed, and
+ * its owner, which would take the versions for a confirmation, is shown version 0.
+ */
+public final class EvictedCopies {
+    private final MemberRegistry members;
+    private final Map<GossipAddress, List<Member>> byAddress = new HashMap<>();
+
+    EvictedCopies(MemberRegistry members) {
+        this.members = members;
+    }
+
+    /** Drops all keys of a member that is neither live nor evicted. The caller reports it. */
+    public void evict(Member member) {
+        member.node.discard(member.node.lastGcVersion(), member.node.maxVersion());
+        member.placeholder = new NodeState(member.identity());
+        byAddress
+                .computeIfAbsent(member.identity().gossipAddress(), address -> new ArrayList<>(1))
+                .add(member);
+        members.index.update(member);
+    }
+
+    /** Moves the versions of an evicted copy past a delta, so that peers do not send it again. */
+    public void skip(Member member, NodeDelta delta) {
+        NodeState node = member.node;
+        node.discard(max(node.lastGcVersion(), delta.lastGcVersion()), max(node.maxVersion(), delta.maxVersion()));
+    }
+
+    /** Ends the eviction of a member, if there is one. Its copy is at version 0 again, so peers send all of it. */
+    public void release(Member member) {
+        if (!member.isEvicted()) {
+            return;
+        }
+        member.node.discard(0, 0);
+        member.placeholder = null;
+        byAddress.computeIfPresent(member.identity().gossipAddress(), (address, there) -> {
+            there.remove(member);
+            return there.isEmpty() ? null : there;
+        });
+        members.index.update(member);
+    }
+
+    /** Whether the owner of an evicted copy may be listening at an address. It is not if a live member has taken the address. */
+    public boolean mayHaveOwnerAt(GossipAddress address) {
+        return !byAddress.isEmpty() && byAddress.containsKey(address) && !members.trust.isLiveMember(address);
+    }
+
+    /** Writes a message while the evicted copies whose owner may receive it are at version 0. */
+    public <T extends @Nullable Object> T hiddenFrom(GossipAddress target, Supplier<T> message) {
+        if (!mayHaveOwnerAt(target)) {
+            return message.get();
+        }
+        List<Runnable> undo = new ArrayList<>();
+        for (Member member : byAddress.getOrDefault(target, List.of())) {
+            long lastGcVersion = member.node.lastGcVersion();
+            long maxVersion = member.node.maxVersion();
+            undo.add(() -> member.node.discard(lastGcVersion, maxVersion));
+            member.node.discard(0, 0);
+        }
+        try {
+            return message.get();
+        } finally {
+            undo.forEach(Runnable::run);
+        }
+    }
+
+    private static long max(long left, long right) {
+        return Long.compareUnsigned(left, right) > 0 ? left : right;
+    }
+}

@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.membership;
+
+import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.internal.heartbeat.HeartbeatRelayLimiter;
+import io.gossip.core.internal.heartbeat.HeartbeatValidator;
+import io.gossip.core.internal.heartbeat.HeartbeatValidator.Verdict;
+import io.gossip.core.state.ClusterState;
+import java.util.List;
+
+/**
+ * The two heartbeats that we have of each member, by slot: the one we believe, and the one our digest tells, which stands in the
+ * cluster state. Where anybody can forge, what is told follows what is believed, and may lag behind. Where nobody can, they are
+ * one: most rises go into the cluster state alone, and the rules for belief {@linkplain #resume catch up} when they are needed.
+ */
+public final class HeartbeatTable {
+
+    private final ClusterState cluster;
+    private final HeartbeatValidator believed;
+    private final HeartbeatRelayLimiter told = new HeartbeatRelayLimiter();
+    private boolean isAuthenticated;
+
+    /** The pace to assume of a member whose own was not heard yet. */
+    private int usualPerSecond;
+
+    HeartbeatTable(ClusterState cluster, GossipConfig config) {
+        this.cluster = cluster;
+        this.believed = new HeartbeatValidator(config.detector().phiThreshold());
+        this.isAuthenticated = config.authenticated();
+        this.usualPerSecond = usualPerSecond(config);
+    }
+
+    // One beat for the round, and one for each message: of an exchange one side hears one, the other two.
+    private static int usualPerSecond(GossipConfig config) {
+        double roundsPerSecond = 1e9 / config.gossipInterval().toNanos();
+        return (int) Math.max(1, Math.min(1_000_000, (1 + 3 * config.fanout()) * roundsPerSecond));
+    }
+
+    void reconfigure(GossipConfig wanted, List<Member> all, long nowNanos) {
+        believed.reconfigure(wanted.detector().phiThreshold());
+        usualPerSecond = usualPerSecond(wanted);
+        if (wanted.authenticated() != isAuthenticated) {
+            all.forEach(member -> unite(member.slot(), nowNanos));
+            isAuthenticated = wanted.authenticated();
+        }
+    }
+
+    private void unite(int slot, long nowNanos) {
+        resume(slot, nowNanos);
+        tellAnew(slot, believed.believed(slot));
+    }
+
+    /** Begins with a member that was just met. */
+    void start(int slot, long heartbeat) {
+        believed.start(slot, heartbeat);
+        tellAnew(slot, heartbeat);
+    }
+
+    private void tellAnew(int slot, long heartbeat) {
+        told.start(slot);
+        cluster.heartbeat(slot, heartbeat);
+    }
+
+    /** Unsigned. */
+    public long believed(int slot) {
+        return isAuthenticated ? cluster.heartbeat(slot) : believed.believed(slot);
+    }
+
+    /** Due before a heartbeat is weighed by {@link #isBelieved} and {@link #observe}. */
+    public void resume(int slot, long nowNanos) {
+        if (isAuthenticated) {
+            believed.resume(slot, cluster.heartbeat(slot), nowNanos);
+        }
+    }
+
+    /** See {@link HeartbeatValidator#isBelieved}. */
+    public boolean isBelieved(int slot, long heartbeat) {
+        return believed.isBelieved(slot, heartbeat);
+    }
+
+    /** See {@link HeartbeatValidator#mayMatter}. */
+    public boolean mayMatter(int slot, long heartbeat, double phi) {
+        return believed.mayMatter(slot, heartbeat, phi);
+    }
+
+    /** Judges a heartbeat as {@link HeartbeatValidator#observe} does, and has our digest follow. */
+    public Verdict observe(int slot, long heartbeat, boolean ownVoice, double phi, long nowNanos) {
+        Verdict verdict = believed.observe(slot, heartbeat, ownVoice, phi, nowNanos);
+        if (isAuthenticated) {
+            cluster.heartbeat(slot, believed.believed(slot));
+        } else if (verdict.startsAnew()) {
+            tellAnew(slot, believed.believed(slot));
+        } else if (ownVoice) {
+            cluster.heartbeat(slot, told.afterOwnVoice(slot, cluster.heartbeat(slot), heartbeat, nowNanos));
+        } else if (verdict.isSignOfLife()) {
+            passOn(slot, believed.believed(slot), nowNanos);
+        }
+        return verdict;
+    }
+
+    /** See {@link HeartbeatValidator#risePlainly}; what it believes has to be {@linkplain #passOn passed on}. */
+    public boolean risePlainly(int slot, long heartbeat, long nowNanos) {
+        return believed.risePlainly(slot, heartbeat, nowNanos);
+    }
+
+    /** Has our digest follow a heartbeat that others made us believe, in steps: its readers may have no way back from a lie. */
+    public void passOn(int slot, long heartbeat, long nowNanos) {
+        cluster.heartbeat(slot, told.afterHearsay(slot, cluster.heartbeat(slot), heartbeat, usualPerSecond, nowNanos));
+    }
+}

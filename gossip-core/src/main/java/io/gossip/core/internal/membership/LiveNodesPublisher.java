@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.membership;
+
+import io.gossip.core.engine.Effect;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.state.NodeSnapshot;
+import io.gossip.core.state.NodeState;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Publishes the states of the live nodes when one joins, is lost or changes its max version. The extra liveness
+ * predicate filters what is published and nothing else.
+ */
+public final class LiveNodesPublisher {
+    private final MemberRegistry members;
+    private final EffectBuffer effects;
+    private Map<NodeState, Long> published = Map.of();
+    private boolean watched;
+
+    public LiveNodesPublisher(MemberRegistry members, EffectBuffer effects) {
+        this.members = members;
+        this.effects = effects;
+    }
+
+    /** Nobody watched so far, or someone new does: what was published before does not count. */
+    public void begin() {
+        watched = true;
+        published = Map.of();
+        check();
+    }
+
+    /** Costs one pass over the members, and nothing while nobody watches. */
+    public void check() {
+        if (!watched) {
+            return;
+        }
+        Map<NodeState, Long> maxVersions = new LinkedHashMap<>();
+        for (NodeState node : members.cluster.inOrder()) {
+            Member member = members.find(node.identity());
+            if (member == null || member.isLive()) {
+                NodeState shown = member == null ? node : member.shown();
+                maxVersions.put(shown, shown.maxVersion());
+            }
+        }
+        if (!maxVersions.equals(published)) {
+            published = maxVersions;
+            effects.add(new Effect.LiveNodesChanged(maxVersions.keySet().stream()
+                    .map(NodeState::snapshot)
+                    .filter(this::passes)
+                    .toList()));
+        }
+    }
+
+    // The predicate is the user's: what it throws must not stop the round.
+    private boolean passes(NodeSnapshot snapshot) {
+        Predicate<NodeSnapshot> predicate = members.config().livenessPredicate();
+        try {
+            return predicate == null || predicate.test(snapshot);
+        } catch (RuntimeException e) {
+            effects.notice(
+                    Effect.Notice.Kind.PREDICATE_FAILED,
+                    "the extra liveness predicate threw for " + snapshot.identity() + ": " + e);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,395 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.membership;
+
+import io.gossip.core.admission.DeadNodeMemory;
+import io.gossip.core.detection.DetectorRule;
+import io.gossip.core.detection.DetectorSettings;
+import io.gossip.core.detection.Hearing;
+import io.gossip.core.detection.PhiAccrualDetector;
+import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.state.ClusterState;
+import io.gossip.core.state.KeyChange;
+import io.gossip.core.state.NodeSnapshot;
+import io.gossip.core.state.NodeState;
+import io.gossip.core.state.VersionedValue;
+import java.util.List;
+import java.util.OptionalDouble;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members this node knows, itself included, and the transitions of their lives. Every transition that a reader could
+ * notice is reported here, and only here.
+ */
+public final class MemberRegistry {
+    private static final int RISES_OF_A_VOICE = 2;
+
+    public final ClusterState cluster;
+    public final NodeState self;
+    public final SourceTrust trust = new SourceTrust(this::config);
+    public final UnverifiedMembers strangers;
+    public final DeadNodeMemory deadNodes;
+    public final MemberIndex index;
+    public final PhiAccrualDetector detector;
+    public final HeartbeatTable heartbeats;
+    public final EvictedCopies evicted = new EvictedCopies(this);
+    public Hearing hearing;
+
+    private GossipConfig config;
+    private final EffectBuffer effects;
+    private final NodeIdLookup namesakes;
+    private long digestVersion;
+    private long standingVersion;
+    private long listingVersion;
+    private long revivals;
+
+    public MemberRegistry(GossipConfig config, EffectBuffer effects) {
+        this.config = config;
+        this.effects = effects;
+        this.cluster =
+                config.sharedInstances() == null ? new ClusterState() : new ClusterState(config.sharedInstances());
+        this.self = cluster.create(config.self());
+        this.index = new MemberIndex(cluster);
+        this.namesakes = new NodeIdLookup(cluster, index);
+        this.detector = new PhiAccrualDetector(config.detector());
+        this.heartbeats = new HeartbeatTable(cluster, config);
+        this.strangers = new UnverifiedMembers(this::config);
+        this.deadNodes = new DeadNodeMemory(config.deadNodeMemory());
+        this.hearing = config.detector().rule().hearing(config.gossipInterval().toNanos(), config.fanout());
+    }
+
+    /** The settings in force. */
+    public GossipConfig config() {
+        return config;
+    }
+
+    /** Before anything is judged by the new settings; whoever is live must not look silent because of them. */
+    public void reconfigure(GossipConfig wanted, long nowNanos) {
+        long oldNanos = config.gossipInterval().toNanos();
+        long newNanos = wanted.gossipInterval().toNanos();
+        DetectorSettings settings = wanted.detector();
+        long clockShiftNanos = settings.rule() == config.detector().rule() ? 0 : replaceHearing(wanted, nowNanos);
+        if (newNanos != oldNanos || wanted.fanout() != config.fanout()) {
+            hearing.paceChanged(newNanos, wanted.fanout(), nowNanos);
+        }
+        detector.shiftClock(clockShiftNanos);
+        detector.reconfigure(settings);
+        heartbeats.reconfigure(wanted, inOrder(), nowNanos);
+        if (newNanos > oldNanos) {
+            detector.stretchIntervals((double) newNanos / oldNanos);
+        }
+        deadNodes.resize(wanted.deadNodeMemory());
+        config = wanted;
+        index.inOrder().forEach(member -> ToldPace.notice(member, config, detector));
+    }
+
+    private long replaceHearing(GossipConfig wanted, long nowNanos) {
+        long beforeNanos = hearing.listenedNanos(nowNanos);
+        long intervalNanos = wanted.gossipInterval().toNanos();
+        hearing = wanted.detector().rule().hearing(intervalNanos, wanted.fanout());
+        hearing.paceChanged(intervalNanos, wanted.fanout(), nowNanos);
+        return hearing.listenedNanos(nowNanos) - beforeNanos;
+    }
+
+    public @Nullable Member find(NodeIdentity identity) {
+        return index.find(identity);
+    }
+
+    /** All other members in identity order, unlisted ones included; the list is replaced when membership changes. */
+    public List<Member> inOrder() {
+        return index.inOrder();
+    }
+
+    /** Whether another member can be written to at an address: not our own, and one that datagrams can be sent to. */
+    public boolean canBeElsewhere(GossipAddress address) {
+        return !address.equals(config.self().gossipAddress()) && !address.isWildcard() && address.port() != 0;
+    }
+
+    public boolean isFull() {
+        return index.size() + 1 >= config.maxMembers();
+    }
+
+    public boolean isLive(NodeIdentity identity) {
+        Member member = find(identity);
+        return member != null && member.isLive();
+    }
+
+    /** Grows whenever the set of members in our digest changes. */
+    public long digestVersion() {
+        return digestVersion;
+    }
+
+    /** Grows whenever that set changes, or one of all members becomes live or ceases to be, or leaves or enters the list. */
+    public long standingVersion() {
+        return digestVersion + standingVersion;
+    }
+
+    /** Grows whenever a member comes, goes, becomes live or ceases to be, or is taken off the list or put back. */
+    public long peersVersion() {
+        return cluster.membershipVersion() + standingVersion + listingVersion;
+    }
+
+    public Member admit(NodeIdentity identity, Member.Origin origin, long heartbeat, long nowNanos) {
+        deadNodes.forget(identity);
+        Member member = new Member(cluster.create(identity), origin, nowNanos);
+        member.believed = config.signatures().areRequired() ? new NodeState(identity) : null;
+        index.add(member);
+        detector.begin(member.slot());
+        heartbeats.start(member.slot(), heartbeat);
+        if (origin == Member.Origin.PROVEN) {
+            member.shareable = true;
+        } else {
+            strangers.add(member);
+        }
+        digestVersion += member.isInDigest() ? 1 : 0;
+        effects.changed(new ClusterEvent.MemberJoined(member.identity()));
+        namesakes.warnOfTwin(member.identity(), effects);
+        return member;
+    }
+
+    /** The member was vouched for, or lived by its own voice: it is a stranger no longer. */
+    public void prove(Member member) {
+        if (member.isStranger()) {
+            strangers.remove(member);
+            member.origin = Member.Origin.PROVEN;
+            member.shareable = true;
+            digestVersion++;
+            if (member.everLive) {
+                trust.becameAcquainted(addressOf(member));
+            }
+            if (member.isLive()) {
+                trust.becameLive(addressOf(member));
+            }
+            index.update(member);
+        }
+    }
+
+    public void becomeLive(Member member, long nowNanos) {
+        evicted.release(member);
+        if (member.unlisted) {
+            relist(member);
+        }
+        member.state = MemberState.LIVE;
+        standingVersion++;
+        setScheduledForDeletion(member, false);
+        boolean first = !member.everLive;
+        revivals += first ? 0 : 1;
+        member.everLive = true;
+        if (member.origin == Member.Origin.SPOKE && (!startsQuickly() || member.ownRises >= RISES_OF_A_VOICE)) {
+            prove(member);
+        } else if (member.origin == Member.Origin.PROVEN) {
+            if (first) {
+                trust.becameAcquainted(addressOf(member));
+            }
+            trust.becameLive(addressOf(member));
+        } else if (!member.shareable && strangers.takeShare(nowNanos)) {
+            member.shareable = true;
+            digestVersion++;
+        }
+        index.update(member);
+        effects.changed(new ClusterEvent.MemberAlive(member.identity()));
+    }
+
+    /** Has a member live as soon as it is heard, where members start quickly; else, and for all others, a round decides. */
+    public void greet(Member member, long listenedNanos, long nowNanos) {
+        if (!startsQuickly()
+                || member.isLive()
+                || member.leaving
+                || member.gone
+                || !detector.isLive(member.slot(), listenedNanos)) {
+            return;
+        }
+        List<Member> others = namesakes.of(member);
+        boolean isReplaced = Successors.hasTakenNodeId(self.identity(), member.identity())
+                || others.stream()
+                        .anyMatch(other -> other.isLive()
+                                && other.maySucceed()
+                                && Successors.hasTakenNodeId(other.identity(), member.identity()));
+        if (isReplaced) {
+            return;
+        }
+        for (Member other : others) {
+            if (other.isLive()
+                    && member.maySucceed()
+                    && Successors.hasTakenNodeId(member.identity(), other.identity())) {
+                other.retired = true;
+                becomeDead(other, nowNanos);
+            }
+        }
+        becomeLive(member, nowNanos);
+    }
+
+    /**
+     * Takes note that a stranger showed a greater heartbeat in its own voice. Once makes it live where members start quickly;
+     * but anybody can forge that with two datagrams, so it stays within the bounds of strangers until the next time.
+     */
+    public void spoke(Member member) {
+        if (member.origin == Member.Origin.SPOKE && ++member.ownRises >= RISES_OF_A_VOICE && member.isLive()) {
+            prove(member);
+        }
+    }
+
+    // The reference's rule knows nothing of it.
+    public boolean startsQuickly() {
+        return config.quickStart() && config.detector().rule() != DetectorRule.REFERENCE;
+    }
+
+    /** How often a member became live that had been live before. */
+    public long revivals() {
+        return revivals;
+    }
+
+    public void becomeDead(Member member, long nowNanos) {
+        ceaseLive(member, MemberState.DEAD, nowNanos);
+        double phi = detector.phi(member.slot(), hearing.listenedNanos(nowNanos));
+        effects.changed(new ClusterEvent.MemberDead(
+                member.identity(), Double.isNaN(phi) ? OptionalDouble.empty() : OptionalDouble.of(phi)));
+    }
+
+    /** The process of a member is known to have ended: whatever is still heard of it is old. */
+    public void processGone(NodeIdentity identity, long nowNanos) {
+        Member member = find(identity);
+        if (member == null || member.leaving) {
+            return;
+        }
+        member.gone = true;
+        member.goneSinceNanos = nowNanos;
+        if (member.isLive()) {
+            ceaseLive(member, MemberState.DEAD, nowNanos);
+            effects.changed(new ClusterEvent.MemberDead(identity));
+        }
+    }
+
+    /** A member that was taken for gone spoke for itself. */
+    public void cameBack(Member member, long listenedNanos, long nowNanos) {
+        member.gone = false;
+        boolean beats = detector.isLive(member.slot(), listenedNanos);
+        if (beats && !member.isLive() && !member.leaving && !member.retired) {
+            becomeLive(member, nowNanos);
+        }
+    }
+
+    /** Looks after a member's keys changed for what they mean to us. */
+    public void noticeKeys(Member member, long nowNanos) {
+        if (!member.isEvicted()) { // a member that has left stays left without its keys
+            ToldPace.notice(member, config, detector);
+            noticeGoodbye(member, nowNanos);
+        }
+    }
+
+    private void noticeGoodbye(Member member, long nowNanos) {
+        VersionedValue state = member.shown().get(ReservedKeys.STATE);
+        if (state == null || state.isDeleted() || !state.value().equals(ReservedKeys.LEAVING)) {
+            if (member.leaving) {
+                lapseGoodbye(member);
+            }
+        } else {
+            noticeGoodbye(member, state.version(), nowNanos);
+        }
+    }
+
+    /** Notes that a member announced its graceful leave at a version, unsigned. */
+    public void noticeGoodbye(Member member, long version, long nowNanos) {
+        if (member.goodbye == null || version != member.goodbye.version()) {
+            member.goodbye = new Member.Goodbye(version, nowNanos);
+            becomeLeft(member, nowNanos);
+        }
+    }
+
+    private void becomeLeft(Member member, long nowNanos) {
+        member.leaving = true;
+        boolean wasLeft = member.state == MemberState.LEFT;
+        ceaseLive(member, MemberState.LEFT, nowNanos);
+        if (!member.unlisted && !wasLeft) {
+            effects.changed(new ClusterEvent.MemberLeft(member.identity()));
+        }
+    }
+
+    /** The goodbye no longer holds; the member counts as dead until it is live. */
+    public void lapseGoodbye(Member member) {
+        member.leaving = false;
+        member.state = MemberState.DEAD;
+        index.update(member);
+        if (!member.unlisted) {
+            effects.changed(new ClusterEvent.MemberDead(member.identity()));
+        }
+    }
+
+    private void ceaseLive(Member member, MemberState state, long nowNanos) {
+        if (member.isLive()) {
+            member.deadSinceNanos = nowNanos;
+            standingVersion++;
+            if (member.origin == Member.Origin.PROVEN) {
+                trust.ceasedLive(addressOf(member));
+            }
+        }
+        member.state = state;
+        index.update(member);
+    }
+
+    /** Takes a dead member off the list; its entry in the digest stays until its time is over. */
+    public void unlist(Member member) {
+        member.unlisted = true;
+        // One that is dead only for having a successor would be back with that one's end, without a sign of life.
+        detector.forgetIntervals(member.slot());
+        index.update(member);
+        listingVersion++;
+        effects.changed(new ClusterEvent.MemberRemoved(member.identity()));
+    }
+
+    private void relist(Member member) {
+        member.unlisted = false;
+        listingVersion++;
+        effects.changed(new ClusterEvent.MemberJoined(member.identity()));
+        NodeSnapshot now = member.shown().snapshot();
+        List<KeyChange> all = now.entries().stream().map(KeyChange::of).toList();
+        effects.show(new ClusterEvent.KeysChanged(member.identity(), true, now.maxVersion(), now.lastGcVersion(), all));
+    }
+
+    /** Forgets a member for good, but for its last heartbeat. */
+    public void remove(Member member) {
+        long heartbeat = heartbeats.believed(member.slot());
+        forget(member);
+        deadNodes.remember(member.identity(), heartbeat);
+    }
+
+    /** Forgets a stranger as if it had never been: else a flood of strangers would wash real members out of the memory. */
+    public void evict(Member stranger) {
+        forget(stranger);
+    }
+
+    private void forget(Member member) {
+        NodeIdentity identity = member.identity();
+        if (member.isLive()) {
+            throw new IllegalStateException("cannot remove a live member: " + identity);
+        }
+        evicted.release(member);
+        index.remove(member);
+        cluster.remove(identity);
+        strangers.remove(member);
+        if (member.everLive && member.origin == Member.Origin.PROVEN) {
+            trust.forgotten(addressOf(member));
+        }
+        digestVersion += member.isInDigest() ? 1 : 0;
+        if (!member.unlisted) {
+            effects.changed(new ClusterEvent.MemberRemoved(identity));
+        }
+    }
+
+    public void setScheduledForDeletion(Member member, boolean scheduled) {
+        if (member.scheduledForDeletion != scheduled) {
+            member.scheduledForDeletion = scheduled;
+            index.update(member);
+            digestVersion++;
+        }
+    }
+
+    private static GossipAddress addressOf(Member member) {
+        return member.identity().gossipAddress();
+    }
+}

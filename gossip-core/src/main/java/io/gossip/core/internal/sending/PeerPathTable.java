@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.sending;
+
+import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.membership.Member;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.reconcile.Delta;
+import io.gossip.core.reconcile.NodeDigest;
+import io.gossip.core.reconcile.OversizedEntry;
+import io.gossip.core.wire.ProtocolVersion;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The paths to the peers that were recently sent a delta of more than one packet. In an idle cluster there are none.
+ *
+ * <p>Unverified addresses have paths too, because a new member is unverified when it gets its first delta. A path can only make
+ * answers smaller than they would be without it.
+ */
+final class PeerPathTable {
+    private static final int MAX_PATHS = 1_024;
+    private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    /** A configured maximum up to this is one packet already. */
+    private static final int UNFRAGMENTED_BYTES = 1_232;
+
+    private final MemberRegistry members;
+    private final EffectBuffer effects;
+    private final EngineCounters counters;
+    private final UnaryOperator<String> describeKey;
+
+    /** The least recently used first. */
+    private final Map<GossipAddress, PeerPath> paths = new LinkedHashMap<>();
+
+    PeerPathTable(
+            MemberRegistry members, EffectBuffer effects, EngineCounters counters, UnaryOperator<String> describeKey) {
+        this.members = members;
+        this.effects = effects;
+        this.counters = counters;
+        this.describeKey = describeKey;
+    }
+
+    void roundBegins() {
+        if (paths.isEmpty()) {
+            return;
+        }
+        Iterator<PeerPath> oldest = paths.values().iterator();
+        while (oldest.hasNext() && effects.nowNanos() - oldest.next().usedNanos() > IDLE_NANOS) {
+            oldest.remove();
+        }
+    }
+
+    private @Nullable PeerPath find(GossipAddress peer) {
+        return paths.isEmpty() || !members.config().adaptive() ? null : paths.get(peer);
+    }
+
+    /** The size limit for a peer, at most {@code maxBytes}. */
+    int limitBytes(GossipAddress peer, int maxBytes) {
+        PeerPath path = find(peer);
+        return path == null ? maxBytes : Math.min(maxBytes, path.limitBytes());
+    }
+
+    int deltasInRound(GossipAddress peer) {
+        PeerPath path = find(peer);
+        return path == null ? 0 : path.deltasIn(counters.rounds);
+    }
+
+    boolean hasInFlight(GossipAddress peer) {
+        PeerPath path = find(peer);
+        return path != null && path.hasInFlight();
+    }
+
+    /** Notes a digest from the peer; {@code digest} returns null for a member of which it says nothing. */
+    void acknowledge(GossipAddress peer, ProtocolVersion version, Function<NodeIdentity, @Nullable NodeDigest> digest) {
+        PeerPath path = find(peer);
+        if (path != null) {
+            path.acknowledge(digest, () -> version == ProtocolVersion.V2 || announcesAbilities(peer));
+        }
+    }
+
+    private boolean announcesAbilities(GossipAddress peer) {
+        for (Member member : members.inOrder()) {
+            if (member.identity().gossipAddress().equals(peer)
+                    && !member.retired
+                    && member.node.value(ReservedKeys.CAN).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Chooses an entry to send whole instead of a delta, and warns if that has been in vain for long; null for none. */
+    @Nullable
+    OversizedEntry tryWhole(GossipAddress peer, List<OversizedEntry> candidates, boolean hasOtherData) {
+        PeerPath path = find(peer);
+        OversizedEntry entry = path == null ? null : path.choose(candidates, hasOtherData, counters.rounds);
+        if (path != null && entry != null && path.tried(entry, counters.rounds) && members.trust.isLiveMember(peer)) {
+            effects.notice(
+                    Effect.Notice.Kind.ENTRY_TOO_LONG,
+                    describeKey.apply(entry.mutation().key()) + " of "
+                            + entry.node().identity() + " (" + entry.bytes()
+                            + " bytes) does not reach " + peer + ", and holds up the later keys of its owner. The"
+                            + " network probably drops IP fragments: let them through, or shorten the value to"
+                            + " 1,000 bytes. The peer may also be at its max-state-bytes");
+        }
+        return entry;
+    }
+
+    /** Notes a delta that answers a digest. */
+    void sent(GossipAddress peer, Delta delta, int bytes, boolean wasFull, boolean wasOversized) {
+        int maxBytes = members.config().maxDatagramBytes();
+        if (delta.isEmpty() || !members.config().adaptive() || maxBytes <= UNFRAGMENTED_BYTES) {
+            return;
+        }
+        PeerPath path = paths.remove(peer); // so that it goes to the end of the order
+        if (path == null && bytes <= PathMtuSearch.PACKET_BYTES) {
+            return;
+        }
+        path = path == null ? new PeerPath(maxBytes) : path;
+        path.sent(delta, bytes, wasFull, wasOversized, counters.rounds, effects.nowNanos());
+        paths.put(peer, path);
+        if (paths.size() > MAX_PATHS) {
+            paths.remove(paths.keySet().iterator().next());
+        }
+    }
+}

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.sending;
+
+import io.gossip.core.internal.membership.Member;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.reconcile.Buckets;
+import io.gossip.core.reconcile.Digest;
+import io.gossip.core.reconcile.NodeDigest;
+import io.gossip.core.state.NodeState;
+import io.gossip.core.wire.DatagramWriter;
+import io.gossip.core.wire.DigestImage;
+import io.gossip.core.wire.ProtocolVersion;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Writes the digest of a read-ahead request, which shows scanned versions in place of max versions. */
+final class ReadAheadDigestWriter {
+    /** An upper bound for the three numbers of an entry in any protocol version. */
+    private static final int NUMBERS_BYTES = 32;
+
+    /** An upper bound for the header, the framing of the digest, and a receipt without its identity. */
+    private static final int FIXED_BYTES = 128;
+
+    private ReadAheadDigestWriter() {}
+
+    /** Names this node, the peer, and as many others as fit; returns false if nothing was written. */
+    static boolean write(
+            DatagramWriter writer,
+            ProtocolVersion version,
+            MemberRegistry members,
+            Member peer,
+            RandomGenerator random) {
+        List<NodeState> nodes = new ArrayList<>(List.of(members.self, peer.node));
+        int receiptBytes = peer.identity().wireLength() + FIXED_BYTES / 2;
+        int left = members.config().maxDatagramBytes()
+                - FIXED_BYTES
+                - peer.identity().wireLength()
+                - entryBytes(members.self)
+                - entryBytes(peer.node);
+        List<Member> all = members.inOrder();
+        int start = random.nextInt(all.size());
+        for (int i = 0; i < all.size() && left >= 0; i++) {
+            Member member = all.get((start + i) % all.size());
+            if (member.isInDigest() && !member.equals(peer)) {
+                left -= entryBytes(member.node);
+                if (left >= 0) {
+                    nodes.add(member.node);
+                }
+            }
+        }
+        if (version == ProtocolVersion.V2) {
+            // With buckets, even none, a digest says nothing about the members that it does not name.
+            Digest digest =
+                    Digest.of(nodes.stream().map(ReadAheadDigestWriter::entryOf).toList());
+            return writer.compactDigest(digest.with(new Buckets(List.of(), false)))
+                    && writer.length() + receiptBytes <= members.config().maxDatagramBytes();
+        }
+        nodes.sort(Comparator.comparing(NodeState::identity));
+        DigestImage image = new DigestImage();
+        image.layout(nodes.stream().map(NodeState::identity).toList());
+        for (int i = 0; i < nodes.size(); i++) {
+            NodeState node = nodes.get(i);
+            image.set(i, node.heartbeat(), node.lastGcVersion(), node.scannedVersion());
+        }
+        return writer.digest(image, receiptBytes);
+    }
+
+    private static NodeDigest entryOf(NodeState node) {
+        return new NodeDigest(node.identity(), node.heartbeat(), node.lastGcVersion(), node.scannedVersion());
+    }
+
+    private static int entryBytes(NodeState node) {
+        return node.identity().wireLength() + NUMBERS_BYTES;
+    }
+}

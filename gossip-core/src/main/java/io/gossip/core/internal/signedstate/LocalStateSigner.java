@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.signedstate;
+
+import io.gossip.core.engine.Input;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.signature.SignatureForm;
+import io.gossip.core.state.EntryStatus;
+import io.gossip.core.state.KeyChange;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.core.state.NodeState;
+import io.gossip.core.state.VersionedValue;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a signature as the last entry of our own state, if we have a key.
+ *
+ * <p>Signing costs far more than writing, so writes in quick succession share a signature. None of them may be sent before it:
+ * under steady writes no copy would ever end with one.
+ */
+public final class LocalStateSigner {
+    private final MemberRegistry members;
+    private final EffectBuffer effects;
+    private final @Nullable KeyPair key;
+    private final Consumer<KeyChange> written;
+    private List<KeyMutation> withTtl = List.of(); // as signed last, the oldest first
+    private long signedVersion = -1;
+    private long signedAtNanos;
+
+    /** {@code written} is told of each change that is made here. */
+    public LocalStateSigner(
+            MemberRegistry members, EffectBuffer effects, @Nullable KeyPair key, Consumer<KeyChange> written) {
+        this.members = members;
+        this.effects = effects;
+        this.key = key;
+        this.written = written;
+    }
+
+    /** Has fresh writes wait for more, if we have just signed; {@return whether they do, and so nothing may be sent} */
+    public boolean putOff(long nowNanos) {
+        if (key == null || signedVersion == members.self.maxVersion()) {
+            return false;
+        }
+        Duration pause = members.config().pushPause();
+        long leftNanos = signedAtNanos + pause.toNanos() - nowNanos;
+        if (leftNanos > 0) {
+            effects.wakeWithin(leftNanos);
+        }
+        return leftNanos > 0 || pause.isZero();
+    }
+
+    /** Signs, unless all is signed. */
+    public void renew(long nowNanos) {
+        if (key == null) {
+            return;
+        }
+        deleteExpired(nowNanos);
+        NodeState self = members.self;
+        if (signedVersion == self.maxVersion()) {
+            return;
+        }
+        SignatureForm form = members.config().signatures().form();
+        long version = self.maxVersion() + 1;
+        List<KeyMutation> entries = SignedPayload.covered(self, form, version);
+        byte[] text = SignedPayload.of(members.config(), self.identity(), version, entries);
+        self.set(form.key(), SignatureValue.of(key, text).text(), nowNanos)
+                .or(() -> self.touch(form.key(), nowNanos))
+                .ifPresent(written);
+        signedVersion = version;
+        signedAtNanos = nowNanos;
+        withTtl = entries.stream()
+                .filter(entry -> entry.status() == EntryStatus.DELETE_AFTER_TTL)
+                .sorted(Comparator.comparingLong(KeyMutation::version))
+                .toList();
+    }
+
+    // Everybody collects by his own clock. Only a deletion has a version, and so is before or behind a signature.
+    private void deleteExpired(long nowNanos) {
+        for (KeyMutation entry : withTtl) {
+            VersionedValue now = members.self.get(entry.key());
+            if (now != null && now.version() == entry.version()) {
+                if (nowNanos - now.sinceNanos()
+                        < members.config().tombstoneGrace().toNanos()) {
+                    return;
+                }
+                members.self.delete(entry.key(), nowNanos).ifPresent(written);
+            }
+        }
+    }
+
+    /** {@return a wait that includes the signature, without which nobody believes what it is for} */
+    public Input.KnowledgeAwaited including(Input.KnowledgeAwaited awaited) {
+        return key == null
+                ? awaited
+                : new Input.KnowledgeAwaited(awaited.id(), signedVersion, awaited.members(), awaited.patienceNanos());
+    }
+}

@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.signedstate;
+
+import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.membership.Member;
+import io.gossip.core.signature.SignatureForm;
+import io.gossip.core.signature.SignatureRules;
+import io.gossip.core.signature.TrustedSigner;
+import io.gossip.core.state.EntryStatus;
+import io.gossip.core.state.KeyChange;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.core.state.NodeDelta;
+import io.gossip.core.state.NodeState;
+import io.gossip.core.state.VersionedValue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Judges the copy of one member's state, and makes it the believed state if its signature fits. */
+final class MemberStateVerifier {
+    private static final String NOT_YET = "its latest keys have come without a signature so far";
+
+    final Member member;
+    /** Why the copy was not believed as a whole when it was judged last; null if it was. */
+    @Nullable
+    String doubt;
+    /** Rounds with a doubt since anything was believed. */
+    long doubtedRounds;
+    /** Whether the copy or the rules changed since it was judged. */
+    boolean isStale = true;
+    /** Whether a signature did not fit in this round. */
+    boolean failed;
+
+    private final EffectBuffer effects;
+    private boolean wasEvicted;
+    private List<KeyMutation> withTtl = List.of(); // as believed last
+
+    MemberStateVerifier(Member member, EffectBuffer effects) {
+        this.member = member;
+        this.effects = effects;
+    }
+
+    void judge(GossipConfig config, long nowNanos) {
+        isStale = false;
+        doubt = believeOrDoubt(config, nowNanos);
+    }
+
+    private @Nullable String believeOrDoubt(GossipConfig config, long nowNanos) {
+        SignatureForm form = config.signatures().form();
+        VersionedValue entry = member.node.get(form.key());
+        if (entry == null || entry.status() != EntryStatus.SET) {
+            return withoutSignature(form);
+        }
+        SignatureValue value = new SignatureValue(entry.value());
+        if (!value.isWellFormed()) {
+            return "its signature is not 96 bytes in base64";
+        }
+        TrustedSigner signer = config.signatures()
+                .signer(value.publicKey(), member.identity().nodeId())
+                .orElse(null);
+        if (signer == null) {
+            return "it is signed by " + value.publicKey() + ", which is no trusted signer for this node id";
+        }
+        if (member.signer != null && !member.signer.equals(signer.publicKey())) {
+            return "it is signed by " + signer.publicKey() + " now, and by " + member.signer + " before";
+        }
+        // Other systems need not write their signature last.
+        long version = form == SignatureForm.OWN ? entry.version() : member.node.maxVersion();
+        int progress = Long.compareUnsigned(version, member.shown().maxVersion());
+        if (progress < 0) {
+            return "its signature is older than what was believed before";
+        }
+        if (progress > 0 || member.signer == null || wasEvicted) {
+            Optional<List<KeyMutation>> signed = readings(SignedPayload.covered(member.node, form, version)).stream()
+                    .filter(entries -> signer.signed(
+                            SignedPayload.of(config, member.identity(), version, entries), value.signature()))
+                    .findFirst();
+            if (signed.isEmpty()) {
+                failed = true;
+                return entry.version() == member.node.maxVersion() ? "its signature does not fit its keys" : NOT_YET;
+            }
+            List<KeyMutation> entries = new ArrayList<>(signed.get());
+            entries.add(new KeyMutation(form.key(), entry.value(), entry.version(), EntryStatus.SET));
+            believe(entries, version, nowNanos);
+            member.signer = signer.publicKey();
+        }
+        return version == member.node.maxVersion() ? null : NOT_YET;
+    }
+
+    private String withoutSignature(SignatureForm wanted) {
+        return Stream.of(SignatureForm.values())
+                .filter(form -> form != wanted && member.node.value(form.key()).isPresent())
+                .map(form -> "its signature has the form '" + form.word() + "', not '" + wanted.word() + "'")
+                .findFirst()
+                .orElse(member.signer == null ? "no signature has come" : NOT_YET);
+    }
+
+    /** What may have been signed: we may have collected a key with a time to live that its owner still had then. */
+    private List<List<KeyMutation>> readings(List<KeyMutation> held) {
+        List<KeyMutation> collected = withTtl.stream()
+                .filter(entry -> member.node.get(entry.key()) == null)
+                .toList();
+        if (collected.isEmpty()) {
+            return List.of(held);
+        }
+        List<KeyMutation> all = Stream.concat(held.stream(), collected.stream())
+                .sorted(Comparator.comparing(KeyMutation::key, Utf8::compare))
+                .toList();
+        return List.of(all, held);
+    }
+
+    private void believe(List<KeyMutation> entries, long version, long nowNanos) {
+        Optional<List<KeyMutation>> news = wasEvicted ? Optional.empty() : news(entries, version);
+        show(news.orElse(entries), news.isEmpty(), version, nowNanos);
+        withTtl = entries.stream()
+                .filter(entry -> entry.status() == EntryStatus.DELETE_AFTER_TTL)
+                .toList();
+        doubtedRounds = 0;
+        wasEvicted = false;
+    }
+
+    /**
+     * {@return the writes that lead from the believed state to these entries; empty if only a reset does}
+     *
+     * <p>Tombstones are not signed. That a key is gone is, so only those of believed keys are shown.
+     */
+    private Optional<List<KeyMutation>> news(List<KeyMutation> entries, long version) {
+        NodeState believed = member.shown();
+        Map<String, KeyMutation> former = new LinkedHashMap<>();
+        believed.visible("").forEach(entry -> former.put(entry.key(), entry));
+        List<KeyMutation> news = new ArrayList<>();
+        for (KeyMutation entry : entries) {
+            KeyMutation known = former.remove(entry.key());
+            boolean hasExpired = known == null
+                    && entry.status() != EntryStatus.SET
+                    && !isAbove(entry.version(), believed.lastGcVersion());
+            if (isAbove(entry.version(), believed.maxVersion())) {
+                news.add(entry);
+            } else if (!entry.equals(known) && !hasExpired) {
+                return Optional.empty();
+            }
+        }
+        for (String key : former.keySet()) {
+            VersionedValue tombstone = member.node.get(key);
+            if (tombstone == null
+                    || !isAbove(tombstone.version(), believed.maxVersion())
+                    || isAbove(tombstone.version(), version)) {
+                return Optional.empty();
+            }
+            news.add(new KeyMutation(key, "", tombstone.version(), EntryStatus.TOMBSTONE));
+        }
+        return Optional.of(news);
+    }
+
+    /** Takes all keys out of view if their signer is no longer trusted. The versions stay, so nothing older comes back. */
+    void rulesChanged(SignatureRules rules, long nowNanos) {
+        isStale = true;
+        if (member.signer != null
+                && rules.signer(member.signer, member.identity().nodeId()).isEmpty()) {
+            member.signer = null;
+            show(List.of(), true, member.shown().maxVersion(), nowNanos);
+        }
+    }
+
+    /** Takes all keys out of view. The signer and the versions stay, so the member returns with nothing older. */
+    void evicted(long nowNanos) {
+        wasEvicted = true;
+        withTtl = List.of();
+        if (member.shown().entryCount() > 0) {
+            show(List.of(), true, member.shown().maxVersion(), nowNanos);
+        }
+    }
+
+    void collectExpired(long graceNanos, long nowNanos) {
+        List<KeyChange> expired = member.shown().gcKeysMarkedForDeletion(graceNanos, nowNanos);
+        if (!expired.isEmpty()) {
+            report(false, expired);
+        }
+    }
+
+    private void show(List<KeyMutation> writes, boolean reset, long version, long nowNanos) {
+        List<KeyMutation> inOrder = writes.stream()
+                .sorted(Comparator.comparing(KeyMutation::version, Long::compareUnsigned))
+                .toList();
+        NodeDelta delta = new NodeDelta(member.identity(), member.shown().lastGcVersion(), 0, inOrder, version);
+        if (reset) {
+            member.believed = new NodeState(member.identity());
+        }
+        report(reset, member.shown().apply(delta, nowNanos).changes());
+    }
+
+    private void report(boolean reset, List<KeyChange> changes) {
+        if (!member.unlisted) {
+            NodeState now = member.shown();
+            effects.show(new ClusterEvent.KeysChanged(
+                    member.identity(), reset, now.maxVersion(), now.lastGcVersion(), changes));
+        }
+    }
+
+    private static boolean isAbove(long left, long right) {
+        return Long.compareUnsigned(left, right) > 0;
+    }
+}

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.statelimit;
+
+import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.EngineStats.DatagramType;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.admission.SolicitedResponseFilter;
+import io.gossip.core.internal.catchup.CatchUpDriver;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.membership.Member;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.sending.OutgoingMessages;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * Asks for the versions that are queued behind data for which this node has no capacity.
+ *
+ * <p>An ordinary digest shows what is stored, so it is answered with the same rejected data every time, and that data also crowds
+ * other members out of the answer. A read-ahead request is a SYN-ACK whose digest shows the scanned versions instead. Every
+ * implementation answers it with an ACK that continues from there.
+ *
+ * <p>An owner takes a digest for a confirmation of its writes. So the delta of the request is a receipt with the stored version,
+ * which the owner reads after the digest and before it completes any wait. An owner that announces that it does not use receipts
+ * is not asked.
+ */
+public final class ReadAheadRequester {
+    /** Bounds the requests that follow an answer at once, as in {@link CatchUpDriver}. */
+    private static final int MAX_FOLLOW_UPS_PER_ROUND = 64;
+
+    private final MemberRegistry members;
+    private final StateLimiter bounds;
+    private final OutgoingMessages outgoing;
+    private final ProtocolNegotiator versions;
+    private final SolicitedResponseFilter solicited;
+    private final EffectBuffer effects;
+    private final RandomGenerator random;
+
+    /** The members whose copies were incomplete when last looked at; at most all members. */
+    private final Set<Member> incomplete = new LinkedHashSet<>();
+
+    private final Set<GossipAddress> unanswered = new HashSet<>();
+    private int followUpsLeft;
+
+    public ReadAheadRequester(
+            MemberRegistry members,
+            StateLimiter bounds,
+            OutgoingMessages outgoing,
+            ProtocolNegotiator versions,
+            SolicitedResponseFilter solicited,
+            EffectBuffer effects,
+            RandomGenerator random) {
+        this.members = members;
+        this.bounds = bounds;
+        this.outgoing = outgoing;
+        this.versions = versions;
+        this.solicited = solicited;
+        this.effects = effects;
+        this.random = random;
+    }
+
+    /** Asks one owner of an incomplete copy and one live member, both at random. */
+    public void roundBegins(long nowNanos) {
+        unanswered.clear();
+        if (incomplete.isEmpty()) {
+            return;
+        }
+        incomplete.removeIf(member -> member.node.isComplete() || !member.equals(members.find(member.identity())));
+        for (Member member : incomplete) {
+            if (member.node.lacksControlKeys() && bounds.tryRescan(member)) {
+                member.node.rescan();
+            }
+        }
+        followUpsLeft = MAX_FOLLOW_UPS_PER_ROUND;
+        if (!incomplete.isEmpty()) {
+            askOneOf(incomplete.stream().filter(this::mayAsk).toList(), nowNanos);
+            askOneOf(members.inOrder().stream().filter(this::mayAsk).toList(), nowNanos);
+        }
+    }
+
+    /** Notes that a delta has moved the scanned version of an incomplete copy. */
+    public void advanced(Member member) {
+        incomplete.add(member);
+    }
+
+    /** Asks a peer again whose answer has moved a scanned version. */
+    public void followUp(GossipAddress source, long nowNanos) {
+        if (unanswered.remove(source) && followUpsLeft > 0) {
+            followUpsLeft--;
+            askOneOf(
+                    members.inOrder().stream()
+                            .filter(member -> member.identity().gossipAddress().equals(source) && mayAsk(member))
+                            .toList(),
+                    nowNanos);
+        }
+    }
+
+    private boolean mayAsk(Member peer) {
+        GossipAddress address = peer.identity().gossipAddress();
+        boolean ignoresReceipts = peer.node.value(ReservedKeys.CAN).isPresent()
+                && !peer.abilities().givesReceipts();
+        return peer.isLive()
+                && !peer.isStranger()
+                && members.canBeElsewhere(address)
+                && !unanswered.contains(address)
+                && (peer.node.isComplete() || !ignoresReceipts);
+    }
+
+    private void askOneOf(List<Member> peers, long nowNanos) {
+        if (peers.isEmpty()) {
+            return;
+        }
+        Member peer = peers.get(random.nextInt(peers.size()));
+        GossipAddress target = peer.identity().gossipAddress();
+        byte[] request = outgoing.readAhead(versions.towards(target), peer);
+        if (request != null) {
+            unanswered.add(target);
+            solicited.asked(target, nowNanos);
+            effects.send(new Effect.Send(request, target, Effect.Purpose.LIVE, DatagramType.SYN_ACK));
+        }
+    }
+}
