@@ -12,7 +12,7 @@
 
   <artifactId>gossip-persistence</artifactId>
   <name>gossip persistence</name>
-  <description>Keeps what a member remembers across restarts in a directory.</description>
+  <description>Persists the state of a member across restarts in a data directory.</description>
 
   <properties>
     <gossip.reruns>1</gossip.reruns>

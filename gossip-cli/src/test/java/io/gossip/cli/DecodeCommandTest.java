@@ -92,7 +92,7 @@ final class DecodeCommandTest {
 
     @Test
     void recognisesWhatIsSealed() {
-        assertThat(Run.of(new byte[] {0x5e, (byte) 0xa1, 0, 0}, "decode").err()).contains("is sealed");
+        assertThat(Run.of(new byte[] {0x5e, (byte) 0xa1, 0, 0}, "decode").err()).contains("is encrypted");
     }
 
     @Test

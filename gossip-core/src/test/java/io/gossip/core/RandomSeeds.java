@@ -4,8 +4,8 @@ package io.gossip.core;
 import java.util.stream.LongStream;
 
 /**
- * Random seeds for property tests: a few fixed ones, or the one given by {@code -Dgossip.randomSeed=N}. As the argument
- * of a parameterized test the seed stands in the name of a test that failed.
+ * The random seeds of property tests: a fixed set, or the one given by {@code -Dgossip.randomSeed=N}. As the argument
+ * of a parameterized test, the seed appears in the name of a failed test.
  */
 public final class RandomSeeds {
     private RandomSeeds() {}

@@ -13,40 +13,40 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Holds a directory against other members, in this process and in others. */
+/** An exclusive lock on a data directory, which keeps out other members in this process and in others. */
 final class DirectoryLock {
-    // A lock of the system is one of the whole process, and closing any channel of its file gives it up (POSIX). So
-    // within the process we must know without touching the file.
-    private static final Set<Path> HELD_HERE = ConcurrentHashMap.newKeySet();
+    // On POSIX systems, a file lock belongs to the whole process, and closing any channel of the file releases it.
+    // Conflicts within the process must therefore be detected without opening the file.
+    private static final Set<Path> LOCKED_IN_THIS_PROCESS = ConcurrentHashMap.newKeySet();
 
     private final Path directory;
-    private final Path real;
+    private final Path realPath;
     private FileChannel channel;
     private @Nullable Object lockKey;
     private @Nullable Object directoryKey;
 
-    private DirectoryLock(Path directory, Path real) throws IOException {
+    private DirectoryLock(Path directory, Path realPath) throws IOException {
         this.directory = directory;
-        this.real = real;
+        this.realPath = realPath;
         this.channel = lock(directory);
-        noteKeys();
+        recordFileKeys();
     }
 
-    static DirectoryLock take(Path directory) throws IOException {
-        Path real = directory.toRealPath();
-        if (!HELD_HERE.add(real)) {
-            throw inUse(directory, "of this process");
+    static DirectoryLock acquire(Path directory) throws IOException {
+        Path realPath = directory.toRealPath();
+        if (!LOCKED_IN_THIS_PROCESS.add(realPath)) {
+            throw inUse(directory, "in this process");
         }
         try {
-            return new DirectoryLock(directory, real);
+            return new DirectoryLock(directory, realPath);
         } catch (IOException | RuntimeException | Error e) {
-            HELD_HERE.remove(real);
+            LOCKED_IN_THIS_PROCESS.remove(realPath);
             throw e;
         }
     }
 
-    /** Whether a member has held the directory before: the file stays. */
-    static boolean isLeftIn(Path directory) {
+    /** Returns whether a member has used the directory before. The lock file is never deleted. */
+    static boolean wasUsedBefore(Path directory) {
         return Files.exists(file(directory));
     }
 
@@ -61,19 +61,22 @@ final class DirectoryLock {
             throw e;
         }
         channel.close();
-        throw inUse(directory, "of another process");
+        throw inUse(directory, "in another process");
     }
 
     private static Path file(Path directory) {
         return directory.resolve("lock");
     }
 
-    private void noteKeys() {
+    private void recordFileKeys() {
         lockKey = key(file(directory));
         directoryKey = key(directory);
     }
 
-    /** Tells a file from others that had its name; null if there is none, or none can be told (Windows). */
+    /**
+     * Returns the key that distinguishes a file from others that had its name, or {@code null} if the file is missing
+     * or the platform has no file keys (Windows).
+     */
     private static @Nullable Object key(Path path) {
         try {
             return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
@@ -83,53 +86,53 @@ final class DirectoryLock {
     }
 
     /**
-     * Makes sure that others still find the lock: takes it anew if its file was deleted, be it with the whole directory.
-     * Refuses a directory that may hold something else: another one, as where a file system was unmounted, or one that
-     * another member used while nothing kept it out.
+     * Ensures that other members still see the lock, and acquires it again if the lock file or the whole directory was
+     * deleted. Fails if the directory may hold foreign data: if it is a different directory, for example after an
+     * unmount, or if another member used it while it was unlocked.
      *
-     * @param holdsNoOther whether what we keep in the directory is as we left it, or gone
+     * @param isLogUnchangedOrMissing whether the log is as this member left it, or does not exist
      */
-    void keep(BooleanSupplier holdsNoOther) throws IOException {
+    void ensureHeld(BooleanSupplier isLogUnchangedOrMissing) throws IOException {
         if (Objects.equals(lockKey, key(file(directory)))) {
             return;
         }
-        if (isOurs() && holdsNoOther.getAsBoolean()) {
-            FileChannel again = lock(directory);
-            if (holdsNoOther.getAsBoolean()) {
+        if (verifyOrRecreateDirectory() && isLogUnchangedOrMissing.getAsBoolean()) {
+            FileChannel newChannel = lock(directory);
+            if (isLogUnchangedOrMissing.getAsBoolean()) {
                 channel.close();
-                channel = again;
-                noteKeys();
+                channel = newChannel;
+                recordFileKeys();
                 return;
             }
-            again.close();
+            newChannel.close();
         }
         throw new IOException("data directory " + directory
-                + " is another one than this member has used, or another member has used it"
-                + " since: put the former one back, or move this one away to have it written anew");
+                + " was replaced, or was used by another member, since this member opened it."
+                + " Restore the original directory, or move this one away so that the member recreates it");
     }
 
-    private boolean isOurs() {
+    private boolean verifyOrRecreateDirectory() {
         if (Files.notExists(directory)) {
             try {
                 DurableFiles.createDirectory(directory);
                 return true;
             } catch (IOException e) {
-                return false; // its parent is gone as well, or somebody was quicker
+                return false; // its parent is missing too, or another process created it first
             }
         }
         return Objects.equals(directoryKey, key(directory));
     }
 
-    private static IOException inUse(Path directory, String whose) {
-        return new IOException("data directory " + directory + " is in use by another member " + whose
-                + ": stop that one, or give this one a directory of its own");
+    private static IOException inUse(Path directory, String holder) {
+        return new IOException("data directory " + directory + " is in use by another member " + holder
+                + ". Stop that member, or use a separate directory for each member");
     }
 
     void release() throws IOException {
         try {
             channel.close();
         } finally {
-            HELD_HERE.remove(real);
+            LOCKED_IN_THIS_PROCESS.remove(realPath);
         }
     }
 }

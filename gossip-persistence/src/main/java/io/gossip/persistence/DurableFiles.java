@@ -13,13 +13,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Writes that are on the disk when they return. */
+/** File operations that are flushed to disk before they return. */
 final class DurableFiles {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private DurableFiles() {}
 
-    /** Appends at the end of the channel. */
+    /** Writes at the channel's position, which is the end of the file, and flushes. */
     static void append(FileChannel channel, byte[] bytes) throws IOException {
         for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.hasRemaining(); ) {
             channel.write(rest);
@@ -27,12 +27,12 @@ final class DurableFiles {
         channel.force(false);
     }
 
-    /** What a file is to hold; given away piece by piece, for it may be large. */
+    /** The content of a file, which is streamed because it may be large. */
     interface Content {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** Puts a file with this content in place of another, so that at any moment there is the one or the other. */
+    /** Replaces a file atomically, and returns an open channel that is positioned at the end of the new file. */
     static FileChannel replace(Path file, Content content) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".new");
         FileChannel channel = FileChannel.open(
@@ -40,10 +40,10 @@ final class DurableFiles {
         try {
             OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
             content.writeTo(out);
-            out.flush(); // not closed, for that would close the channel
+            out.flush(); // closing the stream would close the channel
             channel.force(false);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            forceName(file);
+            syncParentDirectory(file);
             return channel;
         } catch (IOException | RuntimeException | Error e) {
             channel.close();
@@ -59,38 +59,38 @@ final class DurableFiles {
             try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
                 channel.force(true);
             }
-            forceName(copy);
+            syncParentDirectory(copy);
         } catch (IOException e) {
             delete(copy, e);
             throw e;
         }
     }
 
-    // Half a file is of no use, and would fill a disk that is full: one more at each attempt.
-    private static void delete(Path half, Throwable reason) {
+    // A partial file is useless, and failed attempts would keep filling a disk that is already full.
+    private static void delete(Path partialFile, Throwable reason) {
         try {
-            Files.deleteIfExists(half);
+            Files.deleteIfExists(partialFile);
         } catch (IOException e) {
             reason.addSuppressed(e);
         }
     }
 
-    /** Creates a directory in one that exists. */
+    /** Creates a directory whose parent exists. */
     static void createDirectory(Path directory) throws IOException {
         Files.createDirectory(directory);
         try {
-            forceName(directory);
+            syncParentDirectory(directory);
         } catch (AccessDeniedException e) {
-            // The directory above may be written and not read, so that nobody can flush it. The system will, in a
-            // while.
+            // The parent may be writable but not readable, and then cannot be flushed. The operating system does so
+            // later.
         }
     }
 
     /**
-     * Has the name of a new file or directory survive. Names live in the directory above. Windows knows no such thing as
-     * flushing one, and needs none.
+     * Makes the name of a new file or directory durable by flushing its parent directory. Windows cannot flush
+     * directories, and does not need to.
      */
-    private static void forceName(Path file) throws IOException {
+    private static void syncParentDirectory(Path file) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (directory == null || directory.getFileSystem().getSeparator().equals("\\")) {
             return;

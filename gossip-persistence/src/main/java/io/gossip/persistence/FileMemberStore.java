@@ -22,25 +22,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers in a directory: in the file {@code member.log}, to which each change is appended and flushed, and which is
- * written anew when it has grown to several times what it is worth. The directory holds one node; the file {@code lock}
- * keeps a second one out.
+ * A {@link MemberStore} that persists a member's state in a directory. Each change is appended to the file
+ * {@code member.log} and flushed to disk. The log is compacted when it has grown to several times its compacted size. A
+ * directory serves one node, and the file {@code lock} keeps others out.
  *
- * <p>It is a log of text and no database, for there is little to store, and it is read only once. Each line stands for
- * itself, so a damaged one costs no other; and people can read, search and mend it.
+ * <p>The store uses a text log instead of a database, because it holds little data and is read only at startup. Each
+ * line has its own checksum, so a damaged line does not affect the others, and an operator can read, search and repair
+ * the file.
  *
- * <p>The store holds a copy of what it remembers in memory, which shares its texts with the node.
+ * <p>The store keeps a copy of the persisted state in memory, which shares its strings with the node.
  *
- * <p><b>Threads:</b> one call at a time, as {@link MemberStore} says.
+ * <p><b>Threads:</b> one call at a time, as {@link MemberStore} specifies.
  */
 public final class FileMemberStore implements MemberStore {
-    /** The log is written anew when it is this many times as long as it was when that was done last, … */
-    static final int GROWTH = 4;
+    /**
+     * The log is compacted when it exceeds this multiple of its last compacted size, plus
+     * {@link #COMPACTION_SLACK_BYTES}.
+     */
+    static final int COMPACTION_FACTOR = 4;
 
-    /** … and this much longer still: for a short one it is not worth the while. */
-    static final long SMALL_BYTES = 1 << 20;
+    /** The additional growth that is allowed before a compaction, because compacting a short log is not worthwhile. */
+    static final long COMPACTION_SLACK_BYTES = 1 << 20;
 
-    private static final DateTimeFormatter STAMP =
+    private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
     private final Path directory;
@@ -49,12 +53,12 @@ public final class FileMemberStore implements MemberStore {
     private final Logger logger = Loggers.of(FileMemberStore.class);
     private @Nullable DirectoryLock lock;
     private MemoryImage image = new MemoryImage();
-    private boolean toldOfChange;
+    private boolean hasWarnedOfChange;
 
     /**
-     * A store that touches nothing before it is opened.
+     * Creates a store. It does not access the file system until it is opened.
      *
-     * @param directory where to remember; created if it is missing and its parent is not
+     * @param directory the data directory; {@link #open} creates it if it is missing, provided that its parent exists
      */
     public FileMemberStore(Path directory) {
         this.directory = directory;
@@ -62,7 +66,7 @@ public final class FileMemberStore implements MemberStore {
         this.log = new LogFile(file);
     }
 
-    /** {@return the directory} */
+    /** {@return the data directory} */
     public Path directory() {
         return directory;
     }
@@ -70,32 +74,32 @@ public final class FileMemberStore implements MemberStore {
     @Override
     public MemberMemory open() throws IOException {
         if (lock != null) {
-            throw new IOException(
-                    "data directory " + directory + " is in use: a store serves one member, make another store");
+            throw new IOException("data directory " + directory
+                    + " is in use: this store is already open. Create one store per member");
         }
         prepareDirectory();
-        boolean wasUsed = DirectoryLock.isLeftIn(directory);
-        DirectoryLock taken = takeLock();
+        boolean wasUsed = DirectoryLock.wasUsedBefore(directory);
+        DirectoryLock acquired = acquireLock();
         try {
             image = read(wasUsed);
             compact();
             MemberMemory memory = image.memory();
-            lock = taken;
+            lock = acquired;
             return memory;
         } catch (IOException e) {
-            giveUp(taken);
+            release(acquired);
             throw new IOException("cannot use data directory " + directory + ": " + reason(e), e);
         } catch (RuntimeException | Error e) {
-            giveUp(taken);
+            release(acquired);
             throw e;
         }
     }
 
-    private DirectoryLock takeLock() throws IOException {
+    private DirectoryLock acquireLock() throws IOException {
         try {
-            return DirectoryLock.take(directory);
+            return DirectoryLock.acquire(directory);
         } catch (IOException e) {
-            throw new IOException(named(e), e);
+            throw new IOException(messageWithDirectory(e), e);
         }
     }
 
@@ -106,51 +110,51 @@ public final class FileMemberStore implements MemberStore {
             throw new IOException(this + " is not open");
         }
         try {
-            byte[] lines = RecordLineCodec.write(takeIn(records));
-            held.keep(log::holdsNoOther);
-            if (!log.isOpen() || log.isLongerThan(GROWTH, SMALL_BYTES)) {
+            byte[] lines = RecordLineCodec.write(applyToImage(records));
+            held.ensureHeld(log::isUnchangedOrMissing);
+            if (!log.isOpen() || log.isLongerThan(COMPACTION_FACTOR, COMPACTION_SLACK_BYTES)) {
                 compact();
             } else if (log.append(lines)) {
-                toldOfChange = false;
+                hasWarnedOfChange = false;
             } else {
-                tellOfChange();
+                warnOfExternalChange();
                 compact();
             }
-            held.keep(log::holdsNoOther); // who took the directory before this may not have read what was written
+            held.ensureHeld(log::isUnchangedOrMissing); // another member may have opened the directory before the write
         } catch (IOException e) {
-            // What the file holds now is unknown, after a failed flush even in the parts that were written before. It
-            // must not be appended to; the next attempt writes it anew.
+            // The content of the file is now unknown. After a failed flush, that includes earlier writes. Closing the
+            // log prevents further appends, and makes the next attempt rewrite it.
             closeLog();
-            throw new IOException(named(e), e);
-        } catch (RuntimeException | Error e) { // out of memory, for one: the file lacks what the image holds
+            throw new IOException(messageWithDirectory(e), e);
+        } catch (RuntimeException | Error e) { // for example out of memory; the file lacks records that the image has
             closeLog();
             throw e;
         }
     }
 
-    // Once, should each write find it so: some network file systems are late with the time of a change.
-    private void tellOfChange() {
-        if (!toldOfChange) {
-            toldOfChange = true;
+    // Warns once for consecutive occurrences, because some network file systems update modification times late.
+    private void warnOfExternalChange() {
+        if (!hasWarnedOfChange) {
+            hasWarnedOfChange = true;
             logger.log(
                     Level.WARNING,
-                    file + " was changed, moved or deleted by somebody else: writing it anew, with all that the member"
-                            + " knows. Stop the member before you touch it");
+                    file + " was changed, moved or deleted externally. Rewriting it from the member's current"
+                            + " state. Stop the member before you modify this file");
         }
     }
 
-    // The log knows no record that stands for many others.
-    private List<MemberRecord> takeIn(List<MemberRecord> records) {
-        List<MemberRecord> plain = new ArrayList<>();
+    // Updates the image, and expands OnlyKeys into single deletions, because the log format has no such record.
+    private List<MemberRecord> applyToImage(List<MemberRecord> records) {
+        List<MemberRecord> expanded = new ArrayList<>();
         for (MemberRecord record : records) {
             if (record instanceof MemberRecord.OnlyKeys only) {
-                plain.addAll(image.gone(only));
+                expanded.addAll(image.gone(only));
             } else {
-                plain.add(record);
+                expanded.add(record);
             }
             image.add(record);
         }
-        return plain;
+        return expanded;
     }
 
     @Override
@@ -158,17 +162,17 @@ public final class FileMemberStore implements MemberStore {
         DirectoryLock held = lock;
         lock = null;
         if (held != null) {
-            giveUp(held);
+            release(held);
         }
     }
 
-    /** {@return words that name the directory, for messages} */
+    /** {@return a description that names the directory, for messages} */
     @Override
     public String toString() {
         return "data directory " + directory;
     }
 
-    private void giveUp(DirectoryLock held) {
+    private void release(DirectoryLock held) {
         closeLog();
         try {
             held.release();
@@ -182,17 +186,18 @@ public final class FileMemberStore implements MemberStore {
             DurableFiles.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
-                throw new IOException("data directory " + directory + " is a file: name a directory", e);
+                throw new IOException("data directory " + directory + " is a file. Specify a directory", e);
             }
         } catch (NoSuchFileException e) {
             throw new IOException(
-                    "data directory " + directory + " cannot be created: its parent does not exist, create that", e);
+                    "data directory " + directory + " cannot be created: its parent does not exist. Create it first",
+                    e);
         } catch (IOException e) {
             throw new IOException("data directory " + directory + " cannot be created: " + reason(e), e);
         }
         if (!Files.isWritable(directory)) {
             throw new IOException("data directory " + directory
-                    + " is not writable: change its owner or permissions, or name another one");
+                    + " is not writable. Change its owner or permissions, or use another directory");
         }
     }
 
@@ -201,40 +206,40 @@ public final class FileMemberStore implements MemberStore {
             if (wasUsed) {
                 logger.log(
                         Level.WARNING,
-                        file + " is gone, though a member has used this directory: beginning anew, without the keys of"
-                                + " its last run. If that is not meant, stop the member and put the file back");
+                        file + " is missing, although a member has used this directory. Starting without the keys of"
+                                + " its last run. If that is not intended, stop the member and restore the file");
             }
             return new MemoryImage();
         }
-        ParsedLog reading;
+        ParsedLog parsed;
         try (InputStream in = Files.newInputStream(file)) {
-            reading = ParsedLog.of(in);
+            parsed = ParsedLog.of(in);
         }
-        if (reading.format() == ParsedLog.Format.LATER) {
-            throw new IOException(file.getFileName() + " was written by a later version: run that version again, "
-                    + "or name another directory to begin anew");
+        if (parsed.format() == ParsedLog.Format.LATER) {
+            throw new IOException(file.getFileName() + " was written by a later version. Run that version again, "
+                    + "or use another directory to start without stored state");
         }
-        if (reading.isDamaged()) {
-            setAside(reading);
-        } else if (reading.cutBytes() > 0) {
+        if (parsed.isDamaged()) {
+            backUpDamagedLog(parsed);
+        } else if (parsed.truncatedBytes() > 0) {
             logger.log(
                     Level.WARNING,
-                    file + " ends in the middle of a line: its last write was interrupted, and nobody was told that it"
-                            + " was done, or somebody cut the file. Starting with all whole lines, without the last "
-                            + reading.cutBytes() + " bytes");
+                    file + " ends with an incomplete line. Either the last write was interrupted before it was"
+                            + " acknowledged, or the file was truncated. Loading all complete lines and ignoring the last "
+                            + parsed.truncatedBytes() + " bytes");
         }
-        return reading.image();
+        return parsed.image();
     }
 
-    // A copy, not the file itself: until the next one is in place, this is the best there is.
-    // It is on the disk before the next one takes the place of the file.
-    private void setAside(ParsedLog reading) throws IOException {
-        Path aside = file.resolveSibling("member.log.damaged-" + STAMP.format(Instant.now()));
-        DurableFiles.copy(file, aside);
-        String what = reading.format() == ParsedLog.Format.KNOWN
-                ? reading.damagedLines() + " lines are damaged; starting with all others"
-                : "does not begin like a log of a member; starting with the lines that are whole";
-        logger.log(Level.WARNING, file + ": " + what + ". Set aside as " + aside);
+    // Copies the log instead of moving it, because it is the best available data until its replacement is in place. The
+    // copy is flushed before the log is replaced.
+    private void backUpDamagedLog(ParsedLog parsed) throws IOException {
+        Path backup = file.resolveSibling("member.log.damaged-" + TIMESTAMP.format(Instant.now()));
+        DurableFiles.copy(file, backup);
+        String problem = parsed.format() == ParsedLog.Format.KNOWN
+                ? parsed.damagedLines() + " lines are damaged. Loading all other lines"
+                : "the header is invalid. Loading all intact lines";
+        logger.log(Level.WARNING, file + ": " + problem + ". The damaged file was copied to " + backup);
     }
 
     private void compact() throws IOException {
@@ -248,16 +253,16 @@ public final class FileMemberStore implements MemberStore {
         try {
             log.close();
         } catch (IOException e) {
-            logger.log(Level.DEBUG, "closing " + file, e);
+            logger.log(Level.DEBUG, "failed to close " + file, e);
         }
     }
 
-    private String named(IOException e) {
+    private String messageWithDirectory(IOException e) {
         String reason = reason(e);
         return reason.startsWith(toString()) ? reason : this + ": " + reason;
     }
 
-    // Exceptions of the file system often say no more than the name of the file; their class says the rest.
+    // The message of a file system exception is often only the file name, and its class gives the cause.
     private static String reason(IOException e) {
         if (e.getClass() == IOException.class && e.getMessage() != null) {
             return e.getMessage();

@@ -11,26 +11,31 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log while a member writes it. People edit, move and delete files that are in use, or put a backup in their place:
- * what is appended then goes to a file that nobody will read, or into the middle of other text. So it is looked at before
- * and after each write whether the file of this name is still the one that was written here.
+ * The open log file, with detection of external changes.
+ *
+ * <p>An operator may edit, move or delete the file, or restore a backup, while a member uses it. Appended records would
+ * then go to a file that is never read, or into the middle of other text. This class therefore checks before and after
+ * each write that the path still refers to the file as it was last written.
  */
 final class LogFile {
     private final Path path;
     private @Nullable FileChannel channel;
-    private @Nullable Mark left;
-    private long compactBytes;
+    private @Nullable FileStamp lastWritten;
+    private long compactedBytes;
 
-    /** By what a file is known again. Windows has no keys, and tells the time of a change late. */
-    private record Mark(
+    /**
+     * The attributes that identify a version of a file. Windows has no file keys and updates modification times late,
+     * so only the size is used there.
+     */
+    private record FileStamp(
             @Nullable Object key, long bytes, @Nullable FileTime changed) {
-        static @Nullable Mark of(Path file) {
+        static @Nullable FileStamp of(Path file) {
             try {
                 BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
                 Object key = found.fileKey();
-                return new Mark(key, found.size(), key == null ? null : found.lastModifiedTime());
+                return new FileStamp(key, found.size(), key == null ? null : found.lastModifiedTime());
             } catch (IOException e) {
-                return null; // not there, or not to be seen
+                return null; // missing or inaccessible
             }
         }
     }
@@ -39,49 +44,52 @@ final class LogFile {
         this.path = path;
     }
 
-    /** Writes it anew, in place of whatever has its name. */
+    /** Rewrites the log, replacing any file at its path. */
     void replace(DurableFiles.Content content) throws IOException {
         close();
         channel = DurableFiles.replace(path, content);
-        compactBytes = channel.size();
-        left = Mark.of(path);
+        compactedBytes = channel.size();
+        lastWritten = FileStamp.of(path);
     }
 
     boolean isOpen() {
         return channel != null;
     }
 
-    /** Appends durably; false if somebody else has changed the file, so that it has to be written anew. */
+    /** Appends and flushes lines. Returns {@code false} if the file was changed externally and must be rewritten. */
     boolean append(byte[] lines) throws IOException {
         FileChannel open = channel;
-        Mark before = left;
-        if (open == null || before == null || !isAsLeft()) {
+        FileStamp before = lastWritten;
+        if (open == null || before == null || !isUnchanged()) {
             return false;
         }
         if (lines.length == 0) {
             return true;
         }
         DurableFiles.append(open, lines);
-        Mark after = Mark.of(path);
-        left = after;
+        FileStamp after = FileStamp.of(path);
+        lastWritten = after;
         return after != null && Objects.equals(after.key, before.key) && after.bytes == before.bytes + lines.length;
     }
 
-    private boolean isAsLeft() {
-        return left != null && left.equals(Mark.of(path));
+    private boolean isUnchanged() {
+        return lastWritten != null && lastWritten.equals(FileStamp.of(path));
     }
 
-    /** Whether it may be written anew: it is gone, or as it was left here, so that it holds nothing of somebody else. */
-    boolean holdsNoOther() {
-        return Files.notExists(path) || isAsLeft();
+    /**
+     * Returns whether the file is missing or unchanged since the last write, so that rewriting it loses no foreign
+     * data.
+     */
+    boolean isUnchangedOrMissing() {
+        return Files.notExists(path) || isUnchanged();
     }
 
-    /** Whether it has grown to several times what it was when it was written anew. */
-    boolean isLongerThan(int times, long moreBytes) {
-        return left != null && left.bytes > moreBytes + times * compactBytes;
+    /** Returns whether the file exceeds {@code factor} times its last compacted size, plus {@code slackBytes}. */
+    boolean isLongerThan(int factor, long slackBytes) {
+        return lastWritten != null && lastWritten.bytes > slackBytes + factor * compactedBytes;
     }
 
-    /** Has the next write begin anew: what the file holds is not known. */
+    /** Closes the file, so that the next write rewrites it instead of appending to unknown content. */
     void close() throws IOException {
         FileChannel open = channel;
         channel = null;

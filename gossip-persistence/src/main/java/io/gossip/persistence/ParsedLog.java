@@ -13,35 +13,36 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What can be read from a log, and what is wrong with it.
+ * The records that could be read from a log, and the damage that was found.
  *
- * @param image all records that are whole, in order
- * @param format whether the first line names a format that this version reads
- * @param damagedLines whole lines that hold no record
- * @param cutBytes bytes behind the last line feed that are no record: a write that was interrupted, so that nobody was told it was done
+ * @param image the state that results from all intact records
+ * @param format the format that the first line declares
+ * @param damagedLines the number of complete lines that hold no valid record
+ * @param truncatedBytes the length of an invalid last line without a line feed, which an interrupted and therefore
+ *     unacknowledged write leaves
  */
-record ParsedLog(MemoryImage image, Format format, long damagedLines, long cutBytes) {
+record ParsedLog(MemoryImage image, Format format, long damagedLines, long truncatedBytes) {
     /** The first line of a log. */
     static final byte[] HEADER = "gossip-member 1\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final String MAGIC = "gossip-member ";
 
-    /** What some editors put in front of a text in UTF-8. */
+    /** The mark that some editors put at the start of a UTF-8 file. */
     private static final String BYTE_ORDER_MARK = "\ufeff";
 
     private static final byte[] UTF_16_LITTLE = {(byte) 0xff, (byte) 0xfe};
     private static final byte[] UTF_16_BIG = {(byte) 0xfe, (byte) 0xff};
 
-    /** An entry is far smaller; without a limit, a file without line feeds would fill the heap. */
+    /** The maximum line length, far above any record. Without it, a file without line feeds could fill the heap. */
     private static final int MAX_LINE_BYTES = 16 << 20;
 
-    /** What the first line says. */
+    /** The format that the first line of a log declares. */
     enum Format {
-        /** The present one. */
+        /** The format of this release. */
         KNOWN,
-        /** One that a later version writes. */
+        /** The format of a later release. */
         LATER,
-        /** None. */
+        /** The first line is not a valid header. */
         UNREADABLE
     }
 
@@ -55,21 +56,21 @@ record ParsedLog(MemoryImage image, Format format, long damagedLines, long cutBy
             return new ParsedLog(image, format, 0, 0);
         }
         long damaged = 0;
-        long cut = 0;
-        for (boolean whole = true; whole; ) {
-            whole = nextLine(in, line);
+        long truncated = 0;
+        for (boolean isTerminated = true; isTerminated; ) {
+            isTerminated = nextLine(in, line);
             Optional<MemberRecord> record = RecordLineCodec.read(line.toByteArray());
-            record.ifPresent(image::add); // with or without a line feed: an editor may have left out the last
-            if (record.isEmpty() && whole) {
+            record.ifPresent(image::add); // also without a line feed, which an editor may have removed
+            if (record.isEmpty() && isTerminated) {
                 damaged += line.size() > 0 ? 1 : 0;
             } else if (record.isEmpty()) {
-                cut = line.size();
+                truncated = line.size();
             }
         }
-        return new ParsedLog(image, format, damaged, cut);
+        return new ParsedLog(image, format, damaged, truncated);
     }
 
-    /** Some programs of Windows save text in UTF-16, and say so by its first two bytes. */
+    /** Converts the input to UTF-8 if it starts with a UTF-16 byte order mark, as some Windows editors save it. */
     private static InputStream utf8(InputStream in) throws IOException {
         in.mark(2);
         byte[] start = in.readNBytes(2);
@@ -81,7 +82,7 @@ record ParsedLog(MemoryImage image, Format format, long damagedLines, long cutBy
                 : in;
     }
 
-    /** Whether the file should be looked at by someone. */
+    /** Returns whether the log has damage that an operator should inspect. */
     boolean isDamaged() {
         return format == Format.UNREADABLE || damagedLines > 0;
     }
@@ -95,24 +96,25 @@ record ParsedLog(MemoryImage image, Format format, long damagedLines, long cutBy
     }
 
     /**
-     * Reads up to a line feed or carriage return, which is left out, as are blanks before it; false if the file ends before one.
-     * Neither stands inside of JSON, and between the two of them is an empty line.
+     * Reads a line without its terminator and trailing spaces, and returns {@code false} if the file ends before a
+     * terminator. A line feed and a carriage return both end a line: neither occurs inside the JSON, and CRLF merely
+     * yields an empty line.
      */
     private static boolean nextLine(InputStream in, ByteArrayOutputStream line) throws IOException {
         line.reset();
-        int blanks = 0;
+        int pendingSpaces = 0;
         for (int b = in.read(); b >= 0; b = in.read()) {
             if (b == '\n' || b == '\r') {
                 return true;
             }
             if (b == ' ') {
-                blanks++;
+                pendingSpaces++;
                 continue;
             }
-            for (; blanks > 0 && line.size() < MAX_LINE_BYTES; blanks--) {
+            for (; pendingSpaces > 0 && line.size() < MAX_LINE_BYTES; pendingSpaces--) {
                 line.write(' ');
             }
-            blanks = 0;
+            pendingSpaces = 0;
             if (line.size() < MAX_LINE_BYTES) {
                 line.write(b);
             }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The JSON form of a record, told apart by its first name. */
+/** Converts records to and from JSON. The name of the first field identifies the type of a record. */
 final class RecordJsonCodec {
     private RecordJsonCodec() {}
 
@@ -42,7 +42,7 @@ final class RecordJsonCodec {
             known.peers().forEach(peer -> peers.add(write(peer)));
             return new JsonObject().put("peers", peers);
         }
-        // OnlyKeys never gets here: the store puts plain records in its place.
+        // OnlyKeys never gets here, because the store expands it into single deletions.
         throw new AssertionError("unhandled record: " + record);
     }
 
@@ -59,7 +59,7 @@ final class RecordJsonCodec {
                 .put("last_seen", peer.lastSeen().toString());
     }
 
-    /** Reads a record; throws some {@link RuntimeException} for what is none. */
+    /** Decodes a record, and throws a {@link RuntimeException} if the JSON is not a valid one. */
     static MemberRecord read(JsonObject json) {
         if (json.containsKey("node")) {
             return new MemberRecord.OwnedBy(new MemberMemory.Owner(text(json, "cluster"), text(json, "node")));
@@ -79,7 +79,7 @@ final class RecordJsonCodec {
         if (json.containsKey("peers")) {
             return peers(json.getJsonArray("peers"));
         }
-        throw new IllegalArgumentException("no such record: " + json.fieldNames());
+        throw new IllegalArgumentException("unknown record type with the fields " + json.fieldNames());
     }
 
     private static Optional<Instant> since(JsonObject json) {
@@ -107,7 +107,7 @@ final class RecordJsonCodec {
     private static String text(JsonObject json, String name) {
         String text = json.getString(name);
         if (text == null) {
-            throw new IllegalArgumentException("no " + name);
+            throw new IllegalArgumentException("missing field " + name);
         }
         return text;
     }

@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * One record as a line of text: the CRC-32C of the JSON in eight hexadecimal digits, a space, the JSON, a line feed. JSON
- * writes line feeds inside of text as {@code \n}, so a line feed always ends a line.
+ * Encodes a record as one line of text: the CRC-32C of its JSON in eight hexadecimal digits, a space, the JSON and a
+ * line feed. JSON escapes the line feeds inside strings, so a line feed always ends a line.
  */
 final class RecordLineCodec {
-    private static final int JSON_AT = 9;
+    private static final int JSON_OFFSET = 9;
 
-    /** Reads keys of any length as names: we wrote them. */
+    /** A parser without length limits, because keys of any length are written as field names. */
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNameLength(Integer.MAX_VALUE)
@@ -36,7 +36,7 @@ final class RecordLineCodec {
         try {
             write(records, lines);
         } catch (IOException e) {
-            throw new AssertionError("in memory", e);
+            throw new AssertionError("writing to a byte array cannot fail", e);
         }
         return lines.toByteArray();
     }
@@ -50,20 +50,20 @@ final class RecordLineCodec {
         }
     }
 
-    /** Reads a line without its line feed; empty if it is damaged. */
+    /** Decodes a line without its line feed. Returns empty if the line is damaged. */
     static Optional<MemberRecord> read(byte[] line) {
-        if (line.length < JSON_AT || line[JSON_AT - 1] != ' ') {
+        if (line.length < JSON_OFFSET || line[JSON_OFFSET - 1] != ' ') {
             return Optional.empty();
         }
         try {
-            String digits = new String(line, 0, JSON_AT - 1, StandardCharsets.US_ASCII);
-            if (Integer.parseUnsignedInt(digits, 16) != crc(line, JSON_AT, line.length - JSON_AT)) {
+            String digits = new String(line, 0, JSON_OFFSET - 1, StandardCharsets.US_ASCII);
+            if (Integer.parseUnsignedInt(digits, 16) != crc(line, JSON_OFFSET, line.length - JSON_OFFSET)) {
                 return Optional.empty();
             }
-            String json = new String(line, JSON_AT, line.length - JSON_AT, StandardCharsets.UTF_8);
+            String json = new String(line, JSON_OFFSET, line.length - JSON_OFFSET, StandardCharsets.UTF_8);
             Object read = JacksonCodec.fromParser(JSON.createParser(json), Object.class);
             return Optional.of(RecordJsonCodec.read((JsonObject) read));
-        } catch (IOException | RuntimeException e) { // whatever a parser says about something that is none of our lines
+        } catch (IOException | RuntimeException e) { // any parse failure means that the line is damaged
             return Optional.empty();
         }
     }

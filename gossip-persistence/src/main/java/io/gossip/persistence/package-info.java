@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * Keeps what a member remembers in a directory: one file of text lines that survives crashes and says when it is damaged.
- * It knows files, not gossip.
- */
+/** Persistence of a member's state in a data directory, as a crash-safe text log with a checksum on each line. */
 @NullMarked
 package io.gossip.persistence;
 

@@ -21,14 +21,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log that is cut, or damaged, at every byte. */
+/** Tests recovery from a log that is truncated or damaged at each of its bytes. */
 class CrashRecoveryTest {
     private static final int BATCHES = 40;
 
     @TempDir
     Path directory;
 
-    /** How long the log was when a batch was acknowledged, and how many records it held then. */
+    /** The length of the log and its number of records when a batch was acknowledged. */
     private record Acknowledged(long bytes, int records) {}
 
     private final RandomRecords random = new RandomRecords();
@@ -39,12 +39,12 @@ class CrashRecoveryTest {
     private final Logger logger = Logger.getLogger(FileMemberStore.class.getName());
 
     @BeforeEach
-    void beQuiet() {
-        logger.setLevel(Level.OFF); // thousands of lines that are wanted once
+    void disableLogging() {
+        logger.setLevel(Level.OFF); // the expected warnings would flood the output
     }
 
     @AfterEach
-    void speakAgain() {
+    void restoreLogging() {
         logger.setLevel(null);
     }
 
@@ -64,45 +64,46 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void whereverTheLogEndsNothingAcknowledgedIsLost() throws IOException {
+    void truncationAtAnyByteLosesNoAcknowledgedRecord() throws IOException {
         for (int end = firstRecordAt(); end <= log.length; end++) {
-            ParsedLog reading = read(Arrays.copyOf(log, end));
+            ParsedLog parsed = read(Arrays.copyOf(log, end));
 
             assertThat(allowedAfterCrash(end))
-                    .as("cut at byte " + end)
-                    .contains(reading.image().memory());
-            assertThat(reading.isDamaged()).as("cut at byte " + end).isFalse();
+                    .as("truncated at byte " + end)
+                    .contains(parsed.image().memory());
+            assertThat(parsed.isDamaged()).as("truncated at byte " + end).isFalse();
             boolean betweenLines = log[end - 1] == '\n' || log[end] == '\n';
-            assertThat(reading.cutBytes() > 0).isEqualTo(!betweenLines);
+            assertThat(parsed.truncatedBytes() > 0).isEqualTo(!betweenLines);
         }
     }
 
     @Test
-    void whateverByteIsDamagedTheOtherLinesAreRead() throws IOException {
+    void damageAtAnyByteLeavesOtherLinesReadable() throws IOException {
         for (int at = 0; at < log.length; at++) {
-            ParsedLog reading = read(damaged(at));
+            ParsedLog parsed = read(damaged(at));
 
-            assertThat(reading.image().memory()).as("damaged at byte " + at).isEqualTo(withoutLinesAt(at));
+            assertThat(parsed.image().memory()).as("damaged at byte " + at).isEqualTo(withoutLinesAt(at));
             boolean lastLineFeed = at == log.length - 1; // reads like an interrupted write
-            assertThat(reading.isDamaged()).as("damaged at byte " + at).isEqualTo(!lastLineFeed);
+            assertThat(parsed.isDamaged()).as("damaged at byte " + at).isEqualTo(!lastLineFeed);
         }
     }
 
     @Test
-    void aCrashLeavesNothingBehindAndDamageIsSetAside() throws IOException {
+    void backsUpDamagedLogsButNotTruncatedOnes() throws IOException {
         Path crashed = Files.createDirectory(directory.resolve("crashed"));
         for (int i = 0; i < 10; i++) {
             int at = random.between(firstRecordAt() + 1, log.length - 1);
             Files.write(crashed.resolve("member.log"), Arrays.copyOf(log, at));
-            Files.write(crashed.resolve("member.log.new"), Arrays.copyOf(log, at / 2)); // writing anew, too
-            assertThat(allowedAfterCrash(at)).as("cut at byte " + at).contains(reopen(crashed));
-            assertThat(setAside(crashed)).isEmpty();
+            Files.write(
+                    crashed.resolve("member.log.new"), Arrays.copyOf(log, at / 2)); // also an interrupted compaction
+            assertThat(allowedAfterCrash(at)).as("truncated at byte " + at).contains(reopen(crashed));
+            assertThat(damagedCopies(crashed)).isEmpty();
 
             Files.write(crashed.resolve("member.log"), damaged(at));
             assertThat(reopen(crashed)).as("damaged at byte " + at).isEqualTo(withoutLinesAt(at));
-            Path aside = setAside(crashed).get(0);
-            assertThat(Files.readAllBytes(aside)).isEqualTo(damaged(at));
-            Files.delete(aside);
+            Path backup = damagedCopies(crashed).get(0);
+            assertThat(Files.readAllBytes(backup)).isEqualTo(damaged(at));
+            Files.delete(backup);
         }
     }
 
@@ -121,32 +122,32 @@ class CrashRecoveryTest {
         MemberMemory memory = store.open();
         store.close();
         FileMemberStore again = new FileMemberStore(directory);
-        assertThat(again.open()).as("what was repaired").isEqualTo(memory);
+        assertThat(again.open()).as("the repaired state").isEqualTo(memory);
         again.close();
         return memory;
     }
 
-    private static List<Path> setAside(Path directory) throws IOException {
+    private static List<Path> damagedCopies(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.getFileName().toString().contains("damaged"))
                     .toList();
         }
     }
 
-    /** Everything acknowledged before the end, and any part of the batch that was under way. */
+    /** Returns the valid states after a crash: all acknowledged batches, plus any prefix of the batch in flight. */
     private List<MemberMemory> allowedAfterCrash(int end) {
-        int least = acknowledged.stream()
+        int minRecords = acknowledged.stream()
                 .filter(batch -> batch.bytes <= end)
                 .mapToInt(Acknowledged::records)
                 .max()
                 .orElse(0);
-        int most = acknowledged.stream()
+        int maxRecords = acknowledged.stream()
                 .filter(batch -> batch.bytes >= end)
                 .mapToInt(Acknowledged::records)
                 .min()
                 .orElse(records.size());
         List<MemberMemory> allowed = new ArrayList<>();
-        for (int count = least; count <= most; count++) {
+        for (int count = minRecords; count <= maxRecords; count++) {
             allowed.add(memory(records.subList(0, count)));
         }
         return allowed;
@@ -156,7 +157,9 @@ class CrashRecoveryTest {
         return log.length - RecordLineCodec.write(records).length;
     }
 
-    /** The line that holds the byte is lost; with its line feed, the next one too. */
+    /**
+     * Returns the state without the line that holds a byte. If the byte is its line feed, the next line is lost too.
+     */
     private MemberMemory withoutLinesAt(int at) {
         List<MemberRecord> left = new ArrayList<>();
         int begin = firstRecordAt();

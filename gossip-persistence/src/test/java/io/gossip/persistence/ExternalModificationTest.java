@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Somebody touches the directory while a member uses it: what is acknowledged later is there after a restart. */
+/** Modifies the directory while a member uses it, and checks that later acknowledged writes survive a restart. */
 class ExternalModificationTest {
     @TempDir
     Path parent;
@@ -32,8 +32,8 @@ class ExternalModificationTest {
     private Path directory = Path.of("");
     private FileMemberStore store = new FileMemberStore(directory);
 
-    /** What people and their programs do to the log. */
-    private enum Act {
+    /** The ways in which an operator or a tool can modify the log. */
+    private enum Modification {
         DELETE,
         DELETE_WITH_THE_LOCK,
         DELETE_WITH_THE_DIRECTORY,
@@ -42,14 +42,14 @@ class ExternalModificationTest {
         SAVE_WITHOUT_THE_LAST_LINE,
         RESTORE_A_BACKUP,
         EMPTY,
-        CUT,
-        ADD_TO,
+        TRUNCATE,
+        APPEND_TEXT,
         CHANGE_ONE_BYTE
     }
 
-    private static void touch(Path directory, Act act) throws IOException {
+    private static void modify(Path directory, Modification modification) throws IOException {
         Path log = log(directory);
-        switch (act) {
+        switch (modification) {
             case DELETE -> Files.delete(log);
             case DELETE_WITH_THE_LOCK -> empty(directory);
             case DELETE_WITH_THE_DIRECTORY -> {
@@ -60,8 +60,8 @@ class ExternalModificationTest {
             case MOVE_WITH_THE_DIRECTORY -> Files.move(directory, directory.resolveSibling("old"));
             case SAVE_WITHOUT_THE_LAST_LINE -> {
                 List<String> lines = Files.readAllLines(log);
-                Path saved = Files.write(directory.resolve("saved"), lines.subList(0, lines.size() - 1));
-                Files.move(saved, log, StandardCopyOption.REPLACE_EXISTING);
+                Path edited = Files.write(directory.resolve("saved"), lines.subList(0, lines.size() - 1));
+                Files.move(edited, log, StandardCopyOption.REPLACE_EXISTING);
             }
             case RESTORE_A_BACKUP -> {
                 Path backup = Files.copy(log, directory.resolve("backup"));
@@ -69,8 +69,8 @@ class ExternalModificationTest {
                 Files.copy(backup, log);
             }
             case EMPTY -> Files.write(log, new byte[0]);
-            case CUT -> Files.write(log, List.of("gossip-member 1"));
-            case ADD_TO -> Files.writeString(log, "note", StandardOpenOption.APPEND);
+            case TRUNCATE -> Files.write(log, List.of("gossip-member 1"));
+            case APPEND_TEXT -> Files.writeString(log, "note", StandardOpenOption.APPEND);
             case CHANGE_ONE_BYTE -> changeOneByte(log);
         }
     }
@@ -87,7 +87,7 @@ class ExternalModificationTest {
         }
     }
 
-    // Until the file system's clock has moved on, nothing tells the change from what the member wrote.
+    // The change is undetectable until the file system's clock has advanced.
     private static void changeOneByte(Path log) throws IOException {
         FileTime written = Files.getLastModifiedTime(log);
         while (Files.getLastModifiedTime(log).equals(written)) {
@@ -107,8 +107,8 @@ class ExternalModificationTest {
 
     @ParameterizedTest
     @EnumSource
-    void writesTheLogAnewThatSomebodyTouched(Act act) throws IOException {
-        touch(directory, act);
+    void rewritesExternallyModifiedLog(Modification modification) throws IOException {
+        modify(directory, modification);
 
         store.append(List.of(set("after")));
         store.append(List.of(set("later")));
@@ -117,7 +117,7 @@ class ExternalModificationTest {
     }
 
     @Test
-    void aWriteThatChangesNothingFindsTheLogGoneAsWell() throws IOException {
+    void emptyAppendAlsoRestoresDeletedLog() throws IOException {
         Files.delete(log(directory));
 
         store.append(List.of());
@@ -126,14 +126,14 @@ class ExternalModificationTest {
     }
 
     @Test
-    void refusesADirectoryThatTookThePlaceOfItsOwn() throws IOException {
+    void rejectsReplacedDirectory() throws IOException {
         Path own = Files.move(directory, parent.resolve("own"));
-        Files.createDirectory(directory); // as where a file system was unmounted
+        Files.createDirectory(directory); // as after an unmount
         assertThatThrownBy(() -> store.append(List.of(set("elsewhere"))))
                 .isInstanceOf(IOException.class)
-                .hasMessage(
-                        "data directory " + directory + " is another one than this member has used, or another member"
-                                + " has used it since: put the former one back, or move this one away to have it written anew");
+                .hasMessage("data directory " + directory
+                        + " was replaced, or was used by another member, since this member opened it."
+                        + " Restore the original directory, or move this one away so that the member recreates it");
         assertThat(directory).isEmptyDirectory();
 
         Files.delete(directory);
@@ -144,32 +144,32 @@ class ExternalModificationTest {
     }
 
     @Test
-    void locksTheDirectoryAnewWhenTheLockFileWasDeleted() throws Exception {
+    void locksAgainAfterLockFileWasDeleted() throws Exception {
         Files.delete(directory.resolve("lock"));
 
         store.append(List.of(set("after")));
 
-        assertThat(StoreOpenerProcess.open(directory)).contains("is in use by another member of another process");
+        assertThat(StoreOpenerProcess.open(directory)).contains("is in use by another member in another process");
         assertThat(keysInTheLog()).containsExactly("before", "after");
     }
 
     @Test
-    void leavesWhatAnotherMemberWroteWhenTheLockFileWasDeleted() throws Exception {
+    void keepsAnotherMembersLogAfterLockFileWasDeleted() throws Exception {
         Files.delete(directory.resolve("lock"));
         assertThat(StoreOpenerProcess.open(directory)).contains("opened");
 
         assertThatThrownBy(() -> store.append(List.of(set("after"))))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("another member has used it since");
+                .hasMessageContaining("was used by another member");
 
         assertThat(keysInTheLog()).containsExactly("before");
     }
 
     private List<String> keysInTheLog() throws IOException {
         try (InputStream in = Files.newInputStream(log(directory))) {
-            ParsedLog reading = ParsedLog.of(in);
-            assertThat(reading.isDamaged()).isFalse();
-            return reading.image().memory().keys().stream()
+            ParsedLog parsed = ParsedLog.of(in);
+            assertThat(parsed.isDamaged()).isFalse();
+            return parsed.image().memory().keys().stream()
                     .map(MemberMemory.Key::key)
                     .toList();
         }

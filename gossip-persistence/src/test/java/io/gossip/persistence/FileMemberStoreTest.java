@@ -36,7 +36,7 @@ class FileMemberStoreTest {
     Path parent;
 
     @Test
-    void isTextThatAnOperatorCanRead() throws IOException {
+    void writesHumanReadableText() throws IOException {
         FileMemberStore store = store();
         assertThat(store.open()).isEqualTo(MemberMemory.NOTHING);
         store.append(List.of(set("color", "red"), new MemberRecord.KeyGone("size")));
@@ -52,31 +52,31 @@ class FileMemberStoreTest {
     }
 
     @Test
-    void staysSmallHoweverOftenAKeyIsWritten() throws IOException {
+    void compactionBoundsTheLogSize() throws IOException {
         FileMemberStore store = store();
         store.open();
-        long most = 0;
+        long maxSize = 0;
         String value = "v".repeat(1_000);
         List<MemberRecord> batch =
                 Stream.generate(() -> set("k", value)).limit(500).toList();
         for (int i = 0; i < 20; i++) {
             store.append(batch);
-            most = Math.max(most, Files.size(log()));
+            maxSize = Math.max(maxSize, Files.size(log()));
         }
         store.append(List.of(set("last", "1")));
         store.close();
 
-        assertThat(most)
-                .isLessThan(FileMemberStore.SMALL_BYTES + 2L * RecordLineCodec.write(batch).length)
-                .isGreaterThan(FileMemberStore.SMALL_BYTES);
+        assertThat(maxSize)
+                .isLessThan(FileMemberStore.COMPACTION_SLACK_BYTES + 2L * RecordLineCodec.write(batch).length)
+                .isGreaterThan(FileMemberStore.COMPACTION_SLACK_BYTES);
         assertThat(store().open().keys()).extracting(MemberMemory.Key::key).containsExactly("k", "last");
     }
 
     @Test
-    void whatAFailedAttemptWasGivenIsStoredByTheNext() throws IOException {
+    void nextAppendStoresRecordsAfterAnIoError() throws IOException {
         FileMemberStore store = store();
         store.open();
-        Thread.currentThread().interrupt(); // closes the channel in the middle of the work
+        Thread.currentThread().interrupt(); // closes the channel during the write
         assertThatThrownBy(() -> store.append(List.of(set("k", "v"))))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(directory().toString());
@@ -89,9 +89,9 @@ class FileMemberStoreTest {
     }
 
     @Test
-    // Something that cannot be written, to have the write fail otherwise than by the disk.
+    // An invalid record makes the write fail without an I/O error.
     @SuppressWarnings({"NullAway", "NullOptional"})
-    void whatABugKeptFromTheFileIsStoredByTheNext() throws IOException {
+    void nextAppendStoresRecordsAfterARuntimeException() throws IOException {
         FileMemberStore store = store();
         store.open();
         MemberRecord broken = new MemberRecord.KeySet(new MemberMemory.Key("broken", "v", null));
@@ -104,14 +104,14 @@ class FileMemberStoreTest {
     }
 
     @Test
-    void keepsASecondMemberOfThisProcessOut() throws IOException {
+    void rejectsSecondMemberInTheSameProcess() throws IOException {
         FileMemberStore first = store();
         first.open();
 
         assertThatThrownBy(() -> store().open())
                 .isInstanceOf(IOException.class)
-                .hasMessage("data directory " + directory() + " is in use by another member of this process: "
-                        + "stop that one, or give this one a directory of its own");
+                .hasMessage("data directory " + directory() + " is in use by another member in this process. "
+                        + "Stop that member, or use a separate directory for each member");
 
         first.append(List.of(set("k", "v")));
         first.close();
@@ -119,26 +119,27 @@ class FileMemberStoreTest {
     }
 
     @Test
-    void keepsAMemberOfAnotherProcessOutEvenAfterAnAttemptInThisOne() throws Exception {
+    void rejectsOtherProcessEvenAfterALocalAttempt() throws Exception {
         FileMemberStore first = store();
         first.open();
         assertThatThrownBy(() -> store().open()).isInstanceOf(IOException.class);
 
-        assertThat(StoreOpenerProcess.open(directory())).contains("is in use by another member of another process");
+        assertThat(StoreOpenerProcess.open(directory())).contains("is in use by another member in another process");
         first.close();
         assertThat(StoreOpenerProcess.open(directory())).contains("opened");
     }
 
     @Test
-    void saysWhatIsWrongWithTheDirectory() throws IOException {
+    void reportsInvalidDirectory() throws IOException {
         assertThatThrownBy(() -> new FileMemberStore(parent.resolve("no/such")).open())
-                .hasMessageContaining("its parent does not exist, create that");
+                .hasMessageContaining("its parent does not exist. Create it first");
         Path file = Files.createFile(parent.resolve("file"));
-        assertThatThrownBy(() -> new FileMemberStore(file).open()).hasMessageContaining("is a file: name a directory");
+        assertThatThrownBy(() -> new FileMemberStore(file).open())
+                .hasMessageContaining("is a file. Specify a directory");
     }
 
     @Test
-    void saysThatTheDirectoryIsNotWritable() throws IOException {
+    void reportsReadOnlyDirectory() throws IOException {
         Path locked = Files.createDirectory(
                 parent.resolve("locked"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r-xr-xr-x")));
@@ -148,35 +149,35 @@ class FileMemberStoreTest {
     }
 
     @Test
-    void leavesWhatALaterVersionWroteAlone() throws IOException {
+    void leavesLogOfALaterVersionUnchanged() throws IOException {
         Files.createDirectory(directory());
         Files.writeString(log(), "gossip-member 2\nnews\n");
 
         assertThatThrownBy(() -> store().open())
                 .isInstanceOf(IOException.class)
-                .hasMessage("cannot use data directory " + directory() + ": member.log was written by a later version: "
-                        + "run that version again, or name another directory to begin anew");
+                .hasMessage("cannot use data directory " + directory() + ": member.log was written by a later version. "
+                        + "Run that version again, or use another directory to start without stored state");
 
         assertThat(Files.readString(log())).isEqualTo("gossip-member 2\nnews\n");
-        assertThat(setAside()).isEmpty();
+        assertThat(damagedCopies()).isEmpty();
         Files.delete(log());
-        store().open(); // nobody holds it
+        store().open(); // the failed attempt released the lock
     }
 
     @Test
-    void readsALogWithoutItsFirstLineAndNoiseWithoutEnd() throws IOException {
+    void readsLogWithInvalidHeaderAndTrailingGarbage() throws IOException {
         Files.createDirectory(directory());
         byte[] line = RecordLineCodec.write(List.of(set("k", "v")));
         Files.writeString(log(), "noise\n" + new String(line, UTF_8) + "ffffffff {}\n" + "\u0000".repeat(5_000));
 
         assertThat(store().open().keys()).extracting(MemberMemory.Key::key).containsExactly("k");
 
-        assertThat(setAside()).hasSize(1);
+        assertThat(damagedCopies()).hasSize(1);
     }
 
     @ParameterizedTest
     @EnumSource
-    void readsWhatAnEditorSaved(Saved saved) throws IOException {
+    void readsLogSavedByAnEditor(EditorFormat edited) throws IOException {
         FileMemberStore store = store();
         store.open();
         store.append(List.of(set("a", "1"), set("b", "K\u00f6ln\r\n")));
@@ -184,11 +185,11 @@ class FileMemberStoreTest {
         String text = text(log());
         Files.write(
                 log(),
-                switch (saved) {
+                switch (edited) {
                     case WITH_CRLF -> text.replace("\n", "\r\n").getBytes(UTF_8);
                     case WITH_CR -> text.replace('\n', '\r').getBytes(UTF_8);
                     case WITH_EMPTY_LINES -> text.replace("\n", "\n\n").getBytes(UTF_8);
-                    case WITH_BLANKS_BEHIND -> text.replace("\n", "  \n").getBytes(UTF_8);
+                    case WITH_TRAILING_SPACES -> text.replace("\n", "  \n").getBytes(UTF_8);
                     case WITHOUT_LAST_LINE_FEED -> text.strip().getBytes(UTF_8);
                     case WITH_BYTE_ORDER_MARK -> ("\ufeff" + text).getBytes(UTF_8);
                     case IN_UTF_16 -> text.getBytes(UTF_16);
@@ -198,21 +199,21 @@ class FileMemberStoreTest {
         assertThat(store().open().keys())
                 .extracting(key -> key.key() + "=" + key.value())
                 .containsExactly("a=1", "b=K\u00f6ln\r\n");
-        assertThat(setAside()).isEmpty();
+        assertThat(damagedCopies()).isEmpty();
     }
 
-    private enum Saved {
+    private enum EditorFormat {
         WITH_CRLF,
         WITH_CR,
         WITH_EMPTY_LINES,
-        WITH_BLANKS_BEHIND,
+        WITH_TRAILING_SPACES,
         WITHOUT_LAST_LINE_FEED,
         WITH_BYTE_ORDER_MARK,
         IN_UTF_16,
         IN_UTF_16_OF_WINDOWS
     }
 
-    /** Written by 0.1.0. Whatever reads or writes otherwise needs another number of the format. */
+    /** Reads a log that 0.1.0 wrote. Any change to this format needs a new format number. */
     @Test
     void readsAndWritesTheFirstFormat() throws IOException {
         String written = """
@@ -242,7 +243,7 @@ class FileMemberStoreTest {
     }
 
     @Test
-    void remembersThatAVeryLongKeyIsConfigured() throws IOException {
+    void persistsVeryLongConfiguredKey() throws IOException {
         Map<String, String> configured = Map.of("k".repeat(65_000), "v");
         FileMemberStore store = store();
         store.open();
@@ -253,7 +254,7 @@ class FileMemberStoreTest {
     }
 
     @Test
-    void keepsOnlyTheKeysThatThereStillAre() throws IOException {
+    void onlyKeysRecordDeletesAllOtherKeys() throws IOException {
         FileMemberStore store = store();
         store.open();
         store.append(List.of(set("a", "1"), set("b", "2"), set("c", "3")));
@@ -268,12 +269,12 @@ class FileMemberStoreTest {
     }
 
     @Test
-    void saysWhenALogIsGoneOrEndsInTheMiddle() throws IOException {
-        List<String> told = new ArrayList<>();
+    void warnsOfMissingOrTruncatedLog() throws IOException {
+        List<String> warnings = new ArrayList<>();
         Handler listener = new Handler() {
             @Override
             public void publish(LogRecord logged) {
-                told.add(logged.getLevel() + " " + logged.getMessage());
+                warnings.add(logged.getLevel() + " " + logged.getMessage());
             }
 
             @Override
@@ -289,27 +290,35 @@ class FileMemberStoreTest {
             store.open();
             store.append(List.of(set("a", "1"), set("b", "2")));
             store.close();
-            assertThat(told).isEmpty();
+            assertThat(warnings).isEmpty();
 
             byte[] whole = Files.readAllBytes(log());
             Files.write(log(), Arrays.copyOf(whole, whole.length - 4));
             store = store();
             assertThat(store.open().keys()).hasSize(1);
             store.close();
-            assertThat(told).singleElement().asString().startsWith("WARNING").contains("somebody cut the file");
+            assertThat(warnings)
+                    .singleElement()
+                    .asString()
+                    .startsWith("WARNING")
+                    .contains("the file was truncated");
 
-            told.clear();
+            warnings.clear();
             Files.delete(log());
             store = store();
             assertThat(store.open().keys()).isEmpty();
             store.close();
-            assertThat(told).singleElement().asString().startsWith("WARNING").contains("member.log is gone");
+            assertThat(warnings)
+                    .singleElement()
+                    .asString()
+                    .startsWith("WARNING")
+                    .contains("member.log is missing");
         } finally {
             logger.removeHandler(listener);
         }
     }
 
-    private List<String> setAside() throws IOException {
+    private List<String> damagedCopies() throws IOException {
         try (Stream<Path> files = Files.list(directory())) {
             return files.filter(file -> file.getFileName().toString().startsWith("member.log.damaged-"))
                     .map(FileMemberStoreTest::text)

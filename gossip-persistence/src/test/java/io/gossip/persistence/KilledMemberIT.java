@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member that is killed (SIGKILL) at random moments while it writes, again and again with the same directory. More
- * rounds: {@code -Dgossip.killRounds=1000}.
+ * Repeatedly kills a writing member with SIGKILL at a random moment, and restarts it with the same directory. For more
+ * rounds, use {@code -Dgossip.killRounds=1000}.
  */
 class KilledMemberIT {
     private static final int ROUNDS = Integer.getInteger("gossip.killRounds", 5);
 
-    /** Numbers of one round begin at a multiple of this. */
+    /** The write numbers of each round start at a multiple of this. */
     private static final long STRIDE = 10_000_000;
 
     private static final int START_SECONDS = 120;
@@ -38,7 +38,7 @@ class KilledMemberIT {
     @TempDir
     Path directory;
 
-    /** What each key must hold, as far as it was acknowledged. */
+    /** The last acknowledged value of each key. */
     private final Map<String, String> expected = new HashMap<>();
 
     private long generation;
@@ -53,18 +53,18 @@ class KilledMemberIT {
         for (int round = 1; round <= ROUNDS; round++) {
             long first = round * STRIDE;
             List<String> lines = runAndKill(data, first, random.nextLong(TimeUnit.MILLISECONDS.toNanos(150)));
-            long last = note(data, lines, first);
+            long last = recordAcknowledged(data, lines, first);
             verify(read(data), last);
             if (round % 50 == 0) {
                 System.out.println(round + " kills, " + writes + " acknowledged writes");
             }
         }
         System.out.println(
-                ROUNDS + " kills, " + writes + " acknowledged writes, " + setAside(data) + " files set aside");
-        assertThat(setAside(data)).isZero();
+                ROUNDS + " kills, " + writes + " acknowledged writes, " + damagedCopies(data) + " damaged files");
+        assertThat(damagedCopies(data)).isZero();
     }
 
-    /** Everything that the member said before it was killed, some time after its first write. */
+    /** Starts a member, kills it {@code nanos} after its first write, and returns its output. */
     private static List<String> runAndKill(Path data, long first, long nanos) throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -77,13 +77,14 @@ class KilledMemberIT {
                         WritingMemberProcess.class.getName(),
                         data.toString(),
                         Long.toString(first))
-                .redirectError(errors(data).toFile()) // not mixed into the lines that are counted
+                .redirectError(errors(data).toFile()) // kept apart from the lines that are parsed
                 .start();
         CompletableFuture<Void> writing = new CompletableFuture<>();
         CompletableFuture<Void> killed = writing.orTimeout(START_SECONDS, TimeUnit.SECONDS)
                 .whenCompleteAsync((started, tooLate) -> {
                     LockSupport.parkNanos(nanos); // the random moment
-                    process.toHandle().destroyForcibly(); // unlike that of Process, this leaves its output readable
+                    process.toHandle()
+                            .destroyForcibly(); // unlike Process.destroyForcibly, this keeps the output readable
                 });
         try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
             List<String> lines = new ArrayList<>();
@@ -100,8 +101,8 @@ class KilledMemberIT {
         }
     }
 
-    /** Notes what was acknowledged; {@return the number of the last of it} */
-    private long note(Path data, List<String> lines, long first) throws IOException {
+    /** Records the acknowledged writes, and returns the number of the last one. */
+    private long recordAcknowledged(Path data, List<String> lines, long first) throws IOException {
         String errors = Files.readString(errors(data));
         long last = first - 1;
         for (String line : lines) {
@@ -112,7 +113,7 @@ class KilledMemberIT {
                 generation = used;
             } else if (line.startsWith("stored ")) {
                 long number = number(line);
-                // The last line may have been cut, to a number that is too small.
+                // The last line may be truncated, which yields a number that is too small.
                 if (number >= first) {
                     assertThat(number).as("in order, " + errors).isEqualTo(last + 1);
                     last = number;
@@ -146,24 +147,24 @@ class KilledMemberIT {
         }
     }
 
-    /** Each key is as its last acknowledged write left it, or as one that was under way did. */
+    /** Checks that each key has the value of its last acknowledged write, or of a write that was in flight. */
     private void verify(MemberMemory memory, long last) {
         assertThat(memory.highestGeneration()).contains(new MemberMemory.Generation(generation));
         Map<String, String> values = new HashMap<>();
         memory.keys().forEach(key -> values.put(key.key(), key.value()));
         assertThat(values).containsEntry("configured", "once");
-        Map<String, String> underWay = new HashMap<>();
-        for (long number = last + 1; number <= last + WritingMemberProcess.UNDER_WAY; number++) {
-            underWay.put(WritingMemberProcess.key(number), effect(number));
+        Map<String, String> inFlight = new HashMap<>();
+        for (long number = last + 1; number <= last + WritingMemberProcess.WRITES_IN_FLIGHT; number++) {
+            inFlight.put(WritingMemberProcess.key(number), effect(number));
         }
         expected.replaceAll((key, acknowledged) -> {
             String value = values.getOrDefault(key, DELETED);
-            assertThat(value).as(key).isIn(acknowledged, underWay.getOrDefault(key, acknowledged));
+            assertThat(value).as(key).isIn(acknowledged, inFlight.getOrDefault(key, acknowledged));
             return value;
         });
     }
 
-    private static long setAside(Path data) throws IOException {
+    private static long damagedCopies(Path data) throws IOException {
         try (Stream<Path> files = Files.list(data)) {
             return files.filter(file -> file.toString().contains("damaged")).count();
         }

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Members over UDP, each with a directory and, once it was started, a port of its own. */
+/** A test cluster over UDP, in which each member keeps its data directory and port across restarts. */
 final class PersistentCluster implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final Path directory;
@@ -46,7 +46,7 @@ final class PersistentCluster implements AutoCloseable {
                 .setMaxIntervalMillis(1_000);
     }
 
-    /** Starts a member, for the first time or again at the same port. */
+    /** Starts a member, or restarts it on its previous port. */
     GossipNode start(GossipNodeOptions options) {
         String name = Objects.requireNonNull(options.getNodeId());
         GossipNode node = Waiting.result(GossipNode.start(
@@ -72,7 +72,7 @@ final class PersistentCluster implements AutoCloseable {
         Waiting.result(Objects.requireNonNull(running.remove(name)).abort());
     }
 
-    /** Says goodbye everywhere at once. */
+    /** Makes all members leave gracefully at the same time. */
     void closeAll() {
         Waiting.result(
                 Future.all(running.values().stream().map(GossipNode::close).toList()));
@@ -88,7 +88,7 @@ final class PersistentCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until everybody has the key of a member. */
+    /** Waits until all members see the given value for a member's key. */
     void untilAllRead(String name, String key, Optional<String> value) {
         for (GossipNode observer : running.values()) {
             Waiting.until(
@@ -98,8 +98,8 @@ final class PersistentCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until everybody lists every member once and nobody else. */
-    void untilAtRest() {
+    /** Waits until every member list holds exactly the running members. */
+    void untilMemberListsConverge() {
         List<NodeIdentity> expected =
                 running.values().stream().map(GossipNode::self).sorted().toList();
         for (GossipNode observer : running.values()) {

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** Records of all kinds, with texts that a careless format would trip over. */
+/** Generates random records of all kinds, with strings that need escaping. */
 final class RandomRecords {
     private static final List<String> TEXTS = List.of(
             "",
@@ -28,7 +28,7 @@ final class RandomRecords {
 
     private final RandomGenerator random;
 
-    /** Prints the random seed, and takes one back with {@code -Dgossip.randomSeed=N}. */
+    /** Prints the random seed, which {@code -Dgossip.randomSeed=N} overrides. */
     RandomRecords() {
         Long given = Long.getLong("gossip.randomSeed");
         long randomSeed = given == null ? new SplittableRandom().nextLong() : given;
@@ -52,8 +52,8 @@ final class RandomRecords {
         return IntStream.range(0, random.nextInt(4)).mapToObj(i -> next()).toList();
     }
 
-    int between(int least, int bound) {
-        return random.nextInt(least, bound);
+    int between(int origin, int bound) {
+        return random.nextInt(origin, bound);
     }
 
     private List<MemberMemory.Peer> peers(int count) {

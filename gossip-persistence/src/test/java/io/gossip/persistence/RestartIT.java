@@ -24,12 +24,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members that stop and come back, over real sockets. */
+/** Tests restarts of members over real sockets. */
 @Timeout(600)
 class RestartIT {
     private static final List<String> FIVE = PersistentCluster.names(5);
 
-    /** Long enough for a restart, short enough to wait for. */
+    /** Long enough for a restart, and short enough for a test to wait for. */
     private static final long DEAD_NODE_GRACE_MILLIS = 3_000;
 
     @TempDir
@@ -70,12 +70,12 @@ class RestartIT {
             members.untilAllRead("node-1", "restart-" + i, Optional.of("done"));
         }
         members.untilAllRead("node-1", "count", Optional.of("10"));
-        members.untilAtRest();
+        members.untilMemberListsConverge();
     }
 
     @ParameterizedTest
     @EnumSource
-    void rememberedKeysAreSignedAnewAndNoSignatureIsRemembered(SignatureForm form) throws IOException {
+    void signsRestoredKeysAgainAndPersistsNoSignature(SignatureForm form) throws IOException {
         Path key = directory.resolve("identity.pem");
         IdentityKeyFile.create(key);
         String signer =
@@ -120,12 +120,12 @@ class RestartIT {
             members.untilAllRead(name, "owner", Optional.of(name));
             members.untilAllRead(name, "deleted", Optional.empty());
         }
-        members.untilAtRest();
+        members.untilMemberListsConverge();
     }
 
     @ParameterizedTest(name = "killed: {0}")
     @ValueSource(booleans = {false, true})
-    void aClusterThatWasStoppedWholeFormsAnewWithoutSeedNodes(boolean killed) {
+    void clusterReformsWithoutSeedNodesAfterFullStop(boolean killed) {
         long clockAhead = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
         for (String name : FIVE) {
             start(options(name).setGeneration(clockAhead));
@@ -143,7 +143,7 @@ class RestartIT {
             assertThat(Waiting.result(members.node(name).snapshot()).seedAddresses())
                     .isEmpty();
         }
-        members.untilAtRest();
+        members.untilMemberListsConverge();
     }
 
     private void stopAll(boolean killed) {

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** A process that opens a directory, says what came of it, and ends. */
+/** A process that tries to open a data directory, prints the result and exits. */
 final class StoreOpenerProcess {
     private StoreOpenerProcess() {}
 

@@ -10,11 +10,11 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * A member in a process of its own that writes until it is killed, with {@value #UNDER_WAY} writes under way all the
- * time, and prints the number of each write that was acknowledged. Arguments: data directory, number of the first write.
+ * A member in its own process that writes until it is killed. It keeps {@value #WRITES_IN_FLIGHT} writes in flight, and prints
+ * the number of each acknowledged write. The arguments are the data directory and the number of the first write.
  */
 final class WritingMemberProcess {
-    static final int UNDER_WAY = 8;
+    static final int WRITES_IN_FLIGHT = 8;
 
     private static final int KEYS = 30;
 
@@ -51,12 +51,12 @@ final class WritingMemberProcess {
     }
 
     private void write() {
-        for (int i = 0; i < UNDER_WAY; i++) {
+        for (int i = 0; i < WRITES_IN_FLIGHT; i++) {
             writeNext();
         }
     }
 
-    // All on the event loop of the node, where its futures complete.
+    // Runs on the node's event loop, where its futures complete.
     private void writeNext() {
         long number = next++;
         node.withState(state ->

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Crashes, damage and restarts. */
+/** Tests of crash recovery, damaged logs and restarts. */
 @NullMarked
 package io.gossip.persistence;
 

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
-/** One change of the cluster, as the engine reports it. */
+/** A change in the membership or the state of the cluster, as reported by the protocol engine. */
 public sealed interface ClusterEvent {
-    /** {@return the member it is about} */
+    /** {@return the member that the event is about} */
     NodeIdentity identity();
 
     /**
-     * A member is listed for the first time (or again after it was removed), as dead and without keys; what it has
-     * follows in later events.
+     * A member was added to the member list, for the first time or after it had been removed. It starts as dead and
+     * without keys. Later events report its liveness and its keys.
      */
     record MemberJoined(NodeIdentity identity) implements ClusterEvent {}
 
@@ -22,14 +22,15 @@ public sealed interface ClusterEvent {
     record MemberAlive(NodeIdentity identity) implements ClusterEvent {}
 
     /**
-     * A live member fell silent, or was retired by a live successor. Events are equal if they are about the same member.
+     * A live member was declared dead, or was superseded by a live member with the same node id. Two such events are
+     * equal if they are about the same member.
      *
      * @param identity the member
-     * @param phi how suspicious its silence was, unitless; not above the threshold if a successor retired it; empty if that
-     *     was not asked
+     * @param phi the suspicion level at that time, which need not exceed the threshold if the member was superseded;
+     *     empty if it was not computed
      */
     record MemberDead(NodeIdentity identity, OptionalDouble phi) implements ClusterEvent {
-        /** One whose suspicion nobody asked for. */
+        /** Creates an event without a suspicion level. */
         public MemberDead(NodeIdentity identity) {
             this(identity, OptionalDouble.empty());
         }
@@ -45,24 +46,24 @@ public sealed interface ClusterEvent {
         }
     }
 
-    /** A member said goodbye. */
+    /** A member announced its graceful leave. */
     record MemberLeft(NodeIdentity identity) implements ClusterEvent {}
 
-    /** A member is no longer listed, and its keys with it. */
+    /** A member and its keys were removed from the member list. */
     record MemberRemoved(NodeIdentity identity) implements ClusterEvent {}
 
     /**
-     * All that one step changed in one member's state.
+     * All changes that one engine step made to the state of one member.
      *
-     * <p>When the keys of a member that is not live are evicted at the state limit, the event is a reset without changes, and
-     * both versions are 0 (they stay where signatures are required). While this node lacks capacity for a live member's data,
-     * changes may have versions above {@code maxVersion}.
+     * <p>When the keys of a member that is not live are evicted at the state limit, the event is a reset without
+     * changes. Both versions are then 0, unless signatures are required, in which case they keep their values. While
+     * this node lacks capacity for the data of a live member, changes may have versions above {@code maxVersion}.
      *
      * @param identity the member
-     * @param reset whether all its keys are to be forgotten before the changes are applied
-     * @param maxVersion max version after the step, unsigned
-     * @param lastGcVersion last GC version after the step, unsigned
-     * @param changes in version order; empty when only the versions moved
+     * @param reset whether all keys of the member must be dropped before the changes are applied
+     * @param maxVersion the max version after the step, unsigned
+     * @param lastGcVersion the last GC version after the step, unsigned
+     * @param changes the changes in version order; empty if only the versions changed
      */
     record KeysChanged(
             NodeIdentity identity, boolean reset, long maxVersion, long lastGcVersion, List<KeyChange> changes)

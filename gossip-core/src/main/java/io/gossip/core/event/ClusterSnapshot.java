@@ -6,12 +6,12 @@ import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
 
 /**
- * Immutable picture of the cluster as one node sees it.
+ * An immutable snapshot of the cluster as one node sees it.
  *
- * @param clusterId the cluster
- * @param self the node whose picture this is
- * @param members all listed members, this node included, in identity order
- * @param seedAddresses addresses of the seed nodes, in address order
+ * @param clusterId the id of the cluster
+ * @param self the node that took the snapshot
+ * @param members all members in its member list, including itself, in identity order
+ * @param seedAddresses the addresses of the seed nodes, in address order
  */
 public record ClusterSnapshot(
         String clusterId, NodeIdentity self, List<MemberSnapshot> members, List<GossipAddress> seedAddresses) {

@@ -9,13 +9,13 @@ import io.gossip.core.state.NodeSnapshot;
 import java.util.Optional;
 
 /**
- * One listed member.
+ * An immutable snapshot of one member.
  *
- * @param node its state
- * @param state what this node thinks of it
+ * @param node the member's entries, versions and heartbeat
+ * @param state the member's liveness as the observing node sees it
  */
 public record MemberSnapshot(NodeSnapshot node, MemberState state) {
-    /** {@return whose entry this is} */
+    /** {@return the identity of the member} */
     public NodeIdentity identity() {
         return node.identity();
     }

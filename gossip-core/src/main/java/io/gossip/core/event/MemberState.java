@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.event;
 
-/** What this node thinks of a listed member. */
+/** The liveness of a member as the local node sees it. */
 public enum MemberState {
-    /** Heartbeats arrive as expected; always so for this node itself. */
+    /** The member's heartbeats arrive as expected. The local node is always live. */
     LIVE,
-    /** Silent, not yet heard often enough, or retired by a live successor of the same node id. */
+    /**
+     * The member's heartbeats have stopped, too few of them have arrived yet, or a live member with the same node id
+     * has superseded it.
+     */
     DEAD,
-    /** Said goodbye. */
+    /** The member announced its graceful leave. */
     LEFT
 }

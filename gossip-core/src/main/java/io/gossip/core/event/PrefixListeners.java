@@ -11,46 +11,47 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Callbacks for keys that start with a prefix, fed by the stream of cluster events.
+ * Dispatches key changes from cluster events to listeners that subscribe to a key prefix.
  *
- * <p>For one change the shortest matching prefix comes first: the empty one, then the others in ascending byte order.
- * Within a prefix callbacks run in the order of their subscription, on which nobody should rely. To find the prefixes
- * of a key, only the lengths that are subscribed at all are tried: the cost grows with those, not with the number of
- * subscriptions.
+ * <p>For each change, the listeners of shorter prefixes run first. Listeners of the same prefix currently run in
+ * subscription order, but that is not guaranteed. The cost of a lookup grows with the number of distinct prefix
+ * lengths, not with the number of subscriptions.
  *
- * <p>A callback may subscribe and unsubscribe: whoever is unsubscribed is not called any more, whoever is new is called
- * from the next change on. An exception of a callback stops neither the other callbacks nor the caller.
+ * <p>A listener may subscribe and unsubscribe. A closed subscription is not called again, and a new one is called from
+ * the next change on. An exception from a listener affects neither the other listeners nor the caller.
  *
- * <p><b>Threads:</b> confined to one thread.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class PrefixListeners {
     private final Consumer<? super RuntimeException> onFailure;
     private final Map<String, List<Subscription>> byPrefix = new HashMap<>();
     private int[] lengths = {};
 
-    /** Told of one change of one key. */
+    /** A callback for changes of keys. */
     @FunctionalInterface
     public interface KeyListener {
         /**
-         * A key was set, perhaps to the value it had.
+         * Called when a key was set, possibly to its previous value. Deletions and expirations are not reported.
          *
-         * @param keyWithoutPrefix what follows the prefix; empty if the key equals it
+         * @param keyWithoutPrefix the rest of the key after the prefix; empty if the key equals the prefix
+         * @param value the new value
+         * @param owner the member that owns the key
          */
         void onChange(String keyWithoutPrefix, String value, NodeIdentity owner);
     }
 
-    /** A subscription that can be ended. */
+    /** The handle that cancels a subscription. */
     @FunctionalInterface
     public interface Registration extends AutoCloseable {
-        /** Ends the subscription; a second call does nothing. */
+        /** Cancels the subscription. Further calls have no effect. */
         @Override
         void close();
     }
 
     /**
-     * Without any subscription.
+     * Creates a dispatcher without subscriptions.
      *
-     * @param onFailure gets what callbacks throw; must not throw itself
+     * @param onFailure receives the exceptions that listeners throw; must not throw
      */
     public PrefixListeners(Consumer<? super RuntimeException> onFailure) {
         this.onFailure = onFailure;
@@ -60,21 +61,21 @@ public final class PrefixListeners {
      * Subscribes to the keys that start with a prefix.
      *
      * @param prefix the prefix; empty for all keys
-     * @param listener called for each change
-     * @return ends the subscription
-     * @throws IllegalArgumentException if the prefix is not well-formed text, so that no key could start with it
+     * @param listener called whenever such a key is set
+     * @return the handle that cancels the subscription
+     * @throws IllegalArgumentException if the prefix contains an unpaired surrogate
      */
     public Registration subscribe(String prefix, KeyListener listener) {
         if (!Utf8.isWellFormed(prefix)) {
-            throw new IllegalArgumentException("prefix holds an unpaired surrogate");
+            throw new IllegalArgumentException("prefix cannot match any key: it contains an unpaired surrogate");
         }
         Subscription subscription = new Subscription(prefix, listener);
         byPrefix.computeIfAbsent(prefix, p -> new ArrayList<>()).add(subscription);
-        measurePrefixes();
+        updatePrefixLengths();
         return subscription;
     }
 
-    private void measurePrefixes() {
+    private void updatePrefixLengths() {
         lengths = byPrefix.keySet().stream()
                 .mapToInt(String::length)
                 .distinct()
@@ -83,9 +84,9 @@ public final class PrefixListeners {
     }
 
     /**
-     * Calls whoever subscribed to what the event changed.
+     * Calls the listeners of the keys that an event has set.
      *
-     * @param event any event; only keys that were set matter
+     * @param event any event; those that set no keys are ignored
      */
     public void dispatch(ClusterEvent event) {
         if (event instanceof ClusterEvent.KeysChanged keys) {
@@ -106,13 +107,13 @@ public final class PrefixListeners {
 
     private void dispatch(KeyChange change, NodeIdentity owner) {
         String key = change.key();
-        List<Subscription> concerned = new ArrayList<>(); // all of them, before one is called and subscribes others
+        List<Subscription> matching = new ArrayList<>(); // collected first, because a listener may subscribe
         for (int length : lengths) {
             if (length <= key.length()) {
-                concerned.addAll(byPrefix.getOrDefault(key.substring(0, length), List.of()));
+                matching.addAll(byPrefix.getOrDefault(key.substring(0, length), List.of()));
             }
         }
-        for (Subscription subscription : concerned) {
+        for (Subscription subscription : matching) {
             subscription.call(key, change.value(), owner);
         }
     }
@@ -141,8 +142,11 @@ public final class PrefixListeners {
         public void close() {
             if (open) {
                 open = false;
-                byPrefix.computeIfPresent(prefix, (p, there) -> there.remove(this) && there.isEmpty() ? null : there);
-                measurePrefixes();
+                byPrefix.computeIfPresent(
+                        prefix,
+                        (p, subscriptions) ->
+                                subscriptions.remove(this) && subscriptions.isEmpty() ? null : subscriptions);
+                updatePrefixLengths();
             }
         }
     }

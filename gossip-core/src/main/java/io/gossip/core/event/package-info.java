@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What the application is told: changes of the cluster as values, in order, once, and immutable pictures of it. A
- * snapshot plus the later events, in order, equals the next snapshot (heartbeats aside).
+ * Cluster events and immutable snapshots for the application. Events are reported once and in order. Applying the later
+ * events to a snapshot yields the next snapshot, except for heartbeats.
  */
 @NullMarked
 package io.gossip.core.event;

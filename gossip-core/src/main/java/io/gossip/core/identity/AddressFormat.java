@@ -4,8 +4,8 @@ package io.gossip.core.identity;
 import java.util.Arrays;
 
 /**
- * The text form of addresses: RFC 5952 for IPv6, with IPv4-mapped addresses written {@code ::ffff:1.2.3.4} as the Rust
- * standard library prints them.
+ * Parses and formats addresses. IPv6 follows RFC 5952, and an IPv4-mapped address is written {@code ::ffff:1.2.3.4}, as
+ * the Rust standard library prints it.
  */
 final class AddressFormat {
     private AddressFormat() {}
@@ -18,19 +18,19 @@ final class AddressFormat {
         String host = text.substring(0, colon);
         int port = port(text, text.substring(colon + 1));
         if (host.startsWith("[") && host.endsWith("]")) {
-            return GossipAddress.of(ipv6(text, host.substring(1, host.length() - 1)), port);
+            return GossipAddress.of(parseIpv6(text, host.substring(1, host.length() - 1)), port);
         }
-        return GossipAddress.of(ipv4(text, host), port);
+        return GossipAddress.of(parseIpv4(text, host), port);
     }
 
     static String host(byte[] ip) {
         if (ip.length == 4) {
-            return dotted(ip, 0);
+            return formatIpv4(ip, 0);
         }
         if (isIpv4Mapped(ip)) {
-            return "::ffff:" + dotted(ip, 12);
+            return "::ffff:" + formatIpv4(ip, 12);
         }
-        return colons(ip);
+        return formatIpv6(ip);
     }
 
     private static int port(String text, String digits) {
@@ -44,28 +44,28 @@ final class AddressFormat {
         return port;
     }
 
-    private static byte[] ipv4(String text, String host) {
+    private static byte[] parseIpv4(String text, String host) {
         String[] parts = host.split("\\.", -1);
         if (parts.length != 4) {
-            throw notAnAddress(text);
+            throw invalidAddress(text);
         }
         byte[] ip = new byte[4];
         for (int i = 0; i < 4; i++) {
-            ip[i] = (byte) number(text, parts[i], 10, 3, 255);
+            ip[i] = (byte) parseNumber(text, parts[i], 10, 3, 255);
         }
         return ip;
     }
 
-    private static byte[] ipv6(String text, String host) {
-        int gap = host.indexOf("::");
-        if (gap >= 0 && host.indexOf("::", gap + 1) >= 0) {
-            throw notAnAddress(text);
+    private static byte[] parseIpv6(String text, String host) {
+        int doubleColon = host.indexOf("::");
+        if (doubleColon >= 0 && host.indexOf("::", doubleColon + 1) >= 0) {
+            throw invalidAddress(text);
         }
-        byte[] head = groups(text, gap < 0 ? host : host.substring(0, gap), gap < 0);
-        byte[] tail = gap < 0 ? new byte[0] : groups(text, host.substring(gap + 2), true);
+        byte[] head = groups(text, doubleColon < 0 ? host : host.substring(0, doubleColon), doubleColon < 0);
+        byte[] tail = doubleColon < 0 ? new byte[0] : groups(text, host.substring(doubleColon + 2), true);
         int given = head.length + tail.length;
-        if (gap < 0 ? given != 16 : given > 14) {
-            throw notAnAddress(text);
+        if (doubleColon < 0 ? given != 16 : given > 14) {
+            throw invalidAddress(text);
         }
         byte[] ip = Arrays.copyOf(head, 16);
         System.arraycopy(tail, 0, ip, 16 - tail.length, tail.length);
@@ -78,16 +78,16 @@ final class AddressFormat {
         }
         String[] groups = part.split(":", -1);
         if (groups.length > 8) {
-            throw notAnAddress(text);
+            throw invalidAddress(text);
         }
         byte[] bytes = new byte[groups.length * 2 + 2];
         int length = 0;
         for (int i = 0; i < groups.length; i++) {
             if (endsTheAddress && i == groups.length - 1 && groups[i].indexOf('.') >= 0) {
-                System.arraycopy(ipv4(text, groups[i]), 0, bytes, length, 4);
+                System.arraycopy(parseIpv4(text, groups[i]), 0, bytes, length, 4);
                 length += 4;
             } else {
-                int group = number(text, groups[i], 16, 4, 0xffff);
+                int group = parseNumber(text, groups[i], 16, 4, 0xffff);
                 bytes[length++] = (byte) (group >>> 8);
                 bytes[length++] = (byte) group;
             }
@@ -95,9 +95,9 @@ final class AddressFormat {
         return Arrays.copyOf(bytes, length);
     }
 
-    private static int number(String text, String digits, int radix, int maxDigits, int max) {
+    private static int parseNumber(String text, String digits, int radix, int maxDigits, int max) {
         if (digits.isEmpty() || digits.length() > maxDigits || digits.charAt(0) == '+' || digits.charAt(0) == '-') {
-            throw notAnAddress(text);
+            throw invalidAddress(text);
         }
         try {
             int value = Integer.parseInt(digits, radix);
@@ -105,16 +105,16 @@ final class AddressFormat {
                 return value;
             }
         } catch (NumberFormatException e) {
-            // fall through: the same complaint
+            // Reported below, like a number that is out of range.
         }
-        throw notAnAddress(text);
+        throw invalidAddress(text);
     }
 
-    private static IllegalArgumentException notAnAddress(String text) {
+    private static IllegalArgumentException invalidAddress(String text) {
         return new IllegalArgumentException("expected an IPv4 or [IPv6] address and a port, got '" + text + "'");
     }
 
-    private static String dotted(byte[] ip, int from) {
+    private static String formatIpv4(byte[] ip, int from) {
         return (ip[from] & 0xff) + "." + (ip[from + 1] & 0xff) + "." + (ip[from + 2] & 0xff) + "."
                 + (ip[from + 3] & 0xff);
     }
@@ -128,8 +128,8 @@ final class AddressFormat {
         return ip[10] == (byte) 0xff && ip[11] == (byte) 0xff;
     }
 
-    // RFC 5952 §4.2: the longest run of two or more zero groups becomes "::", the first of equals.
-    private static String colons(byte[] ip) {
+    // RFC 5952 §4.2: the longest run of two or more zero groups becomes "::". The first run wins a tie.
+    private static String formatIpv6(byte[] ip) {
         int[] groups = new int[8];
         for (int i = 0; i < 8; i++) {
             groups[i] = ((ip[2 * i] & 0xff) << 8) | (ip[2 * i + 1] & 0xff);

@@ -5,16 +5,17 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * An IP address and UDP port that a member gossips at, kept as the raw bytes of the wire.
+ * The IP address and UDP port at which a member gossips.
  *
- * <p>Raw bytes, because an IPv4-mapped IPv6 address is another address than the IPv4 one it maps, a difference that
- * {@code InetAddress} does not keep. The order is the reference's: every IPv4 before every IPv6, then the address
- * bytes as unsigned values, then the port.
+ * <p>The address is kept as the raw bytes of the wire format, because an IPv4-mapped IPv6 address differs from the IPv4
+ * address that it maps, and {@code InetAddress} loses that distinction. The natural order is chitchat's: IPv4 before
+ * IPv6, then the address bytes as unsigned values, then the port.
  *
  * <p><b>Threads:</b> immutable.
  */
 public final class GossipAddress implements Comparable<GossipAddress> {
-    // No array: addresses are compared several times for each datagram, and it would lie elsewhere in memory.
+    // Two longs instead of an array: addresses are compared several times per datagram, and an array would cost a cache
+    // miss.
     private final long high;
     private final long low;
     private final boolean isIpv6;
@@ -31,11 +32,11 @@ public final class GossipAddress implements Comparable<GossipAddress> {
     }
 
     /**
-     * An address from its bytes.
+     * Creates an address from its bytes.
      *
      * @param ip 4 bytes (IPv4) or 16 bytes (IPv6) in network order; copied
-     * @param port 0 to 65,535
-     * @throws IllegalArgumentException for another number of bytes or a port out of range
+     * @param port the UDP port, 0 to 65,535
+     * @throws IllegalArgumentException if {@code ip} has another length, or the port is out of range
      */
     public static GossipAddress of(byte[] ip, int port) {
         if (ip.length != 4 && ip.length != 16) {
@@ -48,16 +49,16 @@ public final class GossipAddress implements Comparable<GossipAddress> {
     }
 
     /**
-     * An address from its text.
+     * Parses an IP address with a port. Host names are not resolved.
      *
-     * @param text {@code 127.0.0.1:10000} or {@code [::1]:10000}; host names are not accepted
-     * @throws IllegalArgumentException if the text is not a literal address with a port
+     * @param text an address such as {@code 127.0.0.1:10000} or {@code [::1]:10000}
+     * @throws IllegalArgumentException if the text is not a literal IP address with a port
      */
     public static GossipAddress parse(String text) {
         return AddressFormat.parse(text);
     }
 
-    /** {@return the 4 or 16 address bytes in network order, a fresh copy} */
+    /** {@return a copy of the 4 or 16 address bytes, in network order} */
     public byte[] ip() {
         ByteBuffer bytes = isIpv6
                 ? ByteBuffer.allocate(16).putLong(high).putLong(low)
@@ -75,12 +76,12 @@ public final class GossipAddress implements Comparable<GossipAddress> {
         return isIpv6;
     }
 
-    /** {@return whether this is {@code 0.0.0.0} or {@code ::}, which no one can send to} */
+    /** {@return whether this is {@code 0.0.0.0} or {@code ::}, which cannot be used as a destination} */
     public boolean isWildcard() {
         return high == 0 && low == 0;
     }
 
-    /** {@return whether this is a multicast or broadcast address, which stands for no single member} */
+    /** {@return whether this is a multicast or broadcast address, which does not identify a single member} */
     public boolean isGroup() {
         int first = ip()[0] & 0xff;
         return isIpv6() ? first == 0xff : (first >= 224 && first < 240) || host().equals("255.255.255.255");
@@ -115,7 +116,7 @@ public final class GossipAddress implements Comparable<GossipAddress> {
         return hash;
     }
 
-    /** {@return {@code 127.0.0.1:10000} or {@code [::1]:10000}, as {@link #parse} reads it} */
+    /** {@return the address in the format that {@link #parse} reads, such as {@code [::1]:10000}} */
     @Override
     public String toString() {
         return isIpv6() ? "[" + host() + "]:" + port : host() + ":" + port;

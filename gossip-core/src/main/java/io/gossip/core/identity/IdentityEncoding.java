@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** Lays an identity out as the wire has it: little-endian numbers, IP bytes in network order. */
+/** Encodes an identity in the wire format: numbers in little-endian order, and the IP address in network order. */
 final class IdentityEncoding {
     private static final int FIXED_BYTES = Short.BYTES + Long.BYTES + 1 + Short.BYTES;
 

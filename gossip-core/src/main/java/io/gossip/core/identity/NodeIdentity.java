@@ -4,13 +4,13 @@ package io.gossip.core.identity;
 import java.util.Arrays;
 
 /**
- * One run of one member: node id, generation and advertised gossip address. Two identities are equal only when all
- * three parts are; a restart with a new generation is another identity.
+ * The identity of one run of a member: its node id, generation and advertised gossip address. Two identities are equal
+ * only if all three parts are, so a member that restarts with a new generation has a new identity.
  *
- * <p>The wire form is kept beside the parts: it makes writing, recognising and ordering an identity a matter of bytes,
- * which is what most of a node's work is about.
+ * <p>An identity caches its wire encoding, because writing and recognizing identities is most of a node's work.
  *
- * <p>The order is that of digests on the wire: node id by UTF-8 bytes, generation as unsigned number, address.
+ * <p>The natural order is that of digest entries on the wire: by the UTF-8 bytes of the node id, then by the generation
+ * as an unsigned number, then by the address.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -25,16 +25,16 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
     private final long fingerprint;
 
     /**
-     * An identity from its parts.
+     * Creates an identity.
      *
-     * @param nodeId name of the member, at most 65,535 bytes of UTF-8; may be empty
-     * @param generation unsigned 64-bit number that grows at each restart
-     * @param gossipAddress where others reach this member
-     * @throws IllegalArgumentException if the node id is not well-formed text or too long
+     * @param nodeId the name of the member, at most 65,535 bytes of UTF-8; may be empty
+     * @param generation an unsigned 64-bit number that increases at each restart
+     * @param gossipAddress the address at which other members reach this one
+     * @throws IllegalArgumentException if the node id is too long or contains an unpaired surrogate
      */
     public NodeIdentity(String nodeId, long generation, GossipAddress gossipAddress) {
         if (!Utf8.isWellFormed(nodeId)) {
-            throw new IllegalArgumentException("node id holds an unpaired surrogate");
+            throw new IllegalArgumentException("node id cannot be encoded in UTF-8: it contains an unpaired surrogate");
         }
         this.nodeId = nodeId;
         this.generation = generation;
@@ -59,45 +59,46 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
         return gossipAddress;
     }
 
-    /** {@return a hash of the wire form that is the same on every machine; it stands for the identity in protocol version 2} */
+    /**
+     * {@return a hash of the wire encoding that is the same on every machine} Protocol V2 uses it in place of the
+     * identity.
+     */
     public long fingerprint() {
         return fingerprint;
     }
 
-    /** {@return the length of the wire form in bytes} */
+    /** {@return the length of the wire encoding, in bytes} */
     public int wireLength() {
         return wireForm.length;
     }
 
     /**
-     * Copies the wire form.
+     * Copies the wire encoding into an array.
      *
-     * @param target receives {@link #wireLength()} bytes
-     * @param offset where they start
+     * @param target the array, which receives {@link #wireLength()} bytes
+     * @param offset the index of the first byte to write
      */
     public void writeTo(byte[] target, int offset) {
         System.arraycopy(wireForm, 0, target, offset, wireForm.length);
     }
 
     /**
-     * Tells whether a stretch of bytes is this identity's wire form.
+     * Returns whether a range of bytes equals the wire encoding of this identity.
      *
-     * @param bytes holds the candidate
-     * @param from first byte, inclusive
-     * @param to last byte, exclusive
-     * @return whether the bytes are equal
+     * @param bytes the array that holds the range
+     * @param from the start of the range, inclusive
+     * @param to the end of the range, exclusive
      */
     public boolean hasWireForm(byte[] bytes, int from, int to) {
         return Arrays.equals(wireForm, 0, wireForm.length, bytes, from, to);
     }
 
     /**
-     * The hash code of the identity whose wire form stands in {@code bytes}, without building it.
+     * Computes the {@link #hashCode()} of an encoded identity without decoding it.
      *
-     * @param bytes holds the wire form
-     * @param from first byte, inclusive
-     * @param to last byte, exclusive
-     * @return what {@link #hashCode()} of that identity returns
+     * @param bytes the array that holds the wire encoding
+     * @param from the start of the encoding, inclusive
+     * @param to the end of the encoding, exclusive
      */
     public static int hashOfWireForm(byte[] bytes, int from, int to) {
         return IdentityEncoding.hash(bytes, from, to);

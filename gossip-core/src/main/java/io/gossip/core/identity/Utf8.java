@@ -2,9 +2,9 @@
 package io.gossip.core.identity;
 
 /**
- * The order and the length of text in its UTF-8 form, which is what the wire and the Rust reference go by.
+ * Compares and measures strings by their UTF-8 encoding, as the wire format and chitchat do.
  *
- * <p>Java orders strings by UTF-16 units; above U+D7FF the two orders differ, see {@link #compare}.
+ * <p>Java orders strings by UTF-16 code units. Above U+D7FF, that order differs from the one of {@link #compare}.
  *
  * <p><b>Threads:</b> stateless.
  */
@@ -12,11 +12,11 @@ public final class Utf8 {
     private Utf8() {}
 
     /**
-     * Compares two strings by their UTF-8 bytes as unsigned values, a prefix before its extension.
+     * Compares two strings by their UTF-8 bytes as unsigned values. A prefix sorts before the longer string.
      *
-     * @param left well-formed text (no unpaired surrogates)
-     * @param right well-formed text
-     * @return negative, zero or positive, as {@link java.util.Comparator#compare}
+     * @param left a string without unpaired surrogates
+     * @param right a string without unpaired surrogates
+     * @return a negative number, zero or a positive number, like {@link java.util.Comparator#compare}
      */
     public static int compare(String left, String right) {
         int shared = Math.min(left.length(), right.length());
@@ -31,17 +31,16 @@ public final class Utf8 {
     }
 
     /**
-     * The number of bytes that {@code text} takes in UTF-8.
+     * Returns the length of a string in UTF-8, in bytes.
      *
-     * @param text well-formed text
-     * @return length in bytes
+     * @param text a string without unpaired surrogates
      */
     public static int length(String text) {
         int bytes = text.length();
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c >= 0x80) {
-                // A surrogate pair is two chars and four bytes: each half counts for two.
+                // A surrogate pair is two chars and four bytes, so each half counts as two bytes.
                 bytes += c < 0x800 || Character.isSurrogate(c) ? 1 : 2;
             }
         }
@@ -49,36 +48,32 @@ public final class Utf8 {
     }
 
     /**
-     * The beginning of a text, for those who are shown no more of it.
+     * Truncates a string without splitting a surrogate pair.
      *
-     * @param text well-formed text
-     * @param mostChars how many chars it may have, 0 or more
-     * @return all of it, or so much that no character is cut in half
+     * @param text a string without unpaired surrogates
+     * @param maxChars the maximum length of the result in chars, 0 or more
+     * @return the longest prefix that fits, which may be the whole string
      */
-    public static String start(String text, int mostChars) {
-        if (text.length() <= mostChars) {
+    public static String start(String text, int maxChars) {
+        if (text.length() <= maxChars) {
             return text;
         }
-        boolean cuts = mostChars > 0 && Character.isHighSurrogate(text.charAt(mostChars - 1));
-        return text.substring(0, cuts ? mostChars - 1 : mostChars);
+        boolean splitsPair = maxChars > 0 && Character.isHighSurrogate(text.charAt(maxChars - 1));
+        return text.substring(0, splitsPair ? maxChars - 1 : maxChars);
     }
 
     /**
-     * A text as it is shown where there is no room for a long one.
+     * Abbreviates a string for display.
      *
-     * @param text well-formed text
-     * @param mostChars how many chars of it to show at most, 0 or more
-     * @return all of it, or its {@link #start} and an ellipsis
+     * @param text a string without unpaired surrogates
+     * @param maxChars the maximum number of chars to keep, 0 or more
+     * @return the string if it fits, otherwise its {@link #start} followed by an ellipsis
      */
-    public static String shortened(String text, int mostChars) {
-        return text.length() <= mostChars ? text : start(text, mostChars) + "…";
+    public static String shortened(String text, int maxChars) {
+        return text.length() <= maxChars ? text : start(text, maxChars) + "…";
     }
 
-    /**
-     * Tells whether {@code text} can be written as UTF-8 at all.
-     *
-     * @return false if it holds an unpaired surrogate
-     */
+    /** Returns whether a string can be encoded in UTF-8, which is the case unless it contains an unpaired surrogate. */
     public static boolean isWellFormed(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -92,7 +87,7 @@ public final class Utf8 {
         return true;
     }
 
-    // Surrogates stand for code points above U+FFFF, so they sort behind U+E000..U+FFFF.
+    // Surrogates encode code points above U+FFFF, so they sort after U+E000..U+FFFF.
     private static int codePointRank(char c) {
         return Character.isSurrogate(c) ? c + 0x10000 : c;
     }

@@ -12,7 +12,7 @@ public final class Zones {
 
     private Zones() {}
 
-    /** {@return whether a text is the name of a zone, which has the syntax of a non-empty Kubernetes label value} */
+    /** {@return whether a string is a valid zone name, which has the syntax of a non-empty Kubernetes label value} */
     public static boolean isValid(String name) {
         return NAME.matcher(name).matches();
     }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Who a member is: its identity, the address it gossips at, and the order all members agree on.
+ * Member identities and addresses, and the order of both that all members agree on.
  *
- * <p>The ground floor: knows nothing of state, time or bytes beyond the wire form of an identity.
+ * <p>This is the lowest layer. It depends on no other package of the library.
  */
 @NullMarked
 package io.gossip.core.identity;

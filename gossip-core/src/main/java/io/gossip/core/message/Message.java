@@ -4,31 +4,31 @@ package io.gossip.core.message;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
 
-/** One message of the protocol, without the version it travels in. */
+/** A message of the gossip protocol, independent of the protocol version that encodes it. */
 public sealed interface Message {
     /**
-     * Opens a handshake.
+     * The first message of a handshake.
      *
-     * @param digest what the sender knows
-     * @param clusterId the sender's cluster, compared byte for byte
+     * @param digest the initiator's digest
+     * @param clusterId the initiator's cluster id, which is compared byte for byte
      */
     record Syn(Digest digest, String clusterId) implements Message {}
 
     /**
-     * Answers a SYN.
+     * The response to a SYN.
      *
-     * @param digest what the answering node knows
-     * @param delta what the opener lacks
+     * @param digest the responder's digest
+     * @param delta the updates that the initiator lacks
      */
     record SynAck(Digest digest, Delta delta) implements Message {}
 
     /**
-     * Ends a handshake.
+     * The last message of a handshake. Eager pushes and receipts are also sent as ACKs.
      *
-     * @param delta what the answering node lacks
+     * @param delta the updates that the receiver lacks
      */
     record Ack(Delta delta) implements Message {}
 
-    /** Answers a SYN of another cluster. */
+    /** The rejection of a SYN with a different cluster id. */
     record BadCluster() implements Message {}
 }

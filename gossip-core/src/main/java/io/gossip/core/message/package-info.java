@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The four messages of the protocol as values. Knows nothing of bytes. */
+/** The four messages of the gossip protocol as values, independent of their encoding. */
 @NullMarked
 package io.gossip.core.message;
 

@@ -2,57 +2,59 @@
 package io.gossip.core.reconcile;
 
 /**
- * What a digest of version 2 says of the members in one range. It does not name them: it speaks of them in the order of their
- * places, and only a reader that lists the same members can tell who is meant. A check lets it find out whether it does.
+ * The part of a V2 digest that describes the members of one hash range. A bucket omits their identities and lists their
+ * values in the order of their hash positions, so only a receiver with the same members can interpret it. A checksum
+ * tells the receiver whether that is the case.
  *
- * <p><b>Threads:</b> immutable, as long as nobody writes to the arrays; these are compared by reference.
+ * <p><b>Threads:</b> immutable, provided that the arrays are not modified. {@code equals} compares arrays by reference.
  */
 public sealed interface Bucket {
-    /** Most members that a bucket speaks of without their names. */
+    /** The maximum number of members in a bucket that omits identities. */
     int MOST_MEMBERS = Long.SIZE;
 
-    /** {@return whom it is about} */
+    /** {@return the hash range of the members in this bucket} */
     HashRange range();
 
     /**
-     * The usual question, two bytes for a member.
+     * The form that a SYN uses, which takes two bytes per member.
      *
-     * @param range whom it is about
-     * @param check of the members and their whole heartbeats
-     * @param versionCheck of the members and their max versions
-     * @param heartbeats the low 16 bits of each
+     * @param range the hash range of the members
+     * @param check the checksum of the members and their full heartbeats
+     * @param versionCheck the checksum of the members and their max versions
+     * @param heartbeats the low 16 bits of each heartbeat
      */
     record Brief(HashRange range, int check, int versionCheck, char[] heartbeats) implements Bucket {}
 
     /**
-     * The usual answer: members and versions were as in the question, and some heartbeats are greater.
+     * The usual response: the members and versions matched those of the request, and some heartbeats are higher.
      *
-     * @param range whom it is about
-     * @param members how many there are
-     * @param check of the members and the whole heartbeats that are told
-     * @param told a bit for each member, from the lowest: whether its heartbeat is told
-     * @param heartbeats the low 16 bits of each that is
+     * @param range the hash range of the members
+     * @param members the number of members in the range
+     * @param check the checksum of the members and the full values of the included heartbeats
+     * @param told one bit per member, starting at the lowest, which is set if its heartbeat is included
+     * @param heartbeats the low 16 bits of each included heartbeat
      */
     record News(HashRange range, int members, int check, long told, char[] heartbeats) implements Bucket {}
 
     /**
-     * For when a version differs.
+     * The form with full heartbeats and versions, which is used when a max version differs.
      *
-     * @param range whom it is about
-     * @param check of the members
-     * @param numbers heartbeat, last GC version and max version of one member after the other, unsigned
+     * @param range the hash range of the members
+     * @param check the checksum of the members
+     * @param numbers the heartbeat, last GC version and max version of each member in turn, unsigned
      */
     record Numbers(HashRange range, int check, long[] numbers) implements Bucket {
-        /** {@return how many members it speaks of} */
+        /** {@return the number of members in this bucket} */
         public int members() {
             return numbers.length / 3;
         }
     }
 
     /**
-     * For when the members differ: all that the sender lists in the range are among the entries of the digest.
+     * The form that is used when the member lists differ. It states that all of the sender's members in the range are
+     * among the entries of the digest.
      *
-     * @param range whom it is about
+     * @param range the hash range of the members
      */
     record Names(HashRange range) implements Bucket {}
 }

@@ -4,10 +4,11 @@ package io.gossip.core.reconcile;
 import java.util.List;
 
 /**
- * What a digest of version 2 holds beside its entries. Of a member that is in neither, it says nothing.
+ * The buckets of a V2 digest. Such a digest makes no statement about a member that is in no entry and no bucket.
  *
- * @param inOrder ascending, no two of which overlap
- * @param asksBack whether the sender of a SYN-ACK could not tell what its peer lacks, and asks for a SYN-ACK in return
+ * @param inOrder the buckets in ascending order of their ranges, which do not overlap
+ * @param asksBack whether the sender of a SYN-ACK could not determine what its peer lacks, and requests a SYN-ACK in
+ *     return
  */
 public record Buckets(List<Bucket> inOrder, boolean asksBack) {
     public Buckets {

@@ -5,57 +5,61 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 
 /**
- * Room left in the message being built. The wire layer implements it with the exact size formula; reconciliation only
- * asks.
+ * The space that remains for the delta of the message being built. The wire layer implements this interface with the
+ * exact size formula, so reconciliation does not depend on the encoding.
  *
- * <p>Each {@code add…} method answers whether the operation surely fits and, if so, takes it: the implementation may write it
- * at once, so that what is written already counts with its real, compressed length. A refused operation leaves no trace.
+ * <p>Each {@code add…} method accepts an operation only if it is certain to fit. An implementation may write the
+ * operation immediately, so that written data counts with its actual, compressed length. A rejected operation has no
+ * effect.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public interface ByteBudget {
     /**
-     * Opens a node delta together with its first key-value, so that no node op is left without anything behind it.
+     * Opens a node delta together with its first key-value, so that no node delta is left empty.
      *
-     * @param head how the node delta begins
-     * @param keyBytes UTF-8 length of the key, bytes
-     * @param valueBytes UTF-8 length of the value, bytes
-     * @return whether both fit and were taken
+     * @param head the header of the node delta
+     * @param mutation the first entry
+     * @param keyBytes the UTF-8 length of its key
+     * @param valueBytes the UTF-8 length of its value
+     * @return whether both fit and were added
      */
     boolean addNodeWithKeyValue(NodeHead head, KeyMutation mutation, int keyBytes, int valueBytes);
 
     /**
-     * Opens a node delta together with a "set max version".
+     * Opens a node delta together with a set-max-version operation.
      *
-     * @param head how the node delta begins
-     * @param maxVersion unsigned
-     * @return whether both fit and were taken
+     * @param head the header of the node delta
+     * @param maxVersion the max version, unsigned
+     * @return whether both fit and were added
      */
     boolean addNodeWithMaxVersion(NodeHead head, long maxVersion);
 
     /**
      * Adds a key-value to the open node delta.
      *
-     * @param keyBytes UTF-8 length of the key, bytes
-     * @param valueBytes UTF-8 length of the value, bytes
-     * @return whether it fits and was taken
+     * @param mutation the entry
+     * @param keyBytes the UTF-8 length of its key
+     * @param valueBytes the UTF-8 length of its value
+     * @return whether it fits and was added
      */
     boolean addKeyValue(KeyMutation mutation, int keyBytes, int valueBytes);
 
     /**
-     * Adds a "set max version" to the open node delta.
+     * Adds a set-max-version operation to the open node delta.
      *
-     * @param maxVersion unsigned
-     * @return whether it fits and was taken
+     * @param maxVersion the max version, unsigned
+     * @return whether it fits and was added
      */
     boolean addMaxVersion(long maxVersion);
 
     /**
-     * Whether a key-value would fit if the message held nothing else: if not, waiting for the next message is no help,
-     * and the next member should get its turn.
+     * Returns whether a key-value would fit into an otherwise empty delta. If not, waiting for the next message does
+     * not help, and the caller should continue with the next member.
      *
-     * @param keyBytes UTF-8 length of the key, bytes
-     * @param valueBytes UTF-8 length of the value, bytes
+     * @param identity the owner of the key
+     * @param keyBytes the UTF-8 length of the key
+     * @param valueBytes the UTF-8 length of the value
      */
     boolean fitsAlone(NodeIdentity identity, int keyBytes, int valueBytes);
 }

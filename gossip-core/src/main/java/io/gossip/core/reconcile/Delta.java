@@ -5,19 +5,19 @@ import io.gossip.core.state.NodeDelta;
 import java.util.List;
 
 /**
- * What the other side lacks, one node delta per member, in the sender's order of urgency.
+ * The updates that a peer lacks: one node delta per member, in the sender's order of priority.
  *
- * @param nodeDeltas no identity occurs twice
+ * @param nodeDeltas the node deltas, in which no identity occurs twice
  */
 public record Delta(List<NodeDelta> nodeDeltas) {
-    /** A delta that brings nothing. */
+    /** The delta without updates. */
     public static final Delta EMPTY = new Delta(List.of());
 
     public Delta {
         nodeDeltas = List.copyOf(nodeDeltas);
     }
 
-    /** {@return whether it brings nothing} */
+    /** {@return whether this delta has no node deltas} */
     public boolean isEmpty() {
         return nodeDeltas.isEmpty();
     }

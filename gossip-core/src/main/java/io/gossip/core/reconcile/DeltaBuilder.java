@@ -11,31 +11,31 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Computes what a peer lacks, from its digest.
+ * Computes the delta that a peer lacks, from the peer's digest.
  *
- * <p>One pass over the digest and one over the numbers of all node states; only members that the peer knows less of are looked
- * at themselves, are sorted or cost an object.
+ * <p>This takes one pass over the digest and one over the versions of all node states. Only the members for which the
+ * peer is behind are loaded and sorted, or cause an allocation.
  *
- * <p><b>Threads:</b> confined; keeps its working lists between calls.
+ * <p><b>Threads:</b> not thread-safe; the working lists are reused between calls.
  */
 public final class DeltaBuilder {
     private final StaleNodeQueue staleNodes = new StaleNodeQueue();
-    private final List<NodeDelta> filled = new ArrayList<>();
+    private final List<NodeDelta> nodeDeltas = new ArrayList<>();
     private final List<OversizedEntry> oversized = new ArrayList<>();
     private boolean wasCut;
 
-    /** A builder; one per node is enough. */
+    /** Creates a builder. One per node is enough. */
     public DeltaBuilder() {}
 
     /**
-     * Builds the delta for one peer: most urgent members first, cut where the budget ends.
+     * Builds the delta for a peer from its digest, in order of priority and truncated to the budget.
      *
-     * @param cluster what we know
-     * @param peer what the peer knows; may hold anything
-     * @param budget room in the message, used up as far as the delta needs it
-     * @param policy which members and keys may be sent
-     * @param random decides the order among equally urgent members
-     * @return the delta; empty if there is nothing to tell or no room
+     * @param cluster the local state
+     * @param peer the peer's digest, which need not be sorted or free of duplicates
+     * @param budget the space in the message, which the delta consumes
+     * @param policy selects the members and keys that may be sent
+     * @param random breaks ties between members of equal priority
+     * @return the delta; empty if the peer lacks nothing, or if nothing fits
      */
     public Delta build(
             ClusterState cluster, Digest peer, ByteBudget budget, DeltaPolicy policy, RandomGenerator random) {
@@ -44,13 +44,13 @@ public final class DeltaBuilder {
     }
 
     /**
-     * Builds the delta for a peer of which it is known already what it lacks: most urgent members first.
+     * Builds the delta for a peer whose stale replicas are already known, in order of priority.
      *
-     * @param stale the states that the peer knows less of, and how much it knows
-     * @param budget room in the message, used up as far as the delta needs it
-     * @param policy which members and keys may be sent
-     * @param random decides the order among equally urgent members
-     * @return the delta; empty if there is nothing to tell or no room
+     * @param stale the node states for which the peer is behind, each with the peer's digest entry
+     * @param budget the space in the message, which the delta consumes
+     * @param policy selects the members and keys that may be sent
+     * @param random breaks ties between members of equal priority
+     * @return the delta; empty if the peer lacks nothing, or if nothing fits
      */
     public Delta build(
             Map<NodeState, NodeDigest> stale, ByteBudget budget, DeltaPolicy policy, RandomGenerator random) {
@@ -60,18 +60,18 @@ public final class DeltaBuilder {
     }
 
     /**
-     * Builds a delta of chosen members, whatever its receiver may know, in the order given.
+     * Builds a delta for selected members in the given order, regardless of what the receiver has.
      *
-     * @param fromVersions of which states to tell what happened after which version, unsigned
-     * @param budget room in the message, used up as far as the delta needs it
-     * @param policy which members and keys may be sent
-     * @return the delta; empty if there is nothing to tell or no room
+     * @param fromVersions the node states to send, each with the unsigned version after which its delta begins
+     * @param budget the space in the message, which the delta consumes
+     * @param policy selects the members and keys that may be sent
+     * @return the delta; empty if there is nothing to send, or if nothing fits
      */
     public Delta build(Map<NodeState, Long> fromVersions, ByteBudget budget, DeltaPolicy policy) {
         begin();
         for (Map.Entry<NodeState, Long> chosen : fromVersions.entrySet()) {
-            boolean mayBeTold = policy.standingOf(chosen.getKey()) != DeltaPolicy.Standing.EXCLUDED;
-            if (mayBeTold && !fill(chosen.getKey(), chosen.getValue(), budget, policy)) {
+            boolean isIncluded = policy.standingOf(chosen.getKey()) != DeltaPolicy.Standing.EXCLUDED;
+            if (isIncluded && !fill(chosen.getKey(), chosen.getValue(), budget, policy)) {
                 break;
             }
         }
@@ -79,17 +79,17 @@ public final class DeltaBuilder {
     }
 
     /**
-     * Tells after which version a delta for a peer begins.
+     * Computes the version after which a node delta for a peer begins.
      *
-     * @param lastGcVersion the last GC version of our copy, unsigned
-     * @param known what the peer has of the same member
-     * @return the version, unsigned; 0 if the peer has to reset its copy
+     * @param lastGcVersion the last GC version of the local replica, unsigned
+     * @param known the peer's digest entry for the same member
+     * @return the version, unsigned; 0 if the peer has to reset its replica
      */
     public static long fromVersion(long lastGcVersion, NodeDigest known) {
         return PeerDigestIndex.fromVersion(lastGcVersion, known.lastGcVersion(), known.maxVersion());
     }
 
-    /** {@return whether the last delta lacks anything because the budget did not suffice} */
+    /** {@return whether the last delta was truncated to fit the budget} */
     public boolean wasCut() {
         return wasCut;
     }
@@ -101,13 +101,13 @@ public final class DeltaBuilder {
 
     private void collect(NodeStates nodes, Digest peer, DeltaPolicy policy, RandomGenerator random) {
         staleNodes.clear();
-        if (PeerDigestIndex.lacksNothing(nodes, peer)) {
+        if (PeerDigestIndex.isUpToDate(nodes, peer)) {
             return;
         }
-        PeerDigestIndex knowledge = new PeerDigestIndex(nodes, peer);
+        PeerDigestIndex peerIndex = new PeerDigestIndex(nodes, peer);
         for (int at = 0; at < nodes.size(); at++) {
-            if (knowledge.lacksSomething(at, nodes)) {
-                offer(nodes.get(at), knowledge.fromVersion(at, nodes), policy, random);
+            if (peerIndex.isBehind(at, nodes)) {
+                offer(nodes.get(at), peerIndex.fromVersion(at, nodes), policy, random);
             }
         }
     }
@@ -132,29 +132,29 @@ public final class DeltaBuilder {
     }
 
     private void begin() {
-        filled.clear();
+        nodeDeltas.clear();
         oversized.clear();
         wasCut = false;
     }
 
-    /** Tells of one member; returns whether there may be room for another. */
+    /** Adds the node delta of one member, and returns whether there may be space for another. */
     private boolean fill(NodeState node, long fromVersion, ByteBudget budget, DeltaPolicy policy) {
-        NodeDeltaBuilder filling = new NodeDeltaBuilder(node, fromVersion, budget, policy);
-        NodeDelta nodeDelta = filling.fill();
+        NodeDeltaBuilder nodeBuilder = new NodeDeltaBuilder(node, fromVersion, budget, policy);
+        NodeDelta nodeDelta = nodeBuilder.build();
         if (nodeDelta != null) {
-            filled.add(nodeDelta);
+            nodeDeltas.add(nodeDelta);
         }
-        OversizedEntry entry = filling.oversized();
+        OversizedEntry entry = nodeBuilder.oversized();
         if (entry != null) {
             oversized.add(entry);
         }
-        wasCut |= filling.isCut();
-        return !filling.isBudgetSpent();
+        wasCut |= nodeBuilder.isTruncated();
+        return !nodeBuilder.isBudgetExhausted();
     }
 
     private Delta end() {
-        Delta delta = filled.isEmpty() ? Delta.EMPTY : new Delta(filled);
-        filled.clear();
+        Delta delta = nodeDeltas.isEmpty() ? Delta.EMPTY : new Delta(nodeDeltas);
+        nodeDeltas.clear();
         return delta;
     }
 }

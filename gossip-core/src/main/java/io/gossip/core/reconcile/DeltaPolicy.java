@@ -3,29 +3,27 @@ package io.gossip.core.reconcile;
 
 import io.gossip.core.state.NodeState;
 
-/** Which members a delta may tell of, how urgently, and which keys it must not carry. */
+/** Selects the members and keys that a delta may carry, and the priority of each member. */
 public interface DeltaPolicy {
-    /** How a member stands when a delta is put together. */
+    /** The priority class of a member in a delta. */
     enum Standing {
-        /** By how urgently the peer needs it, see {@link Staleness}. */
+        /** The member is ranked by how far the peer is behind. Members that are sent from version 0 come first. */
         NORMAL,
-        /** Behind all members that are {@link #NORMAL}. */
+        /** The member is sent after all {@link #NORMAL} members. */
         LAST,
-        /** Not at all. */
+        /** The member is not sent. */
         EXCLUDED
     }
 
     /**
-     * Ranks a member; asked only for those that the peer knows less of.
+     * Returns the priority class of a member. It is called only for members that the delta could include.
      *
      * @param node the member's state
      */
     Standing standingOf(NodeState node);
 
     /**
-     * Tells whether a key must not be sent. The peer is led past its versions all the same.
-     *
-     * @return whether to leave it out
+     * Returns whether a key must be omitted from deltas. The peer's max version still advances past the key's version.
      */
     boolean withholds(String key);
 }

@@ -11,12 +11,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * "This is how much I know of each node": one entry per member, in the order it was written or received.
+ * A summary of how much a node knows about each member: one entry per member, in the order in which the entries were
+ * written or received.
  *
- * <p>Held as columns, because a digest of a thousand members is read for every message: a list of records would cost a
- * thousand objects each time.
+ * <p>The entries are stored in arrays, because a digest is read for every message, and a list of records would allocate
+ * one object per member each time.
  *
- * <p><b>Threads:</b> immutable once built.
+ * <p><b>Threads:</b> immutable, unless its builder is {@linkplain Builder#restart() restarted}.
  */
 public final class Digest {
     private final NodeIdentity[] identities;
@@ -31,11 +32,7 @@ public final class Digest {
         this.buckets = buckets;
     }
 
-    /**
-     * Makes a digest.
-     *
-     * @return a digest of these entries, in this order; an identity may occur twice, then the last entry counts
-     */
+    /** Creates a digest of the given entries, in their order. If an identity occurs twice, its last entry counts. */
     public static Digest of(List<NodeDigest> entries) {
         Builder builder = new Builder(entries.size());
         for (NodeDigest entry : entries) {
@@ -45,11 +42,14 @@ public final class Digest {
     }
 
     /**
-     * Says how much is known, one entry per node state in identity order. A fresh digest each time: for tests and tools,
-     * as a node keeps its own digest up to date instead.
+     * Creates a digest with one entry per node state, in identity order.
      *
-     * @param included which node states to tell of
+     * @param cluster the node states
+     * @param included selects the node states to include
+     * @deprecated Only tests use this method, because a node maintains its digest incrementally. Use {@link #of(List)}
+     *     or a {@link Builder}.
      */
+    @Deprecated(since = "0.3.0")
     public static Digest of(ClusterState cluster, Predicate<? super NodeState> included) {
         Builder builder = new Builder(cluster.inOrder().size());
         for (NodeState node : cluster.inOrder()) {
@@ -60,12 +60,12 @@ public final class Digest {
         return builder.build();
     }
 
-    /** {@return a digest of the same entries that has buckets beside them, which only version 2 can carry} */
-    public Digest with(Buckets beside) {
-        return new Digest(identities, numbers, size, beside);
+    /** {@return a digest with the same entries and the given buckets} Only protocol V2 can carry buckets. */
+    public Digest with(Buckets newBuckets) {
+        return new Digest(identities, numbers, size, newBuckets);
     }
 
-    /** {@return what it says beside its entries; null if they are all that its sender lists} */
+    /** {@return the buckets, or {@code null} if the entries cover all members that the sender lists} */
     public @Nullable Buckets buckets() {
         return buckets;
     }
@@ -75,51 +75,27 @@ public final class Digest {
         return size;
     }
 
-    /**
-     * Reads one entry.
-     *
-     * @param i its position, from 0
-     */
+    /** {@return the identity of the entry at a zero-based position} */
     public NodeIdentity identity(int i) {
         return identities[i];
     }
 
-    /**
-     * Reads one entry.
-     *
-     * @param i its position, from 0
-     * @return the heartbeat of entry {@code i}, unsigned
-     */
+    /** {@return the unsigned heartbeat of the entry at a zero-based position} */
     public long heartbeat(int i) {
         return numbers[3 * i];
     }
 
-    /**
-     * Reads one entry.
-     *
-     * @param i its position, from 0
-     * @return the last GC version of entry {@code i}, unsigned
-     */
+    /** {@return the unsigned last GC version of the entry at a zero-based position} */
     public long lastGcVersion(int i) {
         return numbers[3 * i + 1];
     }
 
-    /**
-     * Reads one entry.
-     *
-     * @param i its position, from 0
-     * @return the max version of entry {@code i}, unsigned
-     */
+    /** {@return the unsigned max version of the entry at a zero-based position} */
     public long maxVersion(int i) {
         return numbers[3 * i + 2];
     }
 
-    /**
-     * Reads one entry.
-     *
-     * @param i its position, from 0
-     * @return entry {@code i} as a value
-     */
+    /** {@return the entry at a zero-based position, as a new record} */
     public NodeDigest entry(int i) {
         return new NodeDigest(identities[i], heartbeat(i), lastGcVersion(i), maxVersion(i));
     }
@@ -151,40 +127,38 @@ public final class Digest {
         return text.append(']').toString();
     }
 
-    /** Collects entries. <b>Threads:</b> confined. Not to be used after {@link #build()}, but for {@link #restart()}. */
+    /**
+     * Collects the entries of a digest. After {@link #build()}, call {@link #restart()} before you add more.
+     *
+     * <p><b>Threads:</b> not thread-safe.
+     */
     public static final class Builder {
-        /** Room for more entries than this was made by an unusual digest, and is not kept. */
-        private static final int KEPT_ENTRIES = 8_192;
+        /** The largest capacity that survives a restart. Only an unusual digest needs more. */
+        private static final int MAX_RETAINED_ENTRIES = 8_192;
 
-        // Most digests of version 2 name nobody.
-        private static final NodeIdentity[] NOBODY = {};
+        // Most V2 digests have no entries.
+        private static final NodeIdentity[] NO_IDENTITIES = {};
         private static final long[] NO_NUMBERS = {};
 
-        private NodeIdentity[] identities = NOBODY;
+        private NodeIdentity[] identities = NO_IDENTITIES;
         private long[] numbers = NO_NUMBERS;
         private int size;
 
         /**
-         * An empty builder.
+         * Creates an empty builder.
          *
-         * @param expectedEntries room made at once; grows on demand
+         * @param expectedEntries the initial capacity, which grows on demand
          */
         public Builder(int expectedEntries) {
             if (expectedEntries > 0) {
-                makeRoom(expectedEntries);
+                resize(expectedEntries);
             }
         }
 
-        /**
-         * Adds one entry.
-         *
-         * @param heartbeat unsigned
-         * @param lastGcVersion unsigned
-         * @param maxVersion unsigned
-         */
+        /** Adds one entry. The heartbeat and both versions are unsigned. */
         public void add(NodeIdentity identity, long heartbeat, long lastGcVersion, long maxVersion) {
             if (size == identities.length) {
-                makeRoom(Math.max(4, 2 * size));
+                resize(Math.max(4, 2 * size));
             }
             identities[size] = identity;
             numbers[3 * size] = heartbeat;
@@ -193,21 +167,21 @@ public final class Digest {
             size++;
         }
 
-        private void makeRoom(int entries) {
+        private void resize(int entries) {
             identities = Arrays.copyOf(identities, entries);
             numbers = Arrays.copyOf(numbers, 3 * entries);
         }
 
-        /** Begins another digest in the same arrays: the one built before is not valid any more. */
+        /** Starts a new digest in the same arrays, which invalidates the digest that was built before. */
         public void restart() {
-            if (identities.length > KEPT_ENTRIES) {
-                identities = NOBODY;
+            if (identities.length > MAX_RETAINED_ENTRIES) {
+                identities = NO_IDENTITIES;
                 numbers = NO_NUMBERS;
             }
             size = 0;
         }
 
-        /** {@return the digest} */
+        /** {@return the digest, which shares the arrays of this builder} */
         public Digest build() {
             return new Digest(identities, numbers, size, null);
         }

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills one node delta as far as the budget goes. Entries go in version order, so a cut node delta is still correct:
- * it covers everything up to its last version.
+ * Builds one node delta within the budget. Entries are added in version order, so a truncated node delta is still
+ * correct: it covers everything up to its last version.
  */
 final class NodeDeltaBuilder implements EntryVisitor {
     private final NodeState node;
@@ -20,8 +20,8 @@ final class NodeDeltaBuilder implements EntryVisitor {
     private final DeltaPolicy policy;
     private final List<KeyMutation> mutations = new ArrayList<>();
     private boolean endsWithheld;
-    private boolean isBudgetSpent;
-    private boolean isCut;
+    private boolean isBudgetExhausted;
+    private boolean isTruncated;
     private long maxVersion;
     private @Nullable OversizedEntry oversized;
 
@@ -32,9 +32,9 @@ final class NodeDeltaBuilder implements EntryVisitor {
         this.policy = policy;
     }
 
-    /** {@return the node delta; null if nothing of it fits} */
+    /** {@return the node delta, or {@code null} if nothing fits} */
     @Nullable
-    NodeDelta fill() {
+    NodeDelta build() {
         if (node.visitNewerThan(head.fromVersionExcluded(), this) && (mutations.isEmpty() || endsWithheld)) {
             addMaxVersion();
         }
@@ -44,14 +44,14 @@ final class NodeDeltaBuilder implements EntryVisitor {
                         head.identity(), head.lastGcVersion(), head.fromVersionExcluded(), mutations, maxVersion);
     }
 
-    /** {@return whether the delta is complete: something was refused that would fit another time} */
-    boolean isBudgetSpent() {
-        return isBudgetSpent;
+    /** {@return whether the delta is full, because an operation was rejected that would fit into an empty one} */
+    boolean isBudgetExhausted() {
+        return isBudgetExhausted;
     }
 
-    /** {@return whether anything was refused, be it for this time or for ever} */
-    boolean isCut() {
-        return isCut;
+    /** {@return whether any operation was rejected, including one that can never fit} */
+    boolean isTruncated() {
+        return isTruncated;
     }
 
     /** {@return the first entry, if it is too large for the whole budget} */
@@ -63,20 +63,21 @@ final class NodeDeltaBuilder implements EntryVisitor {
     @Override
     public boolean visit(KeyMutation mutation, int keyBytes, int valueBytes) {
         if (Long.compareUnsigned(mutation.version(), node.maxVersion()) > 0) {
-            // It was read ahead. Relaying it would claim the versions before it, which are not stored here.
+            // The entry was read ahead. Relaying it would imply the versions before it, which are not stored here.
             endsWithheld = maxVersion != node.maxVersion();
             return true;
         }
         endsWithheld = policy.withholds(mutation.key());
-        // Receivers refuse a whole message in which versions do not rise.
+        // Receivers reject the whole message if its versions do not increase.
         if (endsWithheld || Long.compareUnsigned(mutation.version(), maxVersion) <= 0) {
             return true;
         }
         if (!add(mutation, keyBytes, valueBytes)) {
-            isCut = true;
-            // What can never fit must not block other members, and its own later keys must not overtake it.
-            isBudgetSpent = budget.fitsAlone(head.identity(), keyBytes, valueBytes);
-            if (!isBudgetSpent && mutations.isEmpty()) {
+            isTruncated = true;
+            // An entry that can never fit must not block other members, and its owner's later keys must not overtake
+            // it.
+            isBudgetExhausted = budget.fitsAlone(head.identity(), keyBytes, valueBytes);
+            if (!isBudgetExhausted && mutations.isEmpty()) {
                 oversized = new OversizedEntry(node, head.fromVersionExcluded(), mutation, keyBytes + valueBytes);
             }
             return false;
@@ -99,8 +100,8 @@ final class NodeDeltaBuilder implements EntryVisitor {
         if (added) {
             maxVersion = node.maxVersion();
         } else {
-            isCut = true;
-            isBudgetSpent = true;
+            isTruncated = true;
+            isBudgetExhausted = true;
         }
     }
 }

@@ -4,11 +4,11 @@ package io.gossip.core.reconcile;
 import io.gossip.core.identity.NodeIdentity;
 
 /**
- * How much a node knows of one member.
+ * One entry of a digest, which states how much a node knows about one member.
  *
  * @param identity the member
- * @param heartbeat greatest heartbeat seen, unsigned
- * @param lastGcVersion unsigned
- * @param maxVersion unsigned
+ * @param heartbeat the highest known heartbeat, unsigned
+ * @param lastGcVersion the version up to which tombstones may have been dropped, unsigned
+ * @param maxVersion the version up to which all changes are known, unsigned
  */
 public record NodeDigest(NodeIdentity identity, long heartbeat, long lastGcVersion, long maxVersion) {}

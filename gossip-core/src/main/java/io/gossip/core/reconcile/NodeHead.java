@@ -4,10 +4,10 @@ package io.gossip.core.reconcile;
 import io.gossip.core.identity.NodeIdentity;
 
 /**
- * How a node delta begins.
+ * The header of a node delta.
  *
- * @param identity the member it is about
- * @param lastGcVersion the sender's last GC version for it, unsigned
- * @param fromVersionExcluded the node delta holds what happened after this version, unsigned
+ * @param identity the member that the node delta is about
+ * @param lastGcVersion the sender's last GC version for that member, unsigned
+ * @param fromVersionExcluded the version after which the node delta begins, unsigned
  */
 public record NodeHead(NodeIdentity identity, long lastGcVersion, long fromVersionExcluded) {}

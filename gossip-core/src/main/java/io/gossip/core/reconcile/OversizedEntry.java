@@ -5,9 +5,9 @@ import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeState;
 
 /**
- * The next entry that a peer lacks of a member, if it would not fit the budget even alone.
+ * An entry that a peer needs next, but that exceeds the budget even in a delta of its own.
  *
- * @param node the member's state
+ * @param node the state of the entry's owner
  * @param fromVersion the version after which the node delta would begin, unsigned
  * @param mutation the entry
  * @param bytes the UTF-8 length of its key and value

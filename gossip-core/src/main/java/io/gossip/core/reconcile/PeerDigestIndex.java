@@ -5,19 +5,20 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeStates;
 
 /**
- * What a digest says of each of our node states, by position in identity order. Both sides are sorted as a rule, so
- * reading a digest is a merge; an entry out of order costs a binary search. No node state is looked at, and of a recognised
- * identity nothing but that it is the one we keep.
+ * The versions in a peer's digest, indexed by the positions of the local node states in identity order.
+ *
+ * <p>Both lists are usually sorted, so building the index is a merge, and an entry that is out of order costs a binary
+ * search. No node state is loaded, and interned identities match by reference.
  */
 final class PeerDigestIndex {
     private final long[] lastGcVersions;
     private final long[] maxVersions;
 
     /**
-     * Whether the digest names exactly our members, in order, and lacks nothing. So it is most of the time, and this is found
-     * out without taking notes.
+     * Returns whether the digest lists exactly the local members, in order, and is not behind for any of them. This is
+     * the common case, and checking it allocates nothing.
      */
-    static boolean lacksNothing(NodeStates nodes, Digest digest) {
+    static boolean isUpToDate(NodeStates nodes, Digest digest) {
         if (digest.size() != nodes.size()) {
             return false;
         }
@@ -38,7 +39,7 @@ final class PeerDigestIndex {
             NodeIdentity named = digest.identity(i);
             int at = next < nodes.size() && nodes.identity(next).equals(named) ? next : nodes.search(named);
             if (at >= 0) {
-                lastGcVersions[at] = digest.lastGcVersion(i); // of duplicates the last wins
+                lastGcVersions[at] = digest.lastGcVersion(i); // the last duplicate wins
                 maxVersions[at] = digest.maxVersion(i);
                 next = at + 1;
             } else {
@@ -47,14 +48,14 @@ final class PeerDigestIndex {
         }
     }
 
-    /** Whether the peer lacks something of the node state at a position. */
-    boolean lacksSomething(int at, NodeStates nodes) {
+    /** Returns whether the peer is behind for the node state at a position. */
+    boolean isBehind(int at, NodeStates nodes) {
         return Long.compareUnsigned(nodes.maxVersion(at), maxVersions[at]) > 0;
     }
 
     /**
-     * From which version on the peer has to be told; from 0 if it may have missed a deletion whose tombstone is gone
-     * here.
+     * Returns the version after which the node delta begins. It is 0 if the peer may have missed a deletion whose
+     * tombstone has been garbage-collected here.
      */
     long fromVersion(int at, NodeStates nodes) {
         return fromVersion(nodes.lastGcVersion(at), lastGcVersions[at], maxVersions[at]);

@@ -7,27 +7,27 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A member the peer knows less of than we do. */
+/** A member for which the peer is behind. The natural order is the order in the delta. */
 final class StaleNode implements Comparable<StaleNode> {
     private final NodeState node;
     private final long fromVersion;
     private final boolean isLast;
-    private final long lot;
+    private final long tieBreaker;
     private @Nullable Staleness staleness;
 
     /**
      * Creates a candidate for a delta.
      *
-     * @param node our state of it
-     * @param fromVersion the peer has everything up to here, unsigned
-     * @param isLast whether it goes behind all others
-     * @param lot drawn at random, decides between equals
+     * @param node the local state of the member
+     * @param fromVersion the version up to which the peer has everything, unsigned
+     * @param isLast whether the member is sent after all others
+     * @param tieBreaker a random number that orders members of equal priority
      */
-    StaleNode(NodeState node, long fromVersion, boolean isLast, long lot) {
+    StaleNode(NodeState node, long fromVersion, boolean isLast, long tieBreaker) {
         this.node = node;
         this.fromVersion = fromVersion;
         this.isLast = isLast;
-        this.lot = lot;
+        this.tieBreaker = tieBreaker;
     }
 
     NodeState node() {
@@ -38,7 +38,10 @@ final class StaleNode implements Comparable<StaleNode> {
         return fromVersion;
     }
 
-    /** Computed on demand: it walks over all that is missing, and the only candidate of a long transfer needs no rank. */
+    /**
+     * Returns the priority. It is computed lazily, because that walks over all missing entries, and the only candidate
+     * of a long transfer needs no rank.
+     */
     Staleness staleness() {
         if (staleness == null) {
             staleness = Staleness.of(node, fromVersion);
@@ -58,6 +61,6 @@ final class StaleNode implements Comparable<StaleNode> {
             return isLast ? 1 : -1;
         }
         int byStaleness = staleness().compareTo(other.staleness());
-        return byStaleness != 0 ? byStaleness : Long.compare(lot, other.lot);
+        return byStaleness != 0 ? byStaleness : Long.compare(tieBreaker, other.tieBreaker);
     }
 }

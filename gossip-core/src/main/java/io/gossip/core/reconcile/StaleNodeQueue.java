@@ -7,15 +7,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** The candidates of one delta, most urgent first. Whoever is up to date is not kept, so costs nothing to sort. */
+/**
+ * The candidates of one delta, in order of priority. Members that are up to date are not added, so they cost nothing to
+ * sort.
+ */
 final class StaleNodeQueue {
     private final List<StaleNode> candidates = new ArrayList<>();
 
     /**
-     * Keeps a member if there is something newer to tell of it.
+     * Adds a member if its state is newer than {@code fromVersion}.
      *
-     * @param fromVersion the peer has everything up to here, unsigned; 0 if it has to start from nothing
-     * @return whether it was kept
+     * @param fromVersion the version up to which the peer has everything, unsigned; 0 if it needs the whole state
+     * @return whether the member was added
      */
     boolean offer(NodeState node, long fromVersion, boolean isLast, RandomGenerator random) {
         if (Long.compareUnsigned(node.maxVersion(), fromVersion) <= 0) {
@@ -25,7 +28,7 @@ final class StaleNodeQueue {
         return true;
     }
 
-    /** Sorts and hands out the candidates; valid until {@link #clear()}. */
+    /** Sorts and returns the candidates. The list is valid until {@link #clear()}. */
     List<StaleNode> inOrder() {
         Collections.sort(candidates);
         return candidates;

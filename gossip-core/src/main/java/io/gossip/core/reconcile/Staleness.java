@@ -4,15 +4,16 @@ package io.gossip.core.reconcile;
 import io.gossip.core.state.NodeState;
 
 /**
- * How urgently a peer needs to hear of a member. The natural order is that of the delta: most urgent first.
+ * The priority of a member in a delta. The natural order puts the highest priority first.
  *
- * @param isUnknown whether it is sent from version 0: the peer does not know it, or must reset it
- * @param maxVersion our max version, unsigned; ranks the unknown
- * @param missing number of entries that the peer lacks; ranks the others, and is not counted (0) for the unknown
+ * @param isUnknown whether the member is sent from version 0, because the peer does not know it or must reset it
+ * @param maxVersion the local max version, unsigned; ranks unknown members
+ * @param missing the number of entries that the peer lacks; ranks known members, and is 0 for unknown ones
  */
 record Staleness(boolean isUnknown, long maxVersion, int missing) implements Comparable<Staleness> {
     static Staleness of(NodeState node, long fromVersion) {
-        // Counting walks over what is missing: no need to, for a state that may be large and is ranked otherwise.
+        // Counting walks over all missing entries. Skip it for an unknown member, which may be large and is ranked by
+        // version.
         return fromVersion == 0
                 ? new Staleness(true, node.maxVersion(), 0)
                 : new Staleness(false, node.maxVersion(), node.countNewerThan(fromVersion));

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Scuttlebutt reconciliation: a digest says how much a node knows, a delta brings what the other side lacks, most
- * urgent first, cut to a budget. Asks a {@link io.gossip.core.reconcile.ByteBudget} for room; knows no bytes itself.
+ * Scuttlebutt reconciliation. A digest summarizes what a node knows, and a delta carries what its peer lacks, in order
+ * of priority and truncated to a {@link io.gossip.core.reconcile.ByteBudget}. This package does not depend on the wire
+ * format.
  */
 @NullMarked
 package io.gossip.core.reconcile;

@@ -6,11 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The targets of one round. The three picks are independent: an address may stand in more than one of them.
+ * The gossip targets of one round. An address may appear in more than one of the three components.
  *
- * @param live distinct addresses of live members, or of known ones while none is live
- * @param dead a dead member to try again; null for none this round
- * @param seed a seed node; null for none this round
+ * @param live distinct addresses of live members, or of known members if none is live
+ * @param dead a dead member to probe, or {@code null} for none in this round
+ * @param seed a seed node, or {@code null} for none in this round
  */
 public record PeerSelection(
         List<GossipAddress> live,

@@ -9,25 +9,24 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the targets of a round: some live members, sometimes a dead one in case it came back, sometimes a seed node
- * so that parts of a cluster that lost each other meet again.
+ * Selects the gossip targets of a round. It picks some live members, sometimes a dead member in case it has recovered,
+ * and sometimes a seed node so that the cluster merges again after a network partition.
  *
- * <p>Costs O(fanout), however many members there are.
+ * <p>The rule is chitchat's, and the probabilities are Cassandra's. The cost depends on the fanout, not on the number
+ * of members.
  *
  * <p><b>Threads:</b> stateless.
- *
- * <p><b>Source:</b> chitchat's rule; the probabilities are Cassandra's.
  */
 public final class PeerSelector {
-    /** A selector. */
+    /** Creates a selector. */
     public PeerSelector() {}
 
     /**
-     * Chooses the targets of one round.
+     * Selects the targets of one round.
      *
-     * @param peers who could be chosen
-     * @param fanout how many live members at most, at least 0
-     * @param random the source of chance
+     * @param peers the candidates
+     * @param fanout the maximum number of live members, at least 0
+     * @param random the source of randomness
      */
     public PeerSelection select(Peers peers, int fanout, RandomGenerator random) {
         List<GossipAddress> candidates = peers.live().isEmpty() ? peers.known() : peers.live();
@@ -37,7 +36,7 @@ public final class PeerSelector {
 
     private static @Nullable GossipAddress dead(Peers peers, RandomGenerator random) {
         double probability = deadProbability(peers.live().size(), peers.dead().size());
-        return random.nextDouble() < probability ? any(peers.dead(), random) : null;
+        return random.nextDouble() < probability ? pickOne(peers.dead(), random) : null;
     }
 
     private static @Nullable GossipAddress seed(Peers peers, List<GossipAddress> chosen, RandomGenerator random) {
@@ -47,15 +46,15 @@ public final class PeerSelector {
             return null;
         }
         double probability = seedProbability(live, peers.dead().size(), seeds);
-        return random.nextDouble() < probability ? any(peers.seeds(), random) : null;
+        return random.nextDouble() < probability ? pickOne(peers.seeds(), random) : null;
     }
 
-    /** Chance to try a dead member, 0 to 1: the more of them and the fewer live ones, the greater. */
+    /** Returns the probability of probing a dead member. It grows with the ratio of dead to live members. */
     static double deadProbability(int live, int dead) {
         return Math.min(1.0, dead / (live + 1.0));
     }
 
-    /** Chance to pick a seed node once the rules allow one, 0 to 1: certain while nobody is live. */
+    /** Returns the probability of contacting a seed node in a round that allows one. It is 1 if no member is live. */
     static double seedProbability(int live, int dead, int seeds) {
         if (seeds == 0) {
             return 0;
@@ -63,21 +62,22 @@ public final class PeerSelector {
         return live == 0 ? 1 : Math.min(1.0, (double) seeds / (live + dead));
     }
 
-    private static GossipAddress any(List<GossipAddress> addresses, RandomGenerator random) {
+    private static GossipAddress pickOne(List<GossipAddress> addresses, RandomGenerator random) {
         return addresses.get(random.nextInt(addresses.size()));
     }
 
-    // Floyd's sampling without replacement (Bentley, Floyd: "A sample of brilliance", CACM 30(9), 1987): each subset
-    // is as likely as any other, at the cost of one number per pick. fanout is small, so a scan finds repeats fastest.
-    private static List<GossipAddress> sample(List<GossipAddress> from, int atMost, RandomGenerator random) {
+    // Floyd's sampling without replacement (Bentley, Floyd: "A sample of brilliance", CACM 30(9), 1987). All subsets
+    // are equally likely, and each pick costs one random number. The fanout is small, so a linear scan finds repeats
+    // fastest.
+    private static List<GossipAddress> sample(List<GossipAddress> from, int maxSize, RandomGenerator random) {
         int size = from.size();
-        if (size <= atMost) {
+        if (size <= maxSize) {
             return from;
         }
-        int[] picked = new int[atMost];
-        List<GossipAddress> sample = new ArrayList<>(atMost);
-        for (int i = 0; i < atMost; i++) {
-            int last = size - atMost + i;
+        int[] picked = new int[maxSize];
+        List<GossipAddress> sample = new ArrayList<>(maxSize);
+        for (int i = 0; i < maxSize; i++) {
+            int last = size - maxSize + i;
             int index = random.nextInt(last + 1);
             picked[i] = contains(picked, i, index) ? last : index;
             sample.add(from.get(picked[i]));

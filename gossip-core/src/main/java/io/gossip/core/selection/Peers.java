@@ -5,14 +5,16 @@ import io.gossip.core.identity.GossipAddress;
 import java.util.List;
 
 /**
- * Who could be gossiped with. In each list addresses are distinct, in any order, and our own is left out.
+ * The candidates for the gossip targets of a round. Each list holds distinct addresses in any order, without the local
+ * node's.
  *
- * <p>The lists are not copied, so that a selection costs no more than the fanout: they must not change while it runs.
+ * <p>The lists are not copied, so that the cost of a selection depends only on the fanout. They must not change during
+ * a selection.
  *
- * @param known advertised addresses of all known members
- * @param live those of the live ones
- * @param dead those of the dead ones, including those scheduled for deletion
- * @param seeds addresses of the seed nodes
+ * @param known the advertised addresses of all known members
+ * @param live the addresses of the live members
+ * @param dead the addresses of the dead members, including those scheduled for deletion
+ * @param seeds the addresses of the seed nodes
  */
 public record Peers(
         List<GossipAddress> known, List<GossipAddress> live, List<GossipAddress> dead, List<GossipAddress> seeds) {}

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Whom to gossip with in a round. Knows addresses only: neither state nor time, and chance only as the generator it is
- * given.
+ * The random selection of gossip targets for each round. It depends only on addresses and on the random generator that
+ * the caller supplies.
  */
 @NullMarked
 package io.gossip.core.selection;

@@ -4,12 +4,12 @@ package io.gossip.core.state;
 import java.util.List;
 
 /**
- * What came of a node delta, or of a state that was handed in whole.
+ * The result of applying a node delta, or of replacing a whole node state.
  *
- * @param verdict how it was judged
- * @param reset whether all entries were forgotten before the changes below
- * @param changes what was stored, in the order of the delta (ascending versions); after a reset, all there is now
- * @param stored number of entries stored
+ * @param verdict whether and how the delta was applied
+ * @param reset whether all entries were dropped before the changes were applied
+ * @param changes the stored changes in ascending version order; after a reset, all entries of the state
+ * @param stored the number of stored entries
  */
 public record AppliedDelta(DeltaVerdict verdict, boolean reset, List<KeyChange> changes, int stored) {
     public AppliedDelta {

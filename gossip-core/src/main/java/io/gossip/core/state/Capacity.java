@@ -1,17 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
-/** Decides, entry by entry, how far a copy may grow in {@link NodeState#applyWithin}. */
+/** A limit that decides, entry by entry, how far a replica may grow in {@link NodeState#applyWithin}. */
 public interface Capacity {
     /**
      * Decides whether an entry may be stored.
      *
      * @param key the key of the entry
-     * @param growthBytes how much the {@link Footprint} of the copy would grow; positive
+     * @param growthBytes how much the {@link Footprint} of the replica would grow; positive
      * @return whether there is capacity for it
      */
     boolean admits(String key, long growthBytes);
 
-    /** {@return whether reading ahead may start over now}; if the answer is yes, it does */
+    /**
+     * Asks for permission to scan the skipped versions again.
+     *
+     * @return whether the rescan is allowed now; if so, the caller starts it
+     */
     boolean tryRescan();
 }

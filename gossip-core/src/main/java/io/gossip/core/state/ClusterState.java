@@ -10,41 +10,42 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All node states of one node, its own included, and the queue in which their tombstones wait to be collected.
+ * The node states that one node holds, including its own, and the queue in which their tombstones await garbage
+ * collection.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class ClusterState {
-    private static final int DEFAULT_PLACES = 512;
+    private static final int DEFAULT_CACHE_SLOTS = 512;
 
     private final SharedTables tables;
     private final List<NodeState> sorted = new ArrayList<>();
     private final BitSet slots = new BitSet();
-    private final ExpiryQueue ownHeldBack = new ExpiryQueue();
+    private final ExpiryQueue deferredOwnEntries = new ExpiryQueue();
     private @Nullable NodeStates inOrder;
     private long membershipVersion;
     private boolean ownCollected;
     private long ownCollectedAtNanos;
 
-    /** A cluster state without node states. */
+    /** Creates an empty cluster state with a small cache of shared instances of its own. */
     public ClusterState() {
-        this(new SharedInstances(DEFAULT_PLACES));
+        this(new SharedInstances(DEFAULT_CACHE_SLOTS));
     }
 
     /**
-     * A cluster state without node states.
+     * Creates an empty cluster state.
      *
-     * @param shared where to look for instances that others keep already
+     * @param shared the cache that deduplicates identities and entries; several nodes may use the same one
      */
     public ClusterState(SharedInstances shared) {
         this.tables = SharedTables.with(shared);
     }
 
     /**
-     * What was collected of one node state.
+     * The entries that garbage collection dropped from one node state.
      *
-     * @param node whose
-     * @param changes all of kind {@link KeyChange.Kind#EXPIRED}, in version order
+     * @param node the node state
+     * @param changes one change of kind {@link KeyChange.Kind#EXPIRED} per entry, in version order
      */
     public record Collected(NodeState node, List<KeyChange> changes) {
         public Collected {
@@ -52,31 +53,19 @@ public final class ClusterState {
         }
     }
 
-    /**
-     * Looks a node state up.
-     *
-     * @return the state; null if there is none
-     */
+    /** Returns the node state of an identity, or {@code null} if there is none. */
     public @Nullable NodeState find(NodeIdentity identity) {
         int at = position(identity);
         return isAt(at, identity) ? sorted.get(at) : null;
     }
 
-    /**
-     * The neighbour of an identity before it in the order.
-     *
-     * @return the state of the greatest identity below; null if there is none
-     */
+    /** Returns the node state with the greatest identity below the given one, or {@code null} if there is none. */
     public @Nullable NodeState before(NodeIdentity identity) {
         int at = position(identity);
         return at == 0 ? null : sorted.get(at - 1);
     }
 
-    /**
-     * The neighbour of an identity behind it in the order.
-     *
-     * @return the state of the least identity above; null if there is none
-     */
+    /** Returns the node state with the least identity above the given one, or {@code null} if there is none. */
     public @Nullable NodeState after(NodeIdentity identity) {
         int at = position(identity);
         int next = isAt(at, identity) ? at + 1 : at;
@@ -84,14 +73,14 @@ public final class ClusterState {
     }
 
     /**
-     * Creates an empty node state.
+     * Creates and adds an empty node state.
      *
-     * @throws IllegalStateException if there is one already
+     * @throws IllegalStateException if the identity already has a node state
      */
     public NodeState create(NodeIdentity identity) {
         int at = position(identity);
         if (isAt(at, identity)) {
-            throw new IllegalStateException("there is a node state of " + identity + " already");
+            throw new IllegalStateException("a node state for " + identity + " already exists");
         }
         NodeIdentity shared = tables.instances().identity(identity);
         NodeState node = new NodeState(shared, slots.nextClearBit(0), tables);
@@ -101,13 +90,13 @@ public final class ClusterState {
         return node;
     }
 
-    /** Forgets a node state. Nothing happens if there is none. */
+    /** Removes the node state of an identity, if there is one. */
     public void remove(NodeIdentity identity) {
         int at = position(identity);
         if (isAt(at, identity)) {
-            NodeState gone = sorted.remove(at);
-            slots.clear(gone.slot());
-            gone.leave(tables);
+            NodeState removed = sorted.remove(at);
+            slots.clear(removed.slot());
+            removed.detachFrom(tables);
             membershipChanged();
         }
     }
@@ -121,7 +110,7 @@ public final class ClusterState {
         return at < sorted.size() && sorted.get(at).identity().equals(identity);
     }
 
-    /** Where an identity is, or would be. */
+    /** Returns the index of an identity, or its insertion point. */
     private int position(NodeIdentity identity) {
         int low = 0;
         int high = sorted.size();
@@ -137,22 +126,25 @@ public final class ClusterState {
     }
 
     /**
-     * Stores a heartbeat as {@link NodeState#heartbeat(long)} does, without a look at the node state.
+     * Stores a heartbeat like {@link NodeState#heartbeat(long)}, but without loading the node state from memory.
      *
-     * @param slot the slot of a node state that belongs to this cluster state
-     * @param value unsigned
+     * @param slot the slot of a node state of this cluster state
+     * @param value the heartbeat, unsigned
      */
     public void heartbeat(int slot, long value) {
-        assert slots.get(slot) : "nobody has slot " + slot;
+        assert slots.get(slot) : "no node state has slot " + slot;
         tables.numbers().heartbeat(slot, value);
     }
 
-    /** {@return the heartbeat of the node state in a slot, unsigned}, without a look at that */
+    /** {@return the unsigned heartbeat of the node state in a slot} The node state itself is not loaded from memory. */
     public long heartbeat(int slot) {
         return tables.numbers().heartbeat(slot);
     }
 
-    /** {@return all node states in identity order; the same unmodifiable list until one is created or removed} */
+    /**
+     * {@return all node states in identity order} The list is unmodifiable, and is reused until a node state is created
+     * or removed.
+     */
     public NodeStates inOrder() {
         if (inOrder == null) {
             inOrder = NodeStates.copyOf(sorted);
@@ -165,7 +157,7 @@ public final class ClusterState {
         return tables.size().entries();
     }
 
-    /** {@return UTF-8 bytes of all keys and values that the node states hold, tombstones included} */
+    /** {@return the UTF-8 length of the keys and values of all node states, including tombstones, in bytes} */
     public long stateBytes() {
         return tables.size().bytes();
     }
@@ -186,22 +178,24 @@ public final class ClusterState {
     }
 
     /**
-     * Drops all tombstones and limited values whose grace period is over. The cost is that of what is dropped.
+     * Drops all tombstones and expiring values whose grace period has passed. The cost is proportional to their number.
      *
-     * <p>Each collection of the own state raises its last GC version and may make a transfer to a slow peer start
-     * again, so the own state is collected at most once per interval.
+     * <p>Each collection of the local state raises its last GC version, which may restart a transfer to a slow peer.
+     * The local state is therefore collected at most once per interval.
      *
-     * @param graceNanos grace period, ns
-     * @param ownIntervalNanos shortest time between two collections of the own state, ns
-     * @return what was dropped, one item for each state that lost something
+     * @param nowNanos the current monotonic time
+     * @param graceNanos the grace period
+     * @param own the state of the local node
+     * @param ownIntervalNanos the minimum time between two collections of the local state
+     * @return one item for each node state that lost entries
      */
     public List<Collected> collectExpired(long nowNanos, long graceNanos, NodeState own, long ownIntervalNanos) {
-        boolean ownsTurn = !ownCollected || nowNanos - ownCollectedAtNanos >= ownIntervalNanos;
+        boolean isOwnStateDue = !ownCollected || nowNanos - ownCollectedAtNanos >= ownIntervalNanos;
         Map<NodeState, List<KeyChange>> dropped = new LinkedHashMap<>();
-        if (ownsTurn) {
-            drain(ownHeldBack, graceNanos, nowNanos, dropped, null);
+        if (isOwnStateDue) {
+            drain(deferredOwnEntries, graceNanos, nowNanos, dropped, null);
         }
-        drain(tables.expiry(), graceNanos, nowNanos, dropped, ownsTurn ? null : own);
+        drain(tables.expiry(), graceNanos, nowNanos, dropped, isOwnStateDue ? null : own);
         if (dropped.containsKey(own)) {
             ownCollected = true;
             ownCollectedAtNanos = nowNanos;
@@ -214,12 +208,12 @@ public final class ClusterState {
             long graceNanos,
             long nowNanos,
             Map<NodeState, List<KeyChange>> dropped,
-            @Nullable NodeState heldBack) {
+            @Nullable NodeState deferredState) {
         ExpiryQueue.Ticket ticket = queue.first();
         while (ticket != null && ticket.isDue(graceNanos, nowNanos)) {
-            ticket.leave();
-            if (ticket.owner.equals(heldBack)) {
-                ownHeldBack.add(ticket); // out of the way, so that it is not met again each round
+            ticket.unlink();
+            if (ticket.owner.equals(deferredState)) {
+                deferredOwnEntries.add(ticket); // set aside, so that later rounds do not visit it again
             } else {
                 dropped.computeIfAbsent(ticket.owner, node -> new ArrayList<>())
                         .add(ticket.owner.collect(ticket.entry));

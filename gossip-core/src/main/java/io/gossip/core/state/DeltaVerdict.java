@@ -1,22 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
-/** May a node delta be applied, or must the node's state first be dropped? */
+/** The decision whether a node delta is applied, applied after a reset, or rejected. */
 public enum DeltaVerdict {
-    /** It continues what we have. */
+    /** The delta continues the replica, and is applied. */
     APPLY,
-    /** It starts from nothing because we may have missed collected deletions: forget the entries, then apply. */
+    /**
+     * The replica may have missed deletions whose tombstones were garbage-collected. The delta starts at version 0, and
+     * is applied after all entries have been dropped.
+     */
     APPLY_AFTER_RESET,
-    /** It continues a state that we do not have. */
+    /** The delta starts above the max version of the replica, so applying it would leave a gap. */
     REJECT_FROM_FUTURE,
-    /** It hides deletions that we do not know of and does not start from nothing. */
+    /**
+     * The replica or the sender may have missed garbage-collected deletions, and the delta is not a reset that would
+     * repair this.
+     */
     REJECT_MISSED_DELETIONS,
-    /** We have all of it. */
+    /** The replica already has all versions of the delta. */
     REJECT_ALREADY_KNOWN,
-    /** Nothing stands behind its node op. */
+    /** The delta has neither entries nor a max version. */
     REJECT_BARE;
 
-    /** What to do with a delta about a state that is this far; the first condition that holds decides. */
+    /** Returns the verdict for a replica with the given versions. The first matching condition decides. */
     static DeltaVerdict of(NodeDelta delta, long lastGcVersion, long maxVersion) {
         if (delta.isBare()) {
             return REJECT_BARE;
@@ -27,9 +33,8 @@ public enum DeltaVerdict {
         if (isAbove(delta.lastGcVersion(), lastGcVersion) && isAbove(delta.lastGcVersion(), maxVersion)) {
             return delta.fromVersionExcluded() == 0 ? APPLY_AFTER_RESET : REJECT_MISSED_DELETIONS;
         }
-        // A reset that is only partly transferred leaves max version below last GC version. Who has collected less than
-        // we
-        // know to be collected may still hold keys that were deleted in between, and no tombstone will ever follow.
+        // A partly transferred reset leaves the max version below the last GC version. A sender with a lower last GC
+        // version may still hold keys that were deleted in between, and no tombstone would ever follow them.
         boolean couldBringBackDeletedKeys = isAbove(lastGcVersion, maxVersion)
                 && isAbove(lastGcVersion, delta.lastGcVersion())
                 && isAbove(lastGcVersion, delta.maxVersion());

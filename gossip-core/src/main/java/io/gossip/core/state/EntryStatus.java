@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
-/** What a key's latest version says: a value, a deletion, or a value that will be collected. */
+/** The status of an entry: an ordinary value, a tombstone or an expiring value. */
 public enum EntryStatus {
-    /** A plain value. */
+    /** An ordinary value, which stays until it is changed. */
     SET,
-    /** A tombstone: the key was deleted, readers see nothing, the deletion still spreads. */
+    /** The marker of a deleted key. It is invisible to readers, and is kept so that the deletion can spread. */
     TOMBSTONE,
-    /** A value that readers see until its grace period is over; then it is collected. */
+    /** An expiring value, which is visible until its grace period ends and is then garbage-collected. */
     DELETE_AFTER_TTL
 }

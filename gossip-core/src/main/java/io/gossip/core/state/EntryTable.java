@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of one node state by key and by version, with what is counted about them. Knows no rules: what may be
- * stored is decided by {@link NodeState}.
+ * The entries of one node state, indexed by key and by version, with their size counters. It enforces no rules:
+ * {@link NodeState} decides what may be stored.
  */
 final class EntryTable {
     private final NodeState owner;
@@ -19,7 +19,7 @@ final class EntryTable {
     private long bytes;
     private long controlFootprint;
     private long busAddressFootprint;
-    private @Nullable List<KeyMutation> image;
+    private @Nullable List<KeyMutation> sortedMutations;
 
     EntryTable(NodeState owner, SharedTables tables) {
         this.owner = owner;
@@ -31,7 +31,7 @@ final class EntryTable {
         return byKey.find(key);
     }
 
-    /** Stores a mutation in place of {@code found}, the present entry of its key; returns the instance that is kept. */
+    /** Stores a mutation in place of {@code found}, the current entry of its key, and returns the retained instance. */
     KeyMutation put(@Nullable StoredEntry found, KeyMutation mutation, long nowNanos) {
         StoredEntry entry = found == null ? added(tables.instances().mutation(mutation)) : replaced(found, mutation);
         byVersion.insert(entry);
@@ -42,7 +42,7 @@ final class EntryTable {
             entry.ticket = new ExpiryQueue.Ticket(owner, entry, nowNanos);
             tables.expiry().add(entry.ticket);
         }
-        image = null;
+        sortedMutations = null;
         return entry.mutation;
     }
 
@@ -55,7 +55,7 @@ final class EntryTable {
 
     private StoredEntry replaced(StoredEntry entry, KeyMutation mutation) {
         unlink(entry);
-        // The key that the index holds already: otherwise each overwritten key would be kept twice.
+        // Reuses the key instance that the index holds. Otherwise each overwritten key would be in memory twice.
         entry.mutation = byKey.holdsKeys()
                 ? new KeyMutation(entry.mutation.key(), mutation.value(), mutation.version(), mutation.status())
                 : tables.instances().mutation(mutation);
@@ -67,7 +67,7 @@ final class EntryTable {
         byKey.remove(entry.mutation.key());
         count(-1, -entry.keyBytes());
         unlink(entry);
-        image = null;
+        sortedMutations = null;
     }
 
     private void unlink(StoredEntry entry) {
@@ -76,30 +76,30 @@ final class EntryTable {
         countControl(entry, -1);
         visible -= entry.isVisible() ? 1 : 0;
         if (entry.ticket != null) {
-            entry.ticket.leave();
+            entry.ticket.unlink();
             entry.ticket = null;
         }
     }
 
     void clear() {
-        stopWaiting();
+        cancelExpiry();
         count(-size(), -bytes);
         countControl(-controlFootprint);
         busAddressFootprint = 0;
         byKey.clear();
         byVersion.clear();
         visible = 0;
-        image = null;
+        sortedMutations = null;
     }
 
-    private void count(int moreEntries, long moreBytes) {
-        bytes += moreBytes;
-        tables.size().add(moreEntries, moreBytes);
+    private void count(int addedEntries, long addedBytes) {
+        bytes += addedBytes;
+        tables.size().add(addedEntries, addedBytes);
     }
 
-    private void countControl(long moreBytes) {
-        controlFootprint += moreBytes;
-        tables.size().addControl(moreBytes);
+    private void countControl(long addedBytes) {
+        controlFootprint += addedBytes;
+        tables.size().addControl(addedBytes);
     }
 
     private void countControl(StoredEntry entry, int sign) {
@@ -110,9 +110,11 @@ final class EntryTable {
         }
     }
 
-    /** Nothing of this state waits any more; what is stored later waits in {@code others}, and all is counted there. */
+    /**
+     * Removes the entries from the expiry queue, and moves their size counts and all later writes to {@code others}.
+     */
     void moveTo(SharedTables others) {
-        stopWaiting();
+        cancelExpiry();
         tables.size().add(-size(), -bytes);
         others.size().add(size(), bytes);
         tables.size().addControl(-controlFootprint);
@@ -120,18 +122,18 @@ final class EntryTable {
         tables = others;
     }
 
-    private void stopWaiting() {
+    private void cancelExpiry() {
         for (StoredEntry entry = byVersion.oldest(); entry != null; entry = entry.newer) {
             if (entry.ticket != null) {
-                entry.ticket.leave();
+                entry.ticket.unlink();
                 entry.ticket = null;
             }
         }
     }
 
     /**
-     * Gives all entries versions above {@code floor}, in their present order, and drops the tombstones. The time that the others
-     * have waited still counts.
+     * Renumbers all entries above {@code floor} in their current order, and drops the tombstones. Expiring values keep
+     * their timestamps.
      */
     List<KeyChange> renumberAbove(long floor) {
         List<KeyChange> changes = new ArrayList<>();
@@ -147,7 +149,7 @@ final class EntryTable {
             }
             entry = newer;
         }
-        image = null;
+        sortedMutations = null;
         return changes;
     }
 
@@ -192,16 +194,16 @@ final class EntryTable {
         return found;
     }
 
-    /** All mutations by key; the same list until something changes. */
-    List<KeyMutation> image() {
-        if (image == null) {
+    /** Returns all mutations in key order. The list is cached until an entry changes. */
+    List<KeyMutation> sortedMutations() {
+        if (sortedMutations == null) {
             KeyMutation[] mutations = new KeyMutation[byKey.size()];
             int i = 0;
             for (StoredEntry entry : byKey.all()) {
                 mutations[i++] = entry.mutation;
             }
-            image = List.of(mutations);
+            sortedMutations = List.of(mutations);
         }
-        return image;
+        return sortedMutations;
     }
 }

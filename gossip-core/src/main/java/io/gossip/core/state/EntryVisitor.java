@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
-/** Is shown entries of a node state one by one. */
+/** A callback that receives the entries of a node state one at a time. */
 @FunctionalInterface
 public interface EntryVisitor {
     /**
-     * Takes one entry.
+     * Visits one entry.
      *
-     * @param keyBytes UTF-8 length of its key, bytes
-     * @param valueBytes UTF-8 length of its value, bytes
-     * @return whether to go on to the next entry
+     * @param mutation the entry
+     * @param keyBytes the UTF-8 length of its key
+     * @param valueBytes the UTF-8 length of its value
+     * @return whether to continue with the next entry
      */
     boolean visit(KeyMutation mutation, int keyBytes, int valueBytes);
 }

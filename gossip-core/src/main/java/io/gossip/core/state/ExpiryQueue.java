@@ -4,12 +4,12 @@ package io.gossip.core.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tombstones and limited values waiting to be collected, longest waiting first. Adding at the present time, removing
- * and finding the first cost the same however many wait; an overwritten entry leaves at once, so the queue never holds
- * more tickets than there are such entries.
+ * The tombstones and expiring values that await garbage collection, oldest first. Adding at the current time, removing
+ * and peeking take constant time. An overwritten entry is removed immediately, so the queue never holds more tickets
+ * than there are such entries.
  */
 final class ExpiryQueue {
-    /** One waiting entry. */
+    /** The list node of one queued entry. */
     static final class Ticket {
         final NodeState owner;
         final StoredEntry entry;
@@ -33,8 +33,8 @@ final class ExpiryQueue {
             return later;
         }
 
-        /** Takes it out of the queue it waits in, if any. */
-        void leave() {
+        /** Removes the ticket from its queue, if it is in one. */
+        void unlink() {
             if (queue != null) {
                 queue.link(earlier, later);
                 queue = null;
@@ -47,7 +47,7 @@ final class ExpiryQueue {
     private @Nullable Ticket first;
     private @Nullable Ticket last;
 
-    /** Time runs forward, so the loop ends at once unless a caller's clock does not. */
+    /** Inserts a ticket in time order. The loop ends immediately unless the caller's clock ran backwards. */
     void add(Ticket ticket) {
         Ticket before = last;
         while (before != null && before.sinceNanos - ticket.sinceNanos > 0) {

@@ -3,7 +3,7 @@ package io.gossip.core.state;
 
 import io.gossip.core.identity.Utf8;
 
-/** Measures entries for the state limit, and tells control keys from data. */
+/** Measures entries for the state limit, and distinguishes control keys from application data. */
 public final class Footprint {
     /** The approximate overhead of an entry, in bytes. Without it, a million one-byte keys would count as a megabyte. */
     public static final int ENTRY_BYTES = 128;
@@ -14,12 +14,12 @@ public final class Footprint {
 
     private Footprint() {}
 
-    /** {@return the bytes that an entry counts for: its key and value in UTF-8, and the overhead} */
+    /** {@return the size of an entry in bytes: its key and value in UTF-8, plus the overhead} */
     public static long of(String key, String value) {
         return (long) ENTRY_BYTES + Utf8.length(key) + Utf8.length(value);
     }
 
-    /** {@return the bytes that a mutation counts for once it is stored; a tombstone is stored without a value} */
+    /** {@return the size of a mutation once it is stored, in bytes} A tombstone is stored without a value. */
     public static long of(KeyMutation mutation) {
         return of(mutation.key(), mutation.status() == EntryStatus.TOMBSTONE ? "" : mutation.value());
     }

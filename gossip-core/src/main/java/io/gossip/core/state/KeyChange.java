@@ -2,19 +2,15 @@
 package io.gossip.core.state;
 
 /**
- * What happened to one key in one step.
+ * A change of one key.
  *
  * @param key the key
- * @param value its value after the step; empty when deleted, the last value when expired
- * @param version unsigned version of the entry; that of the collected entry when expired
- * @param kind what happened
+ * @param value the new value; empty if the key was deleted, and the last value if it expired
+ * @param version the version of the entry, unsigned; for an expired key, that of the dropped entry
+ * @param kind the kind of change
  */
 public record KeyChange(String key, String value, long version, Kind kind) {
-    /**
-     * The change that a write makes, or that an entry is for someone who had nothing before.
-     *
-     * @return the change; never one of kind {@link Kind#EXPIRED}
-     */
+    /** Returns the change that storing a mutation causes. Its kind is never {@link Kind#EXPIRED}. */
     public static KeyChange of(KeyMutation mutation) {
         Kind kind = switch (mutation.status()) {
             case SET -> Kind.SET;
@@ -24,15 +20,15 @@ public record KeyChange(String key, String value, long version, Kind kind) {
         return new KeyChange(mutation.key(), mutation.value(), mutation.version(), kind);
     }
 
-    /** What happened to a key. */
+    /** The kinds of change. */
     public enum Kind {
-        /** Stored as a plain value. */
+        /** The key was set to an ordinary value. */
         SET,
-        /** Deleted: a tombstone stands in its place. */
+        /** The key was deleted, and a tombstone replaces it. */
         DELETED,
-        /** Stored, or marked, as a value that will be collected. */
+        /** The key was set to an expiring value, or its value was marked as expiring. */
         DELETE_AFTER_TTL,
-        /** Collected: tombstone or value are gone without a new version. */
+        /** A tombstone or an expiring value was garbage-collected. This creates no new version. */
         EXPIRED
     }
 }

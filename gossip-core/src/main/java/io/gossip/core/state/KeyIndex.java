@@ -8,17 +8,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of one node state in the order of their keys' UTF-8 bytes.
+ * The entries of one node state, sorted by the UTF-8 bytes of their keys.
  *
- * <p>Most members have a handful of keys, and a cluster knows thousands of members: so up to {@value #MOST_FLAT} entries lie
- * in a sorted array, at 4 bytes each. More move to a tree, at 40 bytes each, and stay there until {@link #clear}.
+ * <p>A cluster can have thousands of members, and most have only a few keys. Up to {@value #MAX_ARRAY_ENTRIES} entries are
+ * therefore kept in a sorted array, at 4 bytes each. Beyond that they move to a tree, at 40 bytes each, and stay there
+ * until {@link #clear}.
  */
 final class KeyIndex {
-    static final int MOST_FLAT = 16;
+    static final int MAX_ARRAY_ENTRIES = 16;
 
     private static final StoredEntry[] NONE = {};
 
-    private StoredEntry[] flat = NONE;
+    private StoredEntry[] array = NONE;
     private int size;
     private @Nullable TreeMap<String, StoredEntry> tree;
 
@@ -28,12 +29,12 @@ final class KeyIndex {
             return tree.get(key);
         }
         int at = position(key);
-        return isAt(at, key) ? flat[at] : null;
+        return isAt(at, key) ? array[at] : null;
     }
 
-    /** Adds an entry whose key is not there yet. */
+    /** Adds an entry whose key is not in the index yet. */
     void add(StoredEntry entry) {
-        if (tree == null && size == MOST_FLAT) {
+        if (tree == null && size == MAX_ARRAY_ENTRIES) {
             moveToTree();
         }
         if (tree != null) {
@@ -51,13 +52,13 @@ final class KeyIndex {
         int at = position(key);
         if (isAt(at, key)) {
             size--;
-            System.arraycopy(flat, at + 1, flat, at, size - at);
-            Arrays.fill(flat, size, size + 1, null);
+            System.arraycopy(array, at + 1, array, at, size - at);
+            Arrays.fill(array, size, size + 1, null);
         }
     }
 
     void clear() {
-        flat = NONE;
+        array = NONE;
         size = 0;
         tree = null;
     }
@@ -66,52 +67,52 @@ final class KeyIndex {
         return tree == null ? size : tree.size();
     }
 
-    /** Whether it refers to the keys themselves, and not only to their entries. */
+    /** Returns whether the index references the key strings themselves, in addition to their entries. */
     boolean holdsKeys() {
         return tree != null;
     }
 
-    /** All entries, in order; a view, void after the next change. */
+    /** Returns a view of all entries in key order, which is valid until the next change. */
     Collection<StoredEntry> all() {
-        return tree == null ? Arrays.asList(flat).subList(0, size) : tree.values();
+        return tree == null ? Arrays.asList(array).subList(0, size) : tree.values();
     }
 
-    /** The entries whose keys are not less than {@code key}, in order; a view, void after the next change. */
+    /** Returns a view of the entries from {@code key} on, in key order, which is valid until the next change. */
     Collection<StoredEntry> from(String key) {
         return tree == null
-                ? Arrays.asList(flat).subList(position(key), size)
+                ? Arrays.asList(array).subList(position(key), size)
                 : tree.tailMap(key, true).values();
     }
 
     private void moveToTree() {
         TreeMap<String, StoredEntry> moved = new TreeMap<>(Utf8::compare);
         for (int i = 0; i < size; i++) {
-            moved.put(flat[i].mutation.key(), flat[i]);
+            moved.put(array[i].mutation.key(), array[i]);
         }
         clear();
         tree = moved;
     }
 
     private void insert(int at, StoredEntry entry) {
-        if (size == flat.length) {
-            flat = Arrays.copyOf(flat, Math.min(MOST_FLAT, size + size / 2 + 1));
+        if (size == array.length) {
+            array = Arrays.copyOf(array, Math.min(MAX_ARRAY_ENTRIES, size + size / 2 + 1));
         }
-        System.arraycopy(flat, at, flat, at + 1, size - at);
-        flat[at] = entry;
+        System.arraycopy(array, at, array, at + 1, size - at);
+        array[at] = entry;
         size++;
     }
 
     private boolean isAt(int at, String key) {
-        return at < size && flat[at].mutation.key().equals(key);
+        return at < size && array[at].mutation.key().equals(key);
     }
 
-    /** Where a key is, or would be. */
+    /** Returns the index of a key, or its insertion point. */
     private int position(String key) {
         int low = 0;
         int high = size;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (Utf8.compare(flat[middle].mutation.key(), key) < 0) {
+            if (Utf8.compare(array[middle].mutation.key(), key) < 0) {
                 low = middle + 1;
             } else {
                 high = middle;

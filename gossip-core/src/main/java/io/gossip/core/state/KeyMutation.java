@@ -5,16 +5,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write of one key, as a delta carries it and a snapshot shows it.
+ * One versioned write of a key, as it appears in deltas and snapshots.
  *
  * @param key the key; may be empty
- * @param value the text; empty for a tombstone as nodes write it, though others may send one with a value
- * @param version unsigned position in the owner's history
- * @param status what the write means
+ * @param value the value; empty for a tombstone, although a peer may send a tombstone with a value
+ * @param version the position of the write in its owner's history, unsigned
+ * @param status whether this is an ordinary value, a tombstone or an expiring value
  */
 public record KeyMutation(String key, String value, long version, EntryStatus status) {
-    // Written out: each key that is learnt is compared, and what a record has by itself is slow until the JVM has
-    // compiled it.
+    // Every received key is compared, and a record's generated methods are slow until the JIT has compiled them.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof KeyMutation that

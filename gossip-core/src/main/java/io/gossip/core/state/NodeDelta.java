@@ -5,15 +5,15 @@ import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
 
 /**
- * The writes of one member that a peer lacks, in ascending version order, cut to what fitted.
+ * The writes of one member that a peer lacks, in ascending version order and truncated to the size budget.
  *
- * @param identity the member whose history this is
- * @param lastGcVersion the sender's last GC version for it, unsigned
- * @param fromVersionExcluded the delta holds what happened after this version, unsigned; 0 with a greater last GC
- *     version than the receiver's asks for a reset
- * @param mutations writes with strictly ascending versions; may be empty
- * @param maxVersion version reached by applying it: that of the last mutation or of an explicit "set max version";
- *     0 when there is neither
+ * @param identity the member that made the writes
+ * @param lastGcVersion the sender's last GC version for that member, unsigned
+ * @param fromVersionExcluded the version after which the delta begins, unsigned; 0 requests a reset if the receiver is
+ *     behind {@code lastGcVersion}
+ * @param mutations the writes, with strictly ascending versions; may be empty
+ * @param maxVersion the version that the receiver reaches: that of the last mutation or of a set-max-version operation,
+ *     or 0 if there is neither
  */
 public record NodeDelta(
         NodeIdentity identity,
@@ -25,7 +25,7 @@ public record NodeDelta(
         mutations = List.copyOf(mutations);
     }
 
-    /** {@return whether nothing stands behind the node op; such a delta says nothing and is ignored} */
+    /** {@return whether the delta has neither entries nor a max version} Such a delta is ignored. */
     public boolean isBare() {
         return mutations.isEmpty() && maxVersion == 0;
     }

@@ -5,17 +5,17 @@ import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
 
 /**
- * Immutable copy of one node state.
+ * An immutable copy of one node state.
  *
- * @param identity whose state
- * @param heartbeat the heartbeat as this node tells it to others, unsigned
- * @param entries all entries, tombstones included, in UTF-8 order of their keys
- * @param maxVersion version of the latest change included, unsigned
- * @param lastGcVersion greatest version among the entries that were collected, unsigned
+ * @param identity the member that owns the state
+ * @param heartbeat the heartbeat that this node gossips for the member, unsigned
+ * @param entries all entries including tombstones, sorted by the UTF-8 bytes of their keys
+ * @param maxVersion the version up to which all changes are included, unsigned
+ * @param lastGcVersion the version up to which tombstones may have been dropped, unsigned
  */
 public record NodeSnapshot(
         NodeIdentity identity, long heartbeat, List<KeyMutation> entries, long maxVersion, long lastGcVersion) {
-    /** Copies the list (a no-op for the unmodifiable lists that node states hand out). */
+    /** Copies the list, unless it is already unmodifiable like those that node states return. */
     public NodeSnapshot {
         entries = List.copyOf(entries);
     }

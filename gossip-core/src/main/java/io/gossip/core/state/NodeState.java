@@ -10,28 +10,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of one member: its heartbeat, its versions and its entries, with the rules by which its owner, others
- * and time change them.
+ * The state of one member: its heartbeat, versions and entries. It implements the rules for local writes, for received
+ * deltas and for garbage collection. A node state is either the local node's own state or a replica of another
+ * member's.
  *
- * <p>Laws: the pair (last GC version, max version), compared in this order, never decreases; no entry's version is
- * above max version. Last GC version may be above max version, while a reset is only partly transferred. The state limit
- * makes two exceptions: {@link #discard} sets any versions, and a copy that is not {@linkplain #isComplete complete} may hold
- * entries above its max version.
+ * <p>Two invariants hold. The pair (last GC version, max version) never decreases in lexicographic order, and no entry
+ * has a version above the max version. The last GC version may exceed the max version while a reset is only partly
+ * transferred. The state limit causes two exceptions: {@link #discard} sets arbitrary versions, and a replica that is
+ * not {@linkplain #isComplete complete} may hold entries above its max version.
  *
- * <p>All versions and heartbeats are unsigned. Times are monotonic nanoseconds and must not run backwards. A write of the
- * owner returns the change, or nothing if it made none; it throws an {@link IllegalStateException} if the versions are used up.
+ * <p>All versions and heartbeats are unsigned. Times are monotonic nanoseconds and must not run backwards. A local
+ * write returns its change, or an empty result if it changed nothing. It throws an {@link IllegalStateException} if the
+ * max version has reached {@link Long#MAX_VALUE}.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class NodeState {
     private final NodeIdentity identity;
     private final EntryTable entries;
     private final int slot;
-    private @Nullable SkippedVersions backlog;
+    private @Nullable SkippedVersions skipped;
     private NodeStateColumns numbers;
-    private int row; // of the numbers: the slot, until it leaves its cluster state
+    private int row; // the row in the columns; equals the slot until the state is removed
 
-    /** An empty state that belongs to no cluster state. */
+    /** Creates an empty node state that belongs to no cluster state. */
     public NodeState(NodeIdentity identity) {
         this(identity, 0, SharedTables.ofOne());
     }
@@ -42,33 +44,33 @@ public final class NodeState {
         this.entries = new EntryTable(this, tables);
         this.numbers = tables.numbers();
         this.row = slot;
-        numbers.begin(row);
+        numbers.initRow(row);
     }
 
-    /** {@return whose state this is} */
+    /** {@return the member that owns this state} */
     public NodeIdentity identity() {
         return identity;
     }
 
     /**
-     * Its place in tables that are kept of all node states of one cluster state: a small number, from 0, that no other
-     * state there has as long as this one is there. Another may have it afterwards.
+     * Returns a small index, from 0, for tables that have one row per node state. It is unique within the cluster
+     * state, and may be reused after this node state has been removed.
      */
     public int slot() {
         return slot;
     }
 
-    /** {@return the heartbeat as we tell it to others, unsigned} */
+    /** {@return the heartbeat that this node gossips for the member, unsigned} */
     public long heartbeat() {
         return numbers.heartbeat(row);
     }
 
-    /** Stores a heartbeat (unsigned); whether it is to be believed is the caller's business. */
+    /** Stores an unsigned heartbeat. The caller is responsible for validating it. */
     public void heartbeat(long value) {
         numbers.heartbeat(row, value);
     }
 
-    /** {@return version of the latest change included, unsigned} */
+    /** {@return the version up to which all changes are included, unsigned} */
     public long maxVersion() {
         return numbers.maxVersion(row);
     }
@@ -77,7 +79,7 @@ public final class NodeState {
         numbers.maxVersion(row, value);
     }
 
-    /** {@return greatest version among the entries that were collected, unsigned} */
+    /** {@return the version up to which tombstones may have been dropped, unsigned} */
     public long lastGcVersion() {
         return numbers.lastGcVersion(row);
     }
@@ -86,30 +88,30 @@ public final class NodeState {
         numbers.lastGcVersion(row, value);
     }
 
-    // writes of the owner
+    // Local writes
 
-    /** Sets a plain value. Nothing happens if the key has that very value and no time limit. */
+    /** Sets an ordinary value. Does nothing if the key already has that value and is not expiring. */
     public Optional<KeyChange> set(String key, String value, long nowNanos) {
         return write(key, value, EntryStatus.SET, nowNanos);
     }
 
     /**
-     * Sets a value that will be collected after the grace period. Nothing happens, and the time is not prolonged, if the
-     * key already has that very value with a limit.
+     * Sets a value that expires after the grace period. If the key already has that value and is expiring, this does
+     * nothing, and its timer keeps running.
      */
     public Optional<KeyChange> setWithTtl(String key, String value, long nowNanos) {
         return write(key, value, EntryStatus.DELETE_AFTER_TTL, nowNanos);
     }
 
-    /** Deletes a key: a tombstone takes its place. Nothing happens to an absent or a deleted key. */
+    /** Replaces a key with a tombstone. Does nothing if the key is absent or already deleted. */
     public Optional<KeyChange> delete(String key, long nowNanos) {
         StoredEntry entry = findVisible(key);
         return entry == null ? Optional.empty() : write(entry, key, "", EntryStatus.TOMBSTONE, nowNanos);
     }
 
     /**
-     * Marks a key to be collected after the grace period, which begins anew with each call. Nothing happens to an
-     * absent or a deleted key.
+     * Marks a key to expire after the grace period. Each call restarts the timer. Does nothing if the key is absent or
+     * deleted.
      */
     public Optional<KeyChange> deleteAfterTtl(String key, long nowNanos) {
         StoredEntry entry = findVisible(key);
@@ -119,8 +121,8 @@ public final class NodeState {
     }
 
     /**
-     * Gives a key a new version without changing value or status; the time of a limited value begins anew. Nothing
-     * happens to an absent or a deleted key.
+     * Gives a key a new version without changing its value or status, and restarts the timer of an expiring value. Does
+     * nothing if the key is absent or deleted.
      */
     public Optional<KeyChange> touch(String key, long nowNanos) {
         StoredEntry entry = findVisible(key);
@@ -130,21 +132,21 @@ public final class NodeState {
     }
 
     /**
-     * Moves all entries to versions above {@code newGcVersion}, in their present order, and drops the tombstones, so
-     * that every peer resets to what is here. Limited values keep the time they have waited.
+     * Moves all entries to versions above {@code newGcVersion} in their current order, and drops the tombstones. This
+     * makes every peer reset its replica to this state. Expiring values keep their timers.
      *
-     * @param newGcVersion becomes the last GC version; not below the present last GC and max version, unsigned
-     * @return the entries that remain with their new versions, in version order
+     * @param newGcVersion the new last GC version, unsigned; at least the current last GC version and max version
+     * @return the remaining entries with their new versions, in version order
      * @throws IllegalArgumentException if {@code newGcVersion} is too low
-     * @throws IllegalStateException if the versions would be used up; nothing was changed
+     * @throws IllegalStateException if a version would exceed {@link Long#MAX_VALUE}; the state is unchanged
      */
     public List<KeyChange> renumberAbove(long newGcVersion, long nowNanos) {
         if (isAbove(maxVersion(), newGcVersion) || isAbove(lastGcVersion(), newGcVersion)) {
             throw new IllegalArgumentException("the new last GC version " + Long.toUnsignedString(newGcVersion)
-                    + " is below what " + identity + " has");
+                    + " is below the current versions of " + this);
         }
         if (newGcVersion < 0 || newGcVersion + entries.visible() < 0) {
-            throw versionsUsedUp();
+            throw versionsExhausted();
         }
         List<KeyChange> changes = entries.renumberAbove(newGcVersion);
         lastGcVersion(newGcVersion);
@@ -154,26 +156,27 @@ public final class NodeState {
 
     private Optional<KeyChange> write(String key, String value, EntryStatus status, long nowNanos) {
         StoredEntry entry = entries.find(key);
-        boolean isThere = entry != null
+        boolean isUnchanged = entry != null
                 && entry.mutation.status() == status
                 && entry.mutation.value().equals(value);
-        return isThere ? Optional.empty() : write(entry, key, value, status, nowNanos);
+        return isUnchanged ? Optional.empty() : write(entry, key, value, status, nowNanos);
     }
 
     private Optional<KeyChange> write(
             @Nullable StoredEntry entry, String key, String value, EntryStatus status, long nowNanos) {
         long latest = maxVersion();
         if (latest < 0 || latest == Long.MAX_VALUE) {
-            throw versionsUsedUp();
+            throw versionsExhausted();
         }
         KeyMutation mutation = new KeyMutation(key, value, latest + 1, status);
         maxVersion(mutation.version());
         return Optional.of(KeyChange.of(entries.put(entry, mutation, nowNanos)));
     }
 
-    private IllegalStateException versionsUsedUp() {
-        return new IllegalStateException("no version is left above " + Long.toUnsignedString(maxVersion()) + " for "
-                + identity + "; own versions end at " + Long.MAX_VALUE);
+    private IllegalStateException versionsExhausted() {
+        return new IllegalStateException("cannot assign a new version for " + identity + ": its max version is "
+                + Long.toUnsignedString(maxVersion()) + " and the limit is " + Long.MAX_VALUE
+                + ". Restart the member with a new generation");
     }
 
     private @Nullable StoredEntry findVisible(String key) {
@@ -181,18 +184,18 @@ public final class NodeState {
         return entry != null && entry.isVisible() ? entry : null;
     }
 
-    // what others tell
+    // Updates from peers
 
-    /** {@return whether and how a delta about this identity may be applied now: the first condition that holds decides} */
+    /** {@return the verdict that {@link #apply} would reach for a delta about this member} The state is not changed. */
     public DeltaVerdict judge(NodeDelta delta) {
         return DeltaVerdict.of(delta, lastGcVersion(), maxVersion());
     }
 
     /**
-     * Applies a node delta if it may be applied. The heartbeat survives a reset.
+     * Applies a node delta, unless it has to be rejected. A reset keeps the heartbeat.
      *
-     * @param delta about this identity
-     * @return the verdict and what changed
+     * @param delta a delta about this member
+     * @return the verdict and the changes
      */
     public AppliedDelta apply(NodeDelta delta, long nowNanos) {
         DeltaVerdict verdict = judge(delta);
@@ -208,23 +211,25 @@ public final class NodeState {
     }
 
     /**
-     * Applies as much of a node delta as there is capacity for. The max version stops before the first entry that does not fit.
-     * Behind it, only control keys and entries that do not grow the copy are stored, and the {@linkplain #scannedVersion scanned
-     * version} moves on. The delta may continue from either version.
+     * Applies as much of a node delta as the capacity allows. The max version stops before the first entry that does
+     * not fit. After that entry, only control keys and entries that do not grow the replica are stored, and the
+     * {@linkplain #scannedVersion scanned version} keeps advancing. The delta may continue from either version.
      *
-     * @param delta about this identity
-     * @return the verdict and what changed
+     * @param delta a delta about this member
+     * @return the verdict and the changes
      */
     public AppliedDelta applyWithin(NodeDelta delta, Capacity capacity, long nowNanos) {
-        SkippedVersions open = backlog == null ? new SkippedVersions(this, entries) : backlog;
-        AppliedDelta applied = open.apply(delta, capacity, nowNanos);
-        backlog = open.isEmpty() ? null : open;
+        SkippedVersions tracker = skipped == null ? new SkippedVersions(this, entries) : skipped;
+        AppliedDelta applied = tracker.apply(delta, capacity, nowNanos);
+        skipped = tracker.isEmpty() ? null : tracker;
         return applied;
     }
 
     /**
-     * {@return how much {@link #apply} would grow the footprint, in bytes: negative if it shrinks, 0 if the delta is rejected}
-     * Control keys that shrink do not make up for data that grows, or a sender could turn their reserve into data again and again.
+     * Computes how much {@link #apply} would grow the footprint. Control keys that shrink do not offset data that
+     * grows, because a sender could otherwise repeatedly convert the reserve for control keys into data.
+     *
+     * @return the growth in bytes; negative if the footprint would shrink, and 0 if the delta would be rejected
      */
     public long growthOf(NodeDelta delta) {
         DeltaVerdict verdict = judge(delta);
@@ -234,7 +239,7 @@ public final class NodeState {
         }
         long growth = resets ? -footprint() : 0;
         long controlGrowth = resets ? -controlFootprint() : 0;
-        // A sender may repeat a key, and what it replaces must be subtracted only once.
+        // A sender may repeat a key, and the entry that it replaces must be subtracted only once.
         Map<String, Long> replaced = new HashMap<>();
         for (KeyMutation mutation : delta.mutations()) {
             StoredEntry held = resets ? null : entries.find(mutation.key());
@@ -249,33 +254,36 @@ public final class NodeState {
         return growth - Math.min(0, controlGrowth);
     }
 
-    /** {@return whether no version that was seen has been skipped for lack of capacity} */
+    /** {@return whether all received versions were stored, and none was skipped for lack of capacity} */
     public boolean isComplete() {
-        return backlog == null;
+        return skipped == null;
     }
 
-    /** {@return the version up to which control keys and deletions were read, unsigned; the max version if it is complete} */
+    /**
+     * {@return the version up to which control keys and deletions were read, unsigned} For a complete replica, this is
+     * the max version.
+     */
     public long scannedVersion() {
-        return backlog == null ? maxVersion() : backlog.scannedVersion();
+        return skipped == null ? maxVersion() : skipped.scannedVersion();
     }
 
     /** {@return whether a control key was skipped since the last {@link #rescan}} */
     public boolean lacksControlKeys() {
-        return backlog != null && backlog.lacksControlKeys();
+        return skipped != null && skipped.lacksControlKeys();
     }
 
     /** Moves the scanned version back to the max version, so that skipped entries are offered again. */
     public void rescan() {
-        if (backlog != null) {
-            backlog.rescan();
+        if (skipped != null) {
+            skipped.rescan();
         }
     }
 
     /**
-     * Drops all entries and sets the versions. Unless both are 0, the copy must not be relayed afterwards.
+     * Drops all entries and sets the versions. Unless both are 0, the replica must not be relayed afterwards.
      *
-     * @param newLastGcVersion unsigned
-     * @param newMaxVersion unsigned
+     * @param newLastGcVersion the new last GC version, unsigned
+     * @param newMaxVersion the new max version, unsigned
      */
     public void discard(long newLastGcVersion, long newMaxVersion) {
         reset(newLastGcVersion);
@@ -284,7 +292,7 @@ public final class NodeState {
 
     void reset(long newLastGcVersion) {
         entries.clear();
-        backlog = null;
+        skipped = null;
         maxVersion(0);
         lastGcVersion(newLastGcVersion);
     }
@@ -293,9 +301,9 @@ public final class NodeState {
         List<KeyChange> changes = new ArrayList<>(delta.mutations().size());
         long reached = delta.maxVersion();
         for (KeyMutation mutation : delta.mutations()) {
-            boolean isNews = isNews(mutation);
-            StoredEntry entry = isNews ? entries.find(mutation.key()) : null;
-            if (isNews && (entry == null || !isAtLeast(entry.version(), mutation.version()))) {
+            boolean isNew = isNew(mutation);
+            StoredEntry entry = isNew ? entries.find(mutation.key()) : null;
+            if (isNew && (entry == null || !isAtLeast(entry.version(), mutation.version()))) {
                 changes.add(store(entry, mutation, nowNanos));
                 reached = isAbove(mutation.version(), reached) ? mutation.version() : reached;
             }
@@ -304,8 +312,9 @@ public final class NodeState {
         return changes;
     }
 
-    // Max version moves only when the whole delta is stored: until then it is what we had before.
-    private boolean isNews(KeyMutation mutation) {
+    // The max version advances only after the whole delta is stored, so this compares with the version before the
+    // delta.
+    private boolean isNew(KeyMutation mutation) {
         return isAbove(mutation.version(), maxVersion()) && !isCollected(mutation, lastGcVersion());
     }
 
@@ -313,13 +322,13 @@ public final class NodeState {
         return mutation.status() != EntryStatus.SET && isAtLeast(lastGcVersion, mutation.version());
     }
 
-    /** Whether a received mutation takes the place of {@code held}, the present entry of its key. */
+    /** Returns whether a received mutation replaces {@code held}, the current entry of its key. */
     boolean supersedes(KeyMutation mutation, @Nullable StoredEntry held) {
-        return isNews(mutation) && (held == null || isAbove(mutation.version(), held.version()));
+        return isNew(mutation) && (held == null || isAbove(mutation.version(), held.version()));
     }
 
     KeyChange store(@Nullable StoredEntry entry, KeyMutation mutation, long nowNanos) {
-        // A tombstone has no value, whatever was sent with it.
+        // A tombstone is stored without a value, even if the peer sent one.
         KeyMutation clean =
                 mutation.status() == EntryStatus.TOMBSTONE && !mutation.value().isEmpty()
                         ? new KeyMutation(mutation.key(), "", mutation.version(), EntryStatus.TOMBSTONE)
@@ -328,13 +337,14 @@ public final class NodeState {
     }
 
     /**
-     * Replaces the whole state by one that was obtained by other means, if that is newer. The heartbeat stays.
+     * Replaces the whole state with one that was obtained outside of gossip, if that one is newer. The heartbeat is
+     * kept.
      *
-     * @param replacement all entries
-     * @param newMaxVersion unsigned
-     * @param newLastGcVersion unsigned
-     * @return what changed, as after a reset; empty if the pair (last GC version, max version) would not grow
-     * @throws IllegalArgumentException if a key occurs twice, two versions are equal, or a version is 0 or above
+     * @param replacement all entries of the new state
+     * @param newMaxVersion its max version, unsigned
+     * @param newLastGcVersion its last GC version, unsigned
+     * @return the changes, reported as a reset; empty if the pair (last GC version, max version) would not increase
+     * @throws IllegalArgumentException if a key or a version occurs twice, or a version is 0 or above
      *     {@code newMaxVersion}
      */
     public Optional<AppliedDelta> replaceIfNewer(
@@ -353,14 +363,15 @@ public final class NodeState {
         return Optional.of(AppliedDelta.accepted(true, changes));
     }
 
-    // collecting
+    // Garbage collection
 
     /**
-     * Drops the tombstones and limited values whose grace period is over, of this state only. A {@link ClusterState}
-     * collects all its states at once and cheaper.
+     * Drops the tombstones and expiring values of this state whose grace period has passed.
+     * {@link ClusterState#collectExpired} is cheaper for all states of a cluster.
      *
-     * @param graceNanos grace period, ns
-     * @return what was dropped, in version order
+     * @param graceNanos the grace period
+     * @param nowNanos the current monotonic time
+     * @return the dropped entries, in version order
      */
     public List<KeyChange> gcKeysMarkedForDeletion(long graceNanos, long nowNanos) {
         List<KeyChange> dropped = new ArrayList<>();
@@ -390,9 +401,9 @@ public final class NodeState {
         return new KeyChange(old.key(), old.value(), old.version(), KeyChange.Kind.EXPIRED);
     }
 
-    /** Nothing of it is shared with its cluster state any more: someone else may have its slot from now on. */
-    void leave(SharedTables tables) {
-        SharedTables own = tables.left(slot);
+    /** Detaches this state from the tables of its cluster state, so that its slot can be reused. */
+    void detachFrom(SharedTables tables) {
+        SharedTables own = tables.detach(slot);
         entries.moveTo(own);
         numbers = own.numbers();
         row = 0;
@@ -402,14 +413,14 @@ public final class NodeState {
         return numbers;
     }
 
-    /** Where its heartbeat and versions stand in {@link #numbers()}. */
+    /** Returns the row of this state's heartbeat and versions in {@link #numbers()}. */
     int row() {
         return row;
     }
 
-    // reading
+    // Reads
 
-    /** {@return the latest version of a key, tombstones included; null if there is none} */
+    /** {@return the entry of a key, which may be a tombstone, or {@code null} if there is none} */
     public @Nullable VersionedValue get(String key) {
         StoredEntry entry = entries.find(key);
         if (entry == null) {
@@ -420,17 +431,17 @@ public final class NodeState {
                 entry.mutation.value(), entry.mutation.version(), entry.mutation.status(), sinceNanos);
     }
 
-    /** {@return the value of a key as its readers see it; empty if absent or deleted} */
+    /** {@return the value of a key, or empty if the key is absent or deleted} */
     public Optional<String> value(String key) {
         return Optional.ofNullable(findVisible(key)).map(entry -> entry.mutation.value());
     }
 
-    /** {@return the visible keys that start with a prefix, in UTF-8 order; a fresh list} */
+    /** {@return a new list of the entries whose keys start with a prefix, without tombstones and in UTF-8 order} */
     public List<KeyMutation> visible(String prefix) {
         return entries.visible(prefix);
     }
 
-    /** {@return the number of visible keys} */
+    /** {@return the number of entries, excluding tombstones} */
     public int visibleKeys() {
         return entries.visible();
     }
@@ -440,7 +451,7 @@ public final class NodeState {
         return entries.size();
     }
 
-    /** {@return UTF-8 bytes of all keys and values held, tombstones included} */
+    /** {@return the UTF-8 length of all keys and values, including tombstones, in bytes} */
     public long stateBytes() {
         return entries.bytes();
     }
@@ -460,29 +471,33 @@ public final class NodeState {
         return entries.controlFootprint();
     }
 
-    /** {@return the state now; the list of entries is the same until one changes} */
+    /** {@return an immutable copy of this state} Snapshots share their list of entries until an entry changes. */
     public NodeSnapshot snapshot() {
-        return new NodeSnapshot(identity, heartbeat(), entries.image(), maxVersion(), lastGcVersion());
+        return new NodeSnapshot(identity, heartbeat(), entries.sortedMutations(), maxVersion(), lastGcVersion());
     }
 
-    /** {@return whether an entry, tombstones included, has a version above another} */
+    /**
+     * Returns whether any entry, including tombstones, has a version above the given unsigned version.
+     *
+     * @deprecated The protocol does not use this method. Use {@code countNewerThan(version) > 0}.
+     */
+    @Deprecated(since = "0.3.0")
     public boolean hasNewerThan(long version) {
         return entries.byVersion().hasNewerThan(version);
     }
 
-    /** Counts the entries, tombstones included, with a version above a floor (unsigned); one step for each of them. */
+    /** Counts the entries, including tombstones, above an unsigned version. The cost is proportional to the result. */
     public int countNewerThan(long floor) {
         return entries.byVersion().countNewerThan(floor);
     }
 
     /**
-     * Shows the entries, tombstones included, with a version above a floor in ascending order of their versions, until
-     * the visitor has enough. One step for each of them, however many older ones there are. The visitor must not change
-     * this state.
+     * Visits the entries above a version in ascending version order, including tombstones, until the visitor stops. The
+     * cost does not depend on the number of older entries.
      *
-     * @param floor unsigned
-     * @param visitor is shown the entries
-     * @return whether the visitor saw them all and wanted to go on
+     * @param floor the exclusive lower bound of the versions, unsigned
+     * @param visitor receives the entries; must not change this state
+     * @return {@code false} if the visitor stopped the iteration
      */
     public boolean visitNewerThan(long floor, EntryVisitor visitor) {
         for (StoredEntry entry = entries.byVersion().firstNewerThan(floor); entry != null; entry = entry.newer) {
@@ -493,7 +508,7 @@ public final class NodeState {
         return true;
     }
 
-    /** {@return who it is and how far it has come, for logs} */
+    /** {@return the identity, the versions and the number of keys, for logs} */
     @Override
     public String toString() {
         return identity + " (gc " + Long.toUnsignedString(lastGcVersion()) + ", max "

@@ -4,22 +4,24 @@ package io.gossip.core.state;
 import java.util.Arrays;
 
 /**
- * Heartbeat, last GC version and max version of all node states of one cluster state, a row for each. They are read of
- * every member for every message, and hardly anything else is: so they lie side by side and not in the node states, each
- * of which is somewhere else in memory.
+ * The heartbeats, last GC versions and max versions of all node states of one cluster state, with one row per node
+ * state.
+ *
+ * <p>Every message reads these numbers for every member, and little else. They are therefore stored in contiguous
+ * arrays instead of in the node states, which are scattered across the heap.
  */
 final class NodeStateColumns {
-    // In columns: at rest, version 2 reads the heartbeats alone.
+    // One array per column, because protocol V2 reads only the heartbeats while the cluster is idle.
     private long[] heartbeats = {0};
     private long[] lastGcVersions = {0};
     private long[] maxVersions = {0};
     private long maxVersionChanges;
 
-    /** A table with a row of zeros at 0. */
+    /** Creates a table whose row 0 is all zeros. */
     NodeStateColumns() {}
 
-    /** Makes room for a row and sets it to zeros, whatever was in it. */
-    void begin(int row) {
+    /** Sets a row to zeros, and grows the table if necessary. */
+    void initRow(int row) {
         if (row >= heartbeats.length) {
             int rows = row + row / 2 + 1;
             heartbeats = Arrays.copyOf(heartbeats, rows);
@@ -31,13 +33,13 @@ final class NodeStateColumns {
         maxVersions[row] = 0;
     }
 
-    /** A table of its own for one row, which stands at 0 there. */
-    NodeStateColumns only(int row) {
-        NodeStateColumns alone = new NodeStateColumns();
-        alone.heartbeats[0] = heartbeats[row];
-        alone.lastGcVersions[0] = lastGcVersions[row];
-        alone.maxVersions[0] = maxVersions[row];
-        return alone;
+    /** Returns a new table whose row 0 is a copy of the given row. */
+    NodeStateColumns copyRow(int row) {
+        NodeStateColumns copy = new NodeStateColumns();
+        copy.heartbeats[0] = heartbeats[row];
+        copy.lastGcVersions[0] = lastGcVersions[row];
+        copy.maxVersions[0] = maxVersions[row];
+        return copy;
     }
 
     long heartbeat(int row) {

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.RandomAccess;
 
 /**
- * An unmodifiable list of node states of one cluster state that also tells, by position, what is asked of all of them for
- * every message: who it is and how far it has come. That is read from columns, without a look at the node states
- * themselves, which lie scattered in memory.
+ * An unmodifiable list of node states of one cluster state, with fast access to their identities, heartbeats and
+ * versions. Every message needs these values for all members, so they are read from arrays, without loading the node
+ * states, which are scattered across the heap.
  *
- * <p>The numbers are those of now, for as long as the node state belongs to its cluster state. Once one of the list was
- * removed, its numbers here mean nothing; its own are still right.
+ * <p>The numbers are live views for as long as a node state belongs to its cluster state. After it has been removed,
+ * its numbers in this list are undefined, and only the node state itself reports them correctly.
  *
- * <p><b>Threads:</b> confined, like the node states.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class NodeStates extends AbstractList<NodeState> implements RandomAccess {
     private final NodeState[] nodes;
@@ -24,7 +24,7 @@ public final class NodeStates extends AbstractList<NodeState> implements RandomA
     private final int[] rows;
     private final NodeStateColumns numbers;
 
-    @SuppressWarnings("ReferenceEquality") // one cluster state has one table
+    @SuppressWarnings("ReferenceEquality") // each cluster state has exactly one table
     private NodeStates(NodeState[] nodes, NodeStateColumns numbers) {
         this.nodes = nodes;
         this.numbers = numbers;
@@ -32,8 +32,8 @@ public final class NodeStates extends AbstractList<NodeState> implements RandomA
         this.rows = new int[nodes.length];
         for (int i = 0; i < nodes.length; i++) {
             if (nodes[i].numbers() != numbers) {
-                throw new IllegalArgumentException("node states of one cluster state belong in a list; "
-                        + nodes[i].identity() + " is not where " + nodes[0].identity() + " is");
+                throw new IllegalArgumentException("all node states in a list must belong to one cluster state, but "
+                        + nodes[i].identity() + " and " + nodes[0].identity() + " do not");
             }
             identities[i] = nodes[i].identity();
             rows[i] = nodes[i].row();
@@ -41,11 +41,10 @@ public final class NodeStates extends AbstractList<NodeState> implements RandomA
     }
 
     /**
-     * Copies a list.
+     * Copies a list of node states, keeping its order.
      *
-     * @param nodes node states that belong to one cluster state, in any order
-     * @return a list of the same in the same order
-     * @throws IllegalArgumentException if they do not all belong to the same
+     * @param nodes node states of one cluster state, in any order
+     * @throws IllegalArgumentException if they do not all belong to the same cluster state
      */
     public static NodeStates copyOf(List<NodeState> nodes) {
         NodeStateColumns numbers =
@@ -63,55 +62,36 @@ public final class NodeStates extends AbstractList<NodeState> implements RandomA
         return nodes.length;
     }
 
-    /** {@return whose states these are, in the same order; unmodifiable} */
+    /** {@return an unmodifiable list of the identities, in the order of this list} */
     public List<NodeIdentity> identities() {
         return Collections.unmodifiableList(Arrays.asList(identities));
     }
 
     /**
-     * Finds the state of a member in a list that is in identity order.
+     * Finds a member by binary search. The list must be in identity order.
      *
-     * @return its position; {@code -(position + 1)} of where it would be if there is none
+     * @return its position, or {@code -(insertion point + 1)} if it is not in the list
      */
     public int search(NodeIdentity identity) {
         return Arrays.binarySearch(identities, identity);
     }
 
-    /**
-     * Reads one position.
-     *
-     * @param position from 0
-     */
+    /** {@return the identity at a zero-based position} */
     public NodeIdentity identity(int position) {
         return identities[position];
     }
 
-    /**
-     * Reads one position.
-     *
-     * @param position from 0
-     * @return {@link NodeState#heartbeat()} of it
-     */
+    /** {@return the {@linkplain NodeState#heartbeat() heartbeat} at a zero-based position} */
     public long heartbeat(int position) {
         return numbers.heartbeat(rows[position]);
     }
 
-    /**
-     * Reads one position.
-     *
-     * @param position from 0
-     * @return {@link NodeState#lastGcVersion()} of it
-     */
+    /** {@return the {@linkplain NodeState#lastGcVersion() last GC version} at a zero-based position} */
     public long lastGcVersion(int position) {
         return numbers.lastGcVersion(rows[position]);
     }
 
-    /**
-     * Reads one position.
-     *
-     * @param position from 0
-     * @return {@link NodeState#maxVersion()} of it
-     */
+    /** {@return the {@linkplain NodeState#maxVersion() max version} at a zero-based position} */
     public long maxVersion(int position) {
         return numbers.maxVersion(rows[position]);
     }

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Checks a whole node state that comes from outside before it replaces one. */
+/** Validates and sorts the entries of an externally supplied state before they replace a node state. */
 final class ReplacementValidator {
     private ReplacementValidator() {}
 
@@ -17,24 +17,25 @@ final class ReplacementValidator {
         long previous = 0;
         for (KeyMutation entry : inOrder) {
             if (entry.version() == 0) {
-                throw trouble(entry, "has version 0");
+                throw invalidEntry(entry, "has version 0");
             }
             if (entry.version() == previous) {
-                throw trouble(entry, "has version " + text(previous) + " like another key");
+                throw invalidEntry(entry, "has version " + text(previous) + ", which another key also has");
             }
             if (Long.compareUnsigned(entry.version(), maxVersion) > 0) {
-                throw trouble(entry, "has version " + text(entry.version()) + " above max version " + text(maxVersion));
+                throw invalidEntry(
+                        entry, "has version " + text(entry.version()) + " above max version " + text(maxVersion));
             }
             if (!keys.add(entry.key())) {
-                throw trouble(entry, "occurs twice");
+                throw invalidEntry(entry, "occurs twice");
             }
             previous = entry.version();
         }
         return inOrder;
     }
 
-    private static IllegalArgumentException trouble(KeyMutation entry, String what) {
-        return new IllegalArgumentException("key '" + entry.key() + "' " + what);
+    private static IllegalArgumentException invalidEntry(KeyMutation entry, String problem) {
+        return new IllegalArgumentException("key '" + entry.key() + "' " + problem);
     }
 
     private static String text(long version) {

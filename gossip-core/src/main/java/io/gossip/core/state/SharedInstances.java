@@ -6,64 +6,64 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One instance for immutable values that are equal, so that they take their memory once.
+ * A fixed-size cache that interns identities, keys and entries, so that equal values occupy memory only once.
  *
  * <p>The members of a cluster have the same keys, and often the same values at the same versions. Several nodes in one
- * JVM also know the same members. What is decoded from datagrams is a new object each time; whoever keeps it asks here for
- * the instance that others keep already.
+ * JVM also know the same members. Decoding creates new objects each time, so a node looks up the canonical instance
+ * here before it stores one.
  *
- * <p>It is a memory, not a set: of a fixed number of places, and what was asked for last pushes out what was asked for
- * longest ago at the same place. So it never grows, nothing in it has to be given back, and an attacker who makes values
- * collide only undoes the saving.
+ * <p>The cache is two-way set-associative, and a new value evicts the older of the two in its set. It therefore never
+ * grows and needs no cleanup, and an attacker who causes hash collisions only cancels the saving.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 public final class SharedInstances {
-    private static final int LONGEST_SHARED = 256;
+    private static final int MAX_SHARED_CHARS = 256;
 
-    private final Places identities;
-    private final Places keys;
-    private final Places mutations;
+    private final InternTable identities;
+    private final InternTable keys;
+    private final InternTable mutations;
 
     /**
-     * An empty memory.
+     * Creates an empty cache. It takes 12 bytes per slot, and keeps the cached values reachable. Entries of more than
+     * 256 characters are not cached.
      *
-     * @param places how many identities, keys and key-values to remember, each; 2 to 1,048,576, rounded up to a power of
-     *     two. It takes 12 bytes per place, and what it holds lives on: key-values of at most 256 characters
-     * @throws IllegalArgumentException if the number is out of bounds
+     * @param slots the number of identities, of keys and of entries to cache, from 2 to 1,048,576; rounded up to a
+     *     power of two
+     * @throws IllegalArgumentException if the number is out of range
      */
-    public SharedInstances(int places) {
-        if (places < 2 || places > 1 << 20) {
-            throw new IllegalArgumentException("places must be between 2 and 1048576, was " + places);
+    public SharedInstances(int slots) {
+        if (slots < 2 || slots > 1 << 20) {
+            throw new IllegalArgumentException("the number of slots must be between 2 and 1048576, was " + slots);
         }
-        this.identities = new Places(places);
-        this.keys = new Places(places);
-        this.mutations = new Places(places);
+        this.identities = new InternTable(slots);
+        this.keys = new InternTable(slots);
+        this.mutations = new InternTable(slots);
     }
 
     /**
-     * Shares an identity.
+     * Interns an identity.
      *
-     * @return an equal one
+     * @return an equal identity, which is the cached instance if there is one
      */
     public NodeIdentity identity(NodeIdentity identity) {
         return identities.share(identity, NodeIdentity.class);
     }
 
     /**
-     * Shares a key-value, or at least its key.
+     * Interns an entry, or at least its key.
      *
-     * @return an equal one
+     * @return an equal entry, which is the cached instance if there is one
      */
     public KeyMutation mutation(KeyMutation mutation) {
-        if (mutation.key().length() + mutation.value().length() > LONGEST_SHARED) {
+        if (mutation.key().length() + mutation.value().length() > MAX_SHARED_CHARS) {
             return mutation;
         }
         KeyMutation found = mutations.find(mutation, KeyMutation.class);
         return found != null ? found : mutations.put(withSharedKey(mutation));
     }
 
-    @SuppressWarnings("ReferenceEquality") // a new object is worth it only if the key is another instance
+    @SuppressWarnings("ReferenceEquality") // allocates only if the cached key is a different instance
     private KeyMutation withSharedKey(KeyMutation mutation) {
         String key = keys.share(mutation.key(), String.class);
         return key == mutation.key()
@@ -71,12 +71,12 @@ public final class SharedInstances {
                 : new KeyMutation(key, mutation.value(), mutation.version(), mutation.status());
     }
 
-    /** Pairs of places, chosen by hash; of a pair, the first was used last. What is in them is immutable. */
-    private static final class Places {
-        private final AtomicReferenceArray<@Nullable Object> places;
+    /** A table of immutable values. The hash selects a pair of slots, of which the first holds the newer value. */
+    private static final class InternTable {
+        private final AtomicReferenceArray<@Nullable Object> slots;
 
-        Places(int atLeast) {
-            places = new AtomicReferenceArray<>(Integer.highestOneBit(atLeast - 1) * 2);
+        InternTable(int minSlots) {
+            slots = new AtomicReferenceArray<>(Integer.highestOneBit(minSlots - 1) * 2);
         }
 
         <T> T share(T value, Class<T> type) {
@@ -85,24 +85,24 @@ public final class SharedInstances {
         }
 
         <T> @Nullable T find(T value, Class<T> type) {
-            int at = first(value);
-            Object found = places.getAcquire(at);
+            int at = firstSlot(value);
+            Object found = slots.getAcquire(at);
             if (!value.equals(found)) {
-                found = places.getAcquire(at + 1);
+                found = slots.getAcquire(at + 1);
             }
             return value.equals(found) ? type.cast(found) : null;
         }
 
         <T> T put(T value) {
-            int at = first(value);
-            places.setRelease(at + 1, places.getAcquire(at));
-            places.setRelease(at, value);
+            int at = firstSlot(value);
+            slots.setRelease(at + 1, slots.getAcquire(at));
+            slots.setRelease(at, value);
             return value;
         }
 
-        private int first(Object value) {
+        private int firstSlot(Object value) {
             int mixed = value.hashCode() * 0x9e3779b9;
-            return (mixed ^ mixed >>> 16) & (places.length() - 2);
+            return (mixed ^ mixed >>> 16) & (slots.length() - 2);
         }
     }
 }

@@ -2,26 +2,26 @@
 package io.gossip.core.state;
 
 /**
- * What the node states of one cluster state share; one that belongs to none has all of it to itself.
+ * The tables that all node states of one cluster state share. A standalone node state has its own.
  *
- * @param numbers where their heartbeats and versions stand
- * @param size how much they hold together
- * @param expiry where their tombstones wait to be collected
- * @param instances where to look for instances that others keep already
+ * @param numbers their heartbeats and versions
+ * @param size their total size
+ * @param expiry their entries that await garbage collection
+ * @param instances the cache that deduplicates identities and entries
  */
 record SharedTables(NodeStateColumns numbers, StateSizeCounter size, ExpiryQueue expiry, SharedInstances instances) {
-    private static final int OWN_PLACES = 2;
+    private static final int STANDALONE_CACHE_SLOTS = 2;
 
     static SharedTables with(SharedInstances instances) {
         return new SharedTables(new NodeStateColumns(), new StateSizeCounter(), new ExpiryQueue(), instances);
     }
 
     static SharedTables ofOne() {
-        return with(new SharedInstances(OWN_PLACES));
+        return with(new SharedInstances(STANDALONE_CACHE_SLOTS));
     }
 
-    /** What a node state takes along that goes: its numbers, at row 0, and nothing that it shares with those who stay. */
-    SharedTables left(int row) {
-        return new SharedTables(numbers.only(row), new StateSizeCounter(), new ExpiryQueue(), instances);
+    /** Returns private tables for a node state that is being removed, with a copy of its numbers in row 0. */
+    SharedTables detach(int row) {
+        return new SharedTables(numbers.copyRow(row), new StateSizeCounter(), new ExpiryQueue(), instances);
     }
 }

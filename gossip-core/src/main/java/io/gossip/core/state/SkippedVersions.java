@@ -6,14 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of a copy that have been seen but not stored in full, for lack of capacity.
+ * Tracks the versions that a replica has seen but has not stored completely, because of the state limit.
  *
- * <p>The max version of the copy stays below the first entry that was skipped, so it still means "everything up to here is
- * stored". A second position, the scanned version, moves on. Between the two, the copy takes control keys and whatever does not
- * grow it.
+ * <p>The max version of the replica stays below the first skipped entry, so it still means "everything up to here is
+ * stored". A second position, the scanned version, keeps advancing. Between the two, the replica accepts control keys
+ * and all entries that do not make it larger.
  *
- * <p>Invariant: the copy holds no value that its owner deleted, or replaced by an expiring one, at or below the scanned version.
- * So the last GC version may rise to the scanned version without a reset, which would drop the control keys.
+ * <p>Invariant: the replica holds no value that its owner deleted, or replaced with an expiring one, at or below the
+ * scanned version. The last GC version may therefore rise to the scanned version without a reset, which would drop the
+ * control keys.
  */
 final class SkippedVersions {
     private final NodeState node;
@@ -23,7 +24,9 @@ final class SkippedVersions {
     /** The highest version seen. It is above the scanned version during a rescan. */
     private long endVersion;
 
-    /** The latest deletion that left no entry here. A sender that is not that far may still offer the deleted key. */
+    /**
+     * The version of the latest deletion that left no entry here. A sender below it may still offer the deleted key.
+     */
     private long skippedDeletionVersion;
 
     private boolean lacksControlKeys;
@@ -61,12 +64,12 @@ final class SkippedVersions {
         } else if (verdict != DeltaVerdict.APPLY && verdict != DeltaVerdict.REJECT_ALREADY_KNOWN) {
             return AppliedDelta.rejected(verdict);
         }
-        boolean sparesReset = isAbove(delta.lastGcVersion(), max(node.lastGcVersion(), node.maxVersion()));
-        if (sparesReset) {
+        boolean avoidsReset = isAbove(delta.lastGcVersion(), max(node.lastGcVersion(), node.maxVersion()));
+        if (avoidsReset) {
             node.lastGcVersion(delta.lastGcVersion());
         }
         boolean inOrder = node.judge(delta) == DeltaVerdict.APPLY;
-        if (verdict == DeltaVerdict.REJECT_ALREADY_KNOWN && !inOrder && !sparesReset) {
+        if (verdict == DeltaVerdict.REJECT_ALREADY_KNOWN && !inOrder && !avoidsReset) {
             return AppliedDelta.rejected(verdict);
         }
         return AppliedDelta.accepted(reset, store(delta, inOrder, capacity, nowNanos));
@@ -103,7 +106,10 @@ final class SkippedVersions {
         return changes;
     }
 
-    /** A key from a delta that ends before a skipped deletion may be the deleted one, so that deletion has to be read again. */
+    /**
+     * Returns whether the delta may add a new key. If the delta ends before a skipped deletion, the key may be the
+     * deleted one, so a rescan must read that deletion again.
+     */
     private boolean mayAddKeyOf(NodeDelta delta, Capacity capacity) {
         if (!isAbove(skippedDeletionVersion, delta.maxVersion())) {
             return true;
@@ -122,7 +128,7 @@ final class SkippedVersions {
         if (mutation.status() != EntryStatus.SET) {
             skippedDeletionVersion = max(skippedDeletionVersion, mutation.version());
             if (held != null) {
-                changes.add(node.drop(held)); // its successor expires, and no tombstone will follow
+                changes.add(node.drop(held)); // the new entry expires, and no tombstone will follow
             }
         }
     }

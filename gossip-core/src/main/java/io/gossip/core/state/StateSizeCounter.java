@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
-/** How much all node states of one cluster state hold together, kept up to date by their {@link EntryTable}. */
+/** The total size of all node states of one cluster state. Each {@link EntryTable} keeps its share up to date. */
 final class StateSizeCounter {
     private long entries;
     private long bytes;
     private long controlFootprint;
 
-    /** Both may be negative, for what is held no longer. */
-    void add(int moreEntries, long moreBytes) {
-        entries += moreEntries;
-        bytes += moreBytes;
+    /** Adjusts the totals. The arguments are negative for removed entries. */
+    void add(int addedEntries, long addedBytes) {
+        entries += addedEntries;
+        bytes += addedBytes;
     }
 
-    void addControl(long moreBytes) {
-        controlFootprint += moreBytes;
+    void addControl(long addedBytes) {
+        controlFootprint += addedBytes;
     }
 
     long controlFootprint() {

@@ -5,11 +5,11 @@ import io.gossip.core.identity.Utf8;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key of a node state, linked into the version order and, when it will be collected, into an expiry queue.
+ * One key of a node state, linked into the version index and, if it will be garbage-collected, into an expiry queue.
  *
- * <p>Heap per key (64-bit, compressed references), without the text of key and value: 32 bytes here, 32 for the
- * {@link KeyMutation} and 40 for the tree node; 40 more for the {@link ExpiryQueue.Ticket} of a tombstone or a
- * limited value. The mutation is the very object that deltas and snapshots carry, so neither allocates per entry.
+ * <p>With compressed references and without the text of key and value, a key takes 32 bytes of heap for this object, 32
+ * for the {@link KeyMutation} and 40 for the tree node. A tombstone or an expiring value takes another 40 for its
+ * {@link ExpiryQueue.Ticket}. Deltas and snapshots carry the same mutation object, so neither allocates per entry.
  */
 final class StoredEntry {
     KeyMutation mutation;

@@ -4,24 +4,30 @@ package io.gossip.core.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of one node state by version, oldest first: a list linked through the entries. What a peer lacks is its
- * tail, so finding it costs as many steps as the peer is behind. Equal versions, which only Rust peers can cause, stand
- * next to each other in order of arrival.
+ * The entries of one node state in ascending version order, as an intrusive doubly linked list. A peer always lacks a
+ * suffix of the list, so the cost of finding it is proportional to how far the peer is behind. Equal versions, which
+ * only Rust peers can cause, are kept in order of arrival.
  */
 final class VersionIndex {
-    /** In versions. Searches for peers that are nearly up to date leave the bookmark alone. */
+    /** The lag, in versions, above which a search moves the bookmark. Nearly up-to-date peers leave it in place. */
     private static final int FAR_BEHIND = 64;
 
     private @Nullable StoredEntry oldest;
     private @Nullable StoredEntry newest;
 
-    /** Where a backlog is being filled in. Without it, each insertion would pass all entries that were read ahead. */
+    /**
+     * The position at which skipped versions are being filled in. Without it, each such insertion would walk past all
+     * entries that were read ahead.
+     */
     private @Nullable StoredEntry lastInserted;
 
-    /** Where the last long search ended. A peer that catches up asks for what follows, thousands of times if datagrams are small. */
+    /**
+     * The result of the last long search. A peer that catches up asks for the entries that follow it, thousands of
+     * times if datagrams are small.
+     */
     private @Nullable StoredEntry bookmark;
 
-    /** Versions arrive in ascending order, so the loops end at once in all but odd cases. */
+    /** Inserts an entry. Versions usually arrive in ascending order, so the loops usually end immediately. */
     void insert(StoredEntry entry) {
         StoredEntry before = newest;
         if (lastInserted != null && !lastInserted.isNewerThan(entry.version())) {
@@ -81,7 +87,7 @@ final class VersionIndex {
         return newest != null && newest.isNewerThan(floor);
     }
 
-    /** Walks from the newest entry or from the bookmark, whichever is nearer by version. */
+    /** Finds the oldest entry above a version, starting from the newest entry or the bookmark, whichever is closer. */
     @Nullable
     StoredEntry firstNewerThan(long floor) {
         if (oldest == null || oldest.isNewerThan(floor)) {

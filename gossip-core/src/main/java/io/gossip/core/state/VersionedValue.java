@@ -2,16 +2,16 @@
 package io.gossip.core.state;
 
 /**
- * One key's latest value as its owner wrote it.
+ * The current entry of one key.
  *
- * @param value the text; empty for a tombstone
- * @param version position of the write in its owner's history, unsigned, from 1
- * @param status plain, tombstone, or to be collected
- * @param sinceNanos local monotonic time in nanoseconds at which a status other than {@link EntryStatus#SET} began
- *     here; 0 for {@code SET}. Never sent.
+ * @param value the value; empty for a tombstone
+ * @param version the position of the write in its owner's history, unsigned and starting at 1
+ * @param status whether this is an ordinary value, a tombstone or an expiring value
+ * @param sinceNanos the local monotonic time at which the grace period began, or 0 for {@link EntryStatus#SET}; never
+ *     sent to peers
  */
 public record VersionedValue(String value, long version, EntryStatus status, long sinceNanos) {
-    /** {@return whether readers see nothing under the key} */
+    /** {@return whether the entry is a tombstone} */
     public boolean isDeleted() {
         return status == EntryStatus.TOMBSTONE;
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What a node knows of the cluster: one node state per identity with its key-values, versions and tombstones, and the
- * rules by which deltas change them. Knows neither digests nor bytes nor liveness.
+ * The replicated state of the cluster: one node state per member with its entries, versions and tombstones, and the
+ * rules by which deltas change them. This package does not depend on digests, the wire format or failure detection.
  */
 @NullMarked
 package io.gossip.core.state;

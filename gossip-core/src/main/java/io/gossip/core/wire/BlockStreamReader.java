@@ -6,33 +6,33 @@ import io.gossip.core.internal.encoding.WireFormat;
 import java.util.Arrays;
 
 /**
- * Reads a block stream to its end and offers its content as one stretch of bytes: items may span blocks, and a stretch
- * is what they are parsed from fastest.
+ * Reads a whole block stream and exposes its content as one contiguous buffer. Items may span blocks, and a contiguous
+ * buffer is the fastest to parse.
  *
- * <p>Memory is bounded by the content limit, counted block by block, and by one block more. The buffer is kept for the
- * next stream unless an unusual one made it large.
+ * <p>Memory is bounded by the content limit plus one block, because the limit is checked after each block. The buffer
+ * is reused for the next stream, unless an unusual stream made it large.
  */
 final class BlockStreamReader {
-    private static final int KEPT_BYTES = 512 * 1024;
-    private static final int KEPT_BLOCKS = 256;
+    private static final int MAX_RETAINED_BYTES = 512 * 1024;
+    private static final int MAX_RETAINED_BLOCKS = 256;
 
     private final ByteCursor content = new ByteCursor(this::datagramOffset);
     private byte[] buffer = new byte[0];
     private int maxStreamBytes;
     private int length;
-    private int[] blocks = new int[8]; // per block: start of its content, its offset in the datagram
+    private int[] blocks = new int[8]; // two ints per block: its offsets in the content and in the datagram
     private int blockCount;
     private int endOffset;
 
     /**
-     * Reads the stream at the cursor and leaves the cursor behind its end byte.
+     * Reads the stream at the cursor, and leaves the cursor after the stream's end byte.
      *
-     * @param mostBytes the content limit
-     * @return the content, valid until the next call
+     * @param contentLimit the maximum length of the decompressed content, in bytes
+     * @return a cursor over the content, which is valid until the next call
      */
-    ByteCursor read(ByteCursor datagram, int mostBytes, ReadObserver observer) throws MalformedException {
-        forget();
-        maxStreamBytes = mostBytes;
+    ByteCursor read(ByteCursor datagram, int contentLimit, ReadObserver observer) throws MalformedException {
+        clear();
+        maxStreamBytes = contentLimit;
         while (true) {
             int offset = datagram.position();
             int type = datagram.u8("the block type");
@@ -56,8 +56,8 @@ final class BlockStreamReader {
         if (wireLength > datagram.remaining()) {
             throw datagram.malformed(DecodeError.TRUNCATED, datagram.position(), "ends inside the block payload");
         }
-        remember(offset);
-        int added = type == WireFormat.RAW_BLOCK ? raw(datagram, wireLength) : zstd(datagram, offset, wireLength);
+        recordBlock(offset);
+        int added = type == WireFormat.RAW_BLOCK ? readRaw(datagram, wireLength) : zstd(datagram, offset, wireLength);
         if (added > maxStreamBytes - length) {
             throw datagram.malformed(
                     DecodeError.STREAM_TOO_LARGE, offset, "stream content exceeds " + maxStreamBytes + " bytes");
@@ -67,8 +67,8 @@ final class BlockStreamReader {
         observer.block(offset, type, wireLength, added);
     }
 
-    private int raw(ByteCursor datagram, int wireLength) {
-        makeRoom(wireLength);
+    private int readRaw(ByteCursor datagram, int wireLength) {
+        ensureCapacity(wireLength);
         System.arraycopy(datagram.bytes(), datagram.position(), buffer, length, wireLength);
         return wireLength;
     }
@@ -79,20 +79,20 @@ final class BlockStreamReader {
         if (added == ZstdDecompressor.BAD) {
             throw datagram.malformed(DecodeError.BAD_ZSTD, offset, "block does not decompress to at most 65535 bytes");
         }
-        makeRoom(added);
+        ensureCapacity(added);
         System.arraycopy(decompressor.content(), 0, buffer, length, added);
         return added;
     }
 
-    private void makeRoom(int bytes) {
+    private void ensureCapacity(int bytes) {
         if (bytes > buffer.length - length) {
-            // Twice as much as before, but never more than the limit and the block which exceeds it.
+            // Doubles the buffer, but not beyond the limit plus the one block that exceeds it.
             long doubled = Math.min(2L * buffer.length, (long) maxStreamBytes + WireFormat.MAX_BLOCK_BYTES);
             buffer = Arrays.copyOf(buffer, (int) Math.max(doubled, length + bytes));
         }
     }
 
-    private void remember(int offset) {
+    private void recordBlock(int offset) {
         if (2 * blockCount == blocks.length) {
             blocks = Arrays.copyOf(blocks, 2 * blocks.length);
         }
@@ -101,18 +101,18 @@ final class BlockStreamReader {
         blockCount++;
     }
 
-    private void forget() {
-        if (buffer.length > KEPT_BYTES) {
+    private void clear() {
+        if (buffer.length > MAX_RETAINED_BYTES) {
             buffer = new byte[0];
         }
-        if (blocks.length > 2 * KEPT_BLOCKS) {
+        if (blocks.length > 2 * MAX_RETAINED_BLOCKS) {
             blocks = new int[8];
         }
         length = 0;
         blockCount = 0;
     }
 
-    /** The offset of the block that holds this position of the content. */
+    /** Returns the datagram offset of the block that holds a position of the content. */
     private int datagramOffset(int position) {
         if (position >= length) return endOffset;
         int block = blockCount - 1;

@@ -5,45 +5,49 @@ import io.gossip.core.internal.compression.ZstdCompressor;
 import io.gossip.core.internal.encoding.WireFormat;
 
 /**
- * Writes content as a block stream. Since a block is cut whenever more than 16,384 bytes are pending, all blocks but
- * the last hold exactly that many: cutting the finished content gives the same.
+ * Writes content as a block stream. All blocks but the last hold exactly 16,384 bytes, so splitting the finished
+ * content gives the same blocks as writing it incrementally.
  */
 final class BlockStreamWriter {
-    /** What {@link #write} returns when the stream does not fit. */
+    /** The result of {@link #write} if the stream does not fit. */
     static final int DOES_NOT_FIT = -1;
 
-    /** Room behind the limit that {@link #write} may use while it works: a block before it is known to fit. */
+    /**
+     * The space after the limit that {@link #write} may use, because it writes a block before it knows that the block
+     * fits.
+     */
     static final int SLACK_BYTES = WireFormat.BLOCK_HEADER_BYTES + ZstdCompressor.BLOCK_BOUND;
 
     private BlockStreamWriter() {}
 
     /**
-     * Writes the stream of a digest. One of a single block, of some 300 members, takes as little time as can be, because it
-     * is written and read for each message. Longer ones, and one that does not fit so, are compressed for length.
+     * Writes the stream of a digest. A digest of one block, which is about 300 members, is compressed for speed,
+     * because it is written and read for every message. A longer digest, or one that does not fit that way, is
+     * compressed for size.
      *
-     * @param content holds the content from 0 on
-     * @param length bytes of content
-     * @param target has {@link #SLACK_BYTES} behind {@code limit}
-     * @param at where the stream begins in the target
-     * @param limit where it must end at the latest, exclusive
-     * @return where it ends, or {@link #DOES_NOT_FIT}
+     * @param content the content, starting at index 0
+     * @param length the length of the content
+     * @param target the output, with {@link #SLACK_BYTES} after {@code limit}
+     * @param at the start of the stream in the target
+     * @param limit the maximum end of the stream, exclusive
+     * @return the end of the stream, or {@link #DOES_NOT_FIT}
      */
     static int writeDigest(byte[] content, int length, byte[] target, int at, int limit) {
         int end = length <= WireFormat.BLOCK_BYTES
-                ? write(ZstdCompressor.QUICK_DIGESTS, content, length, target, at, limit)
+                ? write(ZstdCompressor.FAST_DIGESTS, content, length, target, at, limit)
                 : DOES_NOT_FIT;
         return end == DOES_NOT_FIT ? write(ZstdCompressor.DIGESTS, content, length, target, at, limit) : end;
     }
 
     /**
-     * Writes one stream.
+     * Writes the stream of a delta.
      *
-     * @param content holds the content from 0 on
-     * @param length bytes of content
-     * @param target has {@link #SLACK_BYTES} behind {@code limit}
-     * @param at where the stream begins in the target
-     * @param limit where it must end at the latest, exclusive
-     * @return where it ends, or {@link #DOES_NOT_FIT}
+     * @param content the content, starting at index 0
+     * @param length the length of the content
+     * @param target the output, with {@link #SLACK_BYTES} after {@code limit}
+     * @param at the start of the stream in the target
+     * @param limit the maximum end of the stream, exclusive
+     * @return the end of the stream, or {@link #DOES_NOT_FIT}
      */
     static int write(byte[] content, int length, byte[] target, int at, int limit) {
         return write(ZstdCompressor.DELTAS, content, length, target, at, limit);
@@ -60,13 +64,13 @@ final class BlockStreamWriter {
         return end + 1;
     }
 
-    /** Writes a block, compressed if that is shorter; returns where it ends. */
+    /** Writes one block, compressed if that makes it shorter, and returns its end. */
     static int block(byte[] content, int from, int length, byte[] target, int at) {
         return block(ZstdCompressor.DELTAS, content, from, length, target, at);
     }
 
-    // The library gets more room than the reference gives it, and its result is compared afterwards: running out of
-    // room would be an exception for every block that does not compress.
+    // Unlike chitchat, this gives zstd enough space for any result and compares the lengths afterwards. With less
+    // space, zstd would throw an exception for every incompressible block.
     private static int block(ZstdCompressor compressor, byte[] content, int from, int length, byte[] target, int at) {
         int payload = at + WireFormat.BLOCK_HEADER_BYTES;
         int wireLength = compressor.compress(content, from, length, target, payload);
@@ -77,7 +81,7 @@ final class BlockStreamWriter {
         return payload + wireLength;
     }
 
-    /** Writes a block as it is; returns where it ends. */
+    /** Writes one uncompressed block and returns its end. */
     static int plainBlock(byte[] content, int from, int length, byte[] target, int at) {
         int payload = at + WireFormat.BLOCK_HEADER_BYTES;
         System.arraycopy(content, from, target, payload, length);

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Reads numbers, strings and addresses one after the other, from a datagram or from the content of a stream, and never
- * past the end.
+ * Reads numbers, strings and identities sequentially from a datagram or from the content of a stream, with bounds
+ * checks.
  */
 final class ByteCursor {
     private final IntUnaryOperator datagramOffset;
@@ -19,9 +19,9 @@ final class ByteCursor {
     private int limit;
 
     /**
-     * A cursor over nothing yet.
+     * Creates an empty cursor.
      *
-     * @param datagramOffset tells where in the datagram a position stands, for error reports
+     * @param datagramOffset maps a position to its offset in the datagram, for error reports
      */
     ByteCursor(IntUnaryOperator datagramOffset) {
         this.datagramOffset = datagramOffset;
@@ -103,15 +103,15 @@ final class ByteCursor {
         int length = u16(field);
         require(length, field);
         String text = new String(bytes, position, length, StandardCharsets.UTF_8);
-        // Malformed input turns into U+FFFD; so does the real U+FFFD, which alone reads back as the same bytes.
-        if (text.indexOf('\ufffd') >= 0 && !isExactly(text, length)) {
+        // Malformed input decodes to U+FFFD. Only a genuine U+FFFD encodes back to the same bytes.
+        if (text.indexOf('\ufffd') >= 0 && !encodesToSameBytes(text, length)) {
             throw malformed(DecodeError.BAD_UTF8, position, field + " is not well-formed UTF-8");
         }
         position += length;
         return text;
     }
 
-    /** An identity: the table's own object when it is known there, else a new one. */
+    /** Reads an identity. Returns the table's instance if the table recognizes it, and otherwise a new one. */
     NodeIdentity identity(IdentityTable known) throws MalformedException {
         int length = known.findNext(bytes, position, limit);
         if (length > 0) {
@@ -146,7 +146,7 @@ final class ByteCursor {
         return GossipAddress.of(ip, u16("port"));
     }
 
-    /** Where the identity that begins here ends, or -1 if it is cut off or has no such address family. */
+    /** Returns the end of the identity at the cursor, or -1 if it is truncated or has an invalid address family. */
     private int identityEnd() {
         if (remaining() < Short.BYTES) return -1;
         int family = position + Short.BYTES + WireFormat.u16(bytes, position) + Long.BYTES;
@@ -159,7 +159,7 @@ final class ByteCursor {
         return addressBytes < 0 || addressBytes > limit - family ? -1 : family + addressBytes;
     }
 
-    private boolean isExactly(String text, int length) {
+    private boolean encodesToSameBytes(String text, int length) {
         byte[] written = text.getBytes(StandardCharsets.UTF_8);
         return Arrays.equals(written, 0, written.length, bytes, position, position + length);
     }

@@ -4,7 +4,10 @@ package io.gossip.core.wire;
 import io.gossip.core.internal.compression.ZstdLibrary;
 import java.util.Optional;
 
-/** The state of zstd in this JVM. A slower implementation in pure Java replaces the native one where that cannot be loaded. */
+/**
+ * The availability of zstd compression in this JVM. If the native library cannot be loaded, a slower pure Java
+ * implementation replaces it.
+ */
 public final class Compression {
     private Compression() {}
 

@@ -10,19 +10,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes datagrams apart for people. Reads with the same reader as {@link MessageCodec}, so it accepts and refuses the
- * same datagrams for the same reasons, and writes down what the reader comes across.
+ * Decodes datagrams down to their blocks and operations, for diagnostic tools. It uses the same reader as
+ * {@link MessageCodec}, so it accepts and rejects the same datagrams for the same reasons.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class DatagramDissector {
     private final MessageReader reader;
 
     /**
-     * A dissector with its own buffers.
+     * Creates a dissector with its own buffers.
      *
-     * @param maxStreamBytes most content that one stream may have after decompression, bytes
-     * @throws IllegalArgumentException if the limit is negative or close to 2^31
+     * @param maxStreamBytes the maximum decompressed length of one block stream, in bytes
+     * @throws IllegalArgumentException if the limit is negative or above 2,147,352,577
      */
     public DatagramDissector(int maxStreamBytes) {
         this.reader = new MessageReader(maxStreamBytes, new IdentityTable(), false);
@@ -31,31 +31,31 @@ public final class DatagramDissector {
     /**
      * Dissects one datagram.
      *
-     * @param datagram any bytes; not kept
-     * @return what it holds, or why it is refused
+     * @param datagram arbitrary bytes; not retained
+     * @return the structure of the datagram, or the reason why it is malformed
      */
     public Dissection dissect(byte[] datagram) {
-        DissectionRecorder notes = new DissectionRecorder();
+        DissectionRecorder recorder = new DissectionRecorder();
         try {
-            return anatomy(reader.read(datagram, notes), notes);
+            return anatomy(reader.read(datagram, recorder), recorder);
         } catch (MalformedException e) {
             return e.asValue();
         }
     }
 
-    private static Dissection anatomy(Envelope envelope, DissectionRecorder notes) {
+    private static Dissection anatomy(Envelope envelope, DissectionRecorder recorder) {
         ProtocolVersion version = envelope.version();
         Message message = envelope.message();
         if (message instanceof Message.Syn syn) {
             return new Dissection.Anatomy(
-                    version, MessageType.SYN, digest(version, syn.digest(), notes), syn.clusterId(), null);
+                    version, MessageType.SYN, digest(version, syn.digest(), recorder), syn.clusterId(), null);
         }
         if (message instanceof Message.SynAck synAck) {
-            Dissection.DigestPart digest = digest(version, synAck.digest(), notes);
-            return new Dissection.Anatomy(version, MessageType.SYN_ACK, digest, null, delta(synAck.delta(), notes));
+            Dissection.DigestPart digest = digest(version, synAck.digest(), recorder);
+            return new Dissection.Anatomy(version, MessageType.SYN_ACK, digest, null, delta(synAck.delta(), recorder));
         }
         if (message instanceof Message.Ack ack) {
-            return new Dissection.Anatomy(version, MessageType.ACK, null, null, delta(ack.delta(), notes));
+            return new Dissection.Anatomy(version, MessageType.ACK, null, null, delta(ack.delta(), recorder));
         }
         if (message instanceof Message.BadCluster) {
             return new Dissection.Anatomy(version, MessageType.BAD_CLUSTER, null, null, null);
@@ -63,10 +63,10 @@ public final class DatagramDissector {
         throw new AssertionError("unhandled message: " + message);
     }
 
-    private static Dissection.DigestPart digest(ProtocolVersion version, Digest entries, DissectionRecorder notes) {
+    private static Dissection.DigestPart digest(ProtocolVersion version, Digest entries, DissectionRecorder recorder) {
         Dissection.@Nullable Stream stream = switch (version) {
             case V0, V2 -> null;
-            case V1 -> notes.nextStream();
+            case V1 -> recorder.nextStream();
         };
         Set<NodeIdentity> distinct = new HashSet<>();
         for (int i = 0; i < entries.size(); i++) {
@@ -75,7 +75,7 @@ public final class DatagramDissector {
         return new Dissection.DigestPart(entries, distinct.size(), stream);
     }
 
-    private static Dissection.DeltaPart delta(Delta delta, DissectionRecorder notes) {
-        return new Dissection.DeltaPart(notes.nextStream(), notes.ops(), delta.nodeDeltas());
+    private static Dissection.DeltaPart delta(Delta delta, DissectionRecorder recorder) {
+        return new Dissection.DeltaPart(recorder.nextStream(), recorder.ops(), delta.nodeDeltas());
     }
 }

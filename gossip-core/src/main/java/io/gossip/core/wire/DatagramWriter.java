@@ -11,19 +11,19 @@ import io.gossip.core.reconcile.Digest;
 import java.util.Arrays;
 
 /**
- * Writes one message after the other into the same scratch buffer: {@link #begin}, then the parts of the message in
- * their order on the wire, then {@link #finish}.
+ * Encodes messages one at a time into a reusable buffer. Call {@link #begin}, write the parts of the message in wire
+ * order, and then call {@link #finish}.
  *
- * <p>The digest is written before the delta is even collected, and the delta as it is collected: so the room left for
- * each op rests on real lengths and nothing is encoded twice.
+ * <p>The digest is written before the delta is computed, and the delta is written while it is computed. The remaining
+ * space is therefore based on actual lengths, and nothing is encoded twice.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class DatagramWriter {
-    private static final ThreadLocal<Scratch> OF_THREAD =
+    private static final ThreadLocal<Scratch> THREAD_SCRATCH =
             ThreadLocal.withInitial(() -> new Scratch(WireFormat.MAX_DATAGRAM_BYTES));
 
-    /** What is needed from the beginning of a message to its end, and no longer. */
+    /** The buffers that are needed only while one message is being written. */
     private static final class Scratch {
         final byte[] buffer;
         final DeltaOpWriter ops = new DeltaOpWriter();
@@ -35,51 +35,51 @@ public final class DatagramWriter {
     }
 
     private final int maxDatagramBytes;
-    private final boolean borrows;
+    private final boolean usesThreadLocalBuffers;
     private Scratch scratch;
     private ProtocolVersion version = ProtocolVersion.V0;
     private int length;
     private int digestBytes;
 
     /**
-     * A writer with its own scratch buffer.
+     * Creates a writer with its own buffer.
      *
-     * @param maxDatagramBytes longest message it writes, bytes, 4 to 65,507
-     * @throws IllegalArgumentException for another limit
+     * @param maxDatagramBytes the maximum length of a message, 4 to 65,507 bytes
+     * @throws IllegalArgumentException if the limit is out of range
      */
     public DatagramWriter(int maxDatagramBytes) {
         this(maxDatagramBytes, false);
     }
 
     /**
-     * A writer that uses one scratch buffer with all others of its kind on the thread where a message is begun. So each
-     * message must be finished before any of them begins the next.
+     * Creates a writer that uses a thread-local buffer, which it shares with all other such writers on the thread that
+     * calls {@link #begin}. Each message must be finished before any of these writers begins the next.
      *
-     * @param maxDatagramBytes longest message it writes, bytes, 4 to 65,507
-     * @throws IllegalArgumentException for another limit
+     * @param maxDatagramBytes the maximum length of a message, 4 to 65,507 bytes
+     * @throws IllegalArgumentException if the limit is out of range
      */
     public static DatagramWriter borrowing(int maxDatagramBytes) {
         return new DatagramWriter(maxDatagramBytes, true);
     }
 
-    private DatagramWriter(int maxDatagramBytes, boolean borrows) {
+    private DatagramWriter(int maxDatagramBytes, boolean usesThreadLocalBuffers) {
         if (maxDatagramBytes < WireFormat.HEADER_BYTES || maxDatagramBytes > WireFormat.MAX_DATAGRAM_BYTES) {
             throw new IllegalArgumentException("maxDatagramBytes must be between 4 and 65507, was " + maxDatagramBytes);
         }
         this.maxDatagramBytes = maxDatagramBytes;
-        this.borrows = borrows;
-        this.scratch = borrows ? OF_THREAD.get() : new Scratch(maxDatagramBytes);
+        this.usesThreadLocalBuffers = usesThreadLocalBuffers;
+        this.scratch = usesThreadLocalBuffers ? THREAD_SCRATCH.get() : new Scratch(maxDatagramBytes);
     }
 
     /**
-     * Starts a message with its header; what was written before is gone.
+     * Discards the previous message and writes the header of a new one.
      *
-     * @param version decides how the digest is laid out
-     * @param type decides which parts must follow
+     * @param version the protocol version, which determines the encoding of the digest
+     * @param type the message type, which determines the parts that must follow
      */
     public void begin(ProtocolVersion version, MessageType type) {
-        if (borrows) {
-            scratch = OF_THREAD.get();
+        if (usesThreadLocalBuffers) {
+            scratch = THREAD_SCRATCH.get();
         }
         this.version = version;
         WireFormat.putU16(scratch.buffer, 0, WireFormat.MAGIC);
@@ -90,10 +90,11 @@ public final class DatagramWriter {
     }
 
     /**
-     * Appends a digest that names its members, if it leaves enough room for what must follow.
+     * Appends a digest that lists full identities, if it leaves enough space for the rest of the message.
      *
-     * @param reserveBytes room to be left, bytes
-     * @return whether it was written; if not, the writer is as before
+     * @param image the encoded entries
+     * @param reserveBytes the space that must remain
+     * @return whether the digest was written; if not, the message is unchanged
      */
     public boolean digest(DigestImage image, int reserveBytes) {
         int limit = maxDatagramBytes - reserveBytes;
@@ -103,27 +104,27 @@ public final class DatagramWriter {
             case V2 ->
                 limit < length ? -1 : new CompactDigestWriter(scratch.buffer).write(image.toDigest(), length, limit);
         };
-        return digestEnds(end);
+        return commitDigest(end);
     }
 
     /**
-     * Appends a digest to a message of version 2.
+     * Appends a digest to a V2 message.
      *
-     * @param digest not checked
-     * @return whether it fits; if not, the writer is as before
+     * @param digest the digest, which is not validated
+     * @return whether the digest was written; if it does not fit, the message is unchanged
      */
     public boolean compactDigest(Digest digest) {
-        return digestEnds(new CompactDigestWriter(scratch.buffer).write(digest, length, maxDatagramBytes));
+        return commitDigest(new CompactDigestWriter(scratch.buffer).write(digest, length, maxDatagramBytes));
     }
 
-    private boolean digestEnds(int end) {
+    private boolean commitDigest(int end) {
         if (end < 0) return false;
         digestBytes = end - length;
         length = end;
         return true;
     }
 
-    /** {@return the length of the digest of this message, bytes; 0 if it has none} */
+    /** {@return the length of this message's digest in bytes, or 0 if it has none} */
     public int digestBytes() {
         return digestBytes;
     }
@@ -131,8 +132,8 @@ public final class DatagramWriter {
     /**
      * Appends the cluster id of a SYN.
      *
-     * @param clusterId well-formed text
-     * @throws IllegalArgumentException if it is not well-formed or does not fit; the writer is as before
+     * @throws IllegalArgumentException if the id contains an unpaired surrogate or does not fit; the message is
+     *     unchanged
      */
     public void clusterId(String clusterId) {
         int bytes = Utf8.length(clusterId);
@@ -144,10 +145,10 @@ public final class DatagramWriter {
     }
 
     /**
-     * Begins the delta of this message, which is written op by op.
+     * Begins the delta of this message, which the caller then writes one operation at a time.
      *
-     * @param maxBytes upper bound for the encoded delta, bytes; the room left in the datagram if that is less
-     * @return takes what fits, valid until {@link #endDelta}
+     * @param maxBytes the maximum length of the encoded delta; the space left in the datagram also limits it
+     * @return the budget that accepts the operations; valid until {@link #endDelta}
      */
     public ByteBudget beginDelta(int maxBytes) {
         scratch.delta.begin(scratch.buffer, length, Math.min(maxBytes, remaining()));
@@ -155,27 +156,27 @@ public final class DatagramWriter {
     }
 
     /**
-     * Tells the budget that a delta with a single entry needs.
+     * Returns the budget, in bytes, that a delta with a single entry needs.
      *
-     * @param owner the member whose entry it is
+     * @param owner the member that owns the entry
      * @param entryBytes the UTF-8 length of the key and the value
-     * @return bytes
      */
     public static int deltaBytes(NodeIdentity owner, int entryBytes) {
         return (int) DeltaStreamWriter.encodedBound(
                 DeltaStreamWriter.nodeOp(owner) + DeltaStreamWriter.keyValueOp(entryBytes, 0));
     }
 
-    /** Ends the delta that was begun. At least one byte must have been left for it. */
+    /** Ends the current delta. The datagram must have had at least one byte left when the delta began. */
     public void endDelta() {
         length = scratch.delta.finish();
     }
 
     /**
-     * Appends a delta that exists already, as tools and tests have it.
+     * Appends a complete delta. This is for tools and tests; a node uses {@link #beginDelta}.
      *
-     * @param delta versions ascending, no identity twice; not checked
-     * @throws IllegalArgumentException if it does not fit or holds text that cannot be written; the writer is as before
+     * @param delta a delta with ascending versions and distinct identities, which is not validated
+     * @throws IllegalArgumentException if the delta does not fit or has a string that cannot be encoded; the message is
+     *     unchanged
      */
     public void delta(Delta delta) {
         scratch.ops.write(delta);
@@ -188,12 +189,12 @@ public final class DatagramWriter {
         length = end;
     }
 
-    /** {@return the length of the message so far, bytes} */
+    /** {@return the current length of the message, in bytes} */
     public int length() {
         return length;
     }
 
-    /** {@return the message, a fresh array of exactly its length} */
+    /** {@return a copy of the message, in an array of exactly its length} */
     public byte[] finish() {
         return Arrays.copyOf(scratch.buffer, length);
     }

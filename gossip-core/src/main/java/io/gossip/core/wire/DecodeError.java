@@ -1,42 +1,42 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-/** The ways in which a datagram can be wrong; scripts rely on the names. */
+/** The reasons why a datagram is malformed. The names are stable, because scripts depend on them. */
 public enum DecodeError {
-    /** Fewer than four bytes. */
+    /** The datagram has fewer than four bytes. */
     SHORT_HEADER,
     /** The first two bytes are not the magic number. */
     BAD_MAGIC,
-    /** A protocol version above 2. */
+    /** The protocol version is above 2. */
     BAD_VERSION,
-    /** A message type above 3. */
+    /** The message type is above 3. */
     BAD_TYPE,
-    /** Ends inside a field, a block or a stream. */
+    /** The data ends inside a field, a block or a stream. */
     TRUNCATED,
-    /** A string that is not well-formed UTF-8. */
+    /** A string is not well-formed UTF-8. */
     BAD_UTF8,
-    /** An address family other than 4 and 6. */
+    /** An address family is neither 4 nor 6. */
     BAD_ADDRESS_FAMILY,
-    /** A block type above 2. */
+    /** A block type is above 2. */
     BAD_BLOCK_TYPE,
-    /** A compressed block that does not decompress, or to more than 65,535 bytes. */
+    /** A compressed block is invalid, or expands to more than 65,535 bytes. */
     BAD_ZSTD,
-    /** A delta operation tag above 2. */
+    /** The tag of a delta operation is above 2. */
     BAD_OP,
-    /** A status above 2. */
+    /** The status of an entry is above 2. */
     BAD_STATUS,
-    /** A key-value or max version before any node. */
+    /** A key-value or set-max-version operation precedes the first node operation. */
     OP_BEFORE_NODE,
-    /** A node twice in one delta. */
+    /** An identity occurs twice in one delta. */
     DUPLICATE_NODE,
-    /** A key-value whose version is not above those before it. */
+    /** The version of a key-value is not above the earlier versions of its node delta. */
     VERSION_NOT_INCREASING,
-    /** A max version below the key-values before it. */
+    /** A max version is below the earlier versions of its node delta. */
     MAX_VERSION_DECREASES,
-    /** Bytes behind the message. */
+    /** There are bytes after the end of the message. */
     TRAILING_BYTES,
-    /** A stream whose content exceeds the configured limit. */
+    /** The decompressed content of a stream exceeds the configured limit. */
     STREAM_TOO_LARGE,
-    /** A digest of version 2 with a kind, number or bucket that there cannot be. */
+    /** A V2 digest has an invalid kind, number or bucket. */
     BAD_DIGEST
 }

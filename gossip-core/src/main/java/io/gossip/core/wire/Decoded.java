@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-/** What became of a datagram: an {@link Envelope}, or the reason why there is none. */
+/** The result of decoding a datagram: an {@link Envelope}, or a {@link Malformed} with the reason for its rejection. */
 public sealed interface Decoded permits Envelope, Malformed {}

@@ -12,9 +12,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the ops of a delta together and enforces its rules: no op before a node, no node twice, versions that rise.
+ * Assembles a delta from decoded operations, and enforces its rules: a node operation comes first, no identity occurs
+ * twice, and versions increase.
  *
- * <p>The rules count only once all ops were parsed: the first breach is kept until then, and what follows it is dropped.
+ * <p>Parse errors take precedence over these rules. The first violation is therefore kept until all operations have
+ * been parsed, and the operations after it are dropped.
  */
 final class DeltaAssembler {
     private final List<NodeDelta> nodeDeltas = new ArrayList<>();
@@ -24,13 +26,13 @@ final class DeltaAssembler {
     private long lastGcVersion;
     private long fromVersionExcluded;
     private long maxVersion;
-    private @Nullable MalformedException breach;
+    private @Nullable MalformedException violation;
 
     void node(ByteCursor content, int at, NodeIdentity next, long nextLastGcVersion, long nextFromVersionExcluded) {
-        if (breach != null) return;
+        if (violation != null) return;
         closeNode();
         if (!seen.add(next)) {
-            breach = content.malformed(DecodeError.DUPLICATE_NODE, at, "a node twice in one delta");
+            violation = content.malformed(DecodeError.DUPLICATE_NODE, at, "a node occurs twice in one delta");
         }
         identity = next;
         lastGcVersion = nextLastGcVersion;
@@ -41,7 +43,7 @@ final class DeltaAssembler {
     void keyValue(ByteCursor content, int at, KeyMutation mutation) {
         if (!mayFollow(content, at)) return;
         if (Long.compareUnsigned(mutation.version(), maxVersion) <= 0) {
-            breach = content.malformed(
+            violation = content.malformed(
                     DecodeError.VERSION_NOT_INCREASING,
                     at,
                     "version " + Long.toUnsignedString(mutation.version()) + " does not exceed "
@@ -55,7 +57,7 @@ final class DeltaAssembler {
     void maxVersion(ByteCursor content, int at, long version) {
         if (!mayFollow(content, at)) return;
         if (Long.compareUnsigned(version, maxVersion) < 0) {
-            breach = content.malformed(
+            violation = content.malformed(
                     DecodeError.MAX_VERSION_DECREASES,
                     at,
                     "max version " + Long.toUnsignedString(version) + " is below " + Long.toUnsignedString(maxVersion));
@@ -65,16 +67,17 @@ final class DeltaAssembler {
     }
 
     Delta finish() throws MalformedException {
-        if (breach != null) throw breach;
+        if (violation != null) throw violation;
         closeNode();
         return nodeDeltas.isEmpty() ? Delta.EMPTY : new Delta(nodeDeltas);
     }
 
     private boolean mayFollow(ByteCursor content, int at) {
-        if (breach == null && identity == null) {
-            breach = content.malformed(DecodeError.OP_BEFORE_NODE, at, "a key or max version before any node");
+        if (violation == null && identity == null) {
+            violation = content.malformed(
+                    DecodeError.OP_BEFORE_NODE, at, "a key-value or max version precedes the first node");
         }
-        return breach == null;
+        return violation == null;
     }
 
     private void closeNode() {

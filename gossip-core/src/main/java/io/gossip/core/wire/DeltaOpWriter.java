@@ -12,21 +12,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** Lays the ops of a delta out back to back: the content of its stream. */
+/** Encodes the operations of a delta into a growing buffer, which becomes the content of its block stream. */
 final class DeltaOpWriter {
-    private static final int KEPT_BYTES = 256 * 1024;
+    private static final int MAX_RETAINED_BYTES = 256 * 1024;
 
     private byte[] bytes = new byte[1024];
     private int length;
 
     void clear() {
-        if (bytes.length > KEPT_BYTES) {
+        if (bytes.length > MAX_RETAINED_BYTES) {
             bytes = new byte[1024];
         }
         length = 0;
     }
 
-    /** Forgets the first bytes, which were written elsewhere. */
+    /** Removes the first {@code count} bytes, after they have been written to a block. */
     void dropFirst(int count) {
         System.arraycopy(bytes, count, bytes, 0, length - count);
         length -= count;
@@ -63,7 +63,7 @@ final class DeltaOpWriter {
     }
 
     void node(NodeIdentity identity, long lastGcVersion, long fromVersionExcluded) {
-        makeRoom(WireFormat.NODE_OP_FIXED_BYTES + identity.wireLength());
+        ensureCapacity(WireFormat.NODE_OP_FIXED_BYTES + identity.wireLength());
         bytes[length++] = WireFormat.NODE_OP;
         identity.writeTo(bytes, length);
         length += identity.wireLength();
@@ -72,7 +72,7 @@ final class DeltaOpWriter {
     }
 
     void keyValue(KeyMutation mutation, int keyBytes, int valueBytes) {
-        makeRoom((long) WireFormat.KEY_VALUE_OP_FIXED_BYTES + keyBytes + valueBytes);
+        ensureCapacity((long) WireFormat.KEY_VALUE_OP_FIXED_BYTES + keyBytes + valueBytes);
         bytes[length++] = WireFormat.KEY_VALUE_OP;
         length = string(mutation.key(), keyBytes, bytes, length);
         length = string(mutation.value(), valueBytes, bytes, length);
@@ -81,7 +81,7 @@ final class DeltaOpWriter {
     }
 
     void maxVersion(long version) {
-        makeRoom(WireFormat.MAX_VERSION_OP_BYTES);
+        ensureCapacity(WireFormat.MAX_VERSION_OP_BYTES);
         bytes[length++] = WireFormat.MAX_VERSION_OP;
         u64(version);
     }
@@ -99,27 +99,27 @@ final class DeltaOpWriter {
         };
     }
 
-    private void makeRoom(long needed) {
+    private void ensureCapacity(long needed) {
         if (needed > bytes.length - length) {
             long capacity = Math.max(2L * bytes.length, length + needed);
             if (capacity > Integer.MAX_VALUE / 2) {
-                throw new IllegalArgumentException("a delta has at most 2^30 bytes of ops");
+                throw new IllegalArgumentException("the operations of a delta must not exceed 2^30 bytes");
             }
             bytes = Arrays.copyOf(bytes, (int) capacity);
         }
     }
 
     /**
-     * Writes a string field: its length in two bytes, then UTF-8.
+     * Writes a string field: a length of two bytes, followed by UTF-8.
      *
-     * @param utf8Bytes what {@link Utf8#length} says of the text
-     * @return where the field ends
-     * @throws IllegalArgumentException if the text is longer than 65,535 bytes or holds an unpaired surrogate
+     * @param utf8Bytes the {@link Utf8#length} of the text
+     * @return the end of the field
+     * @throws IllegalArgumentException if the text is longer than 65,535 bytes or contains an unpaired surrogate
      */
-    @SuppressWarnings("deprecation") // drops the upper half of each char: exact for ASCII, and it copies nothing twice
+    @SuppressWarnings("deprecation") // getBytes drops the high byte of each char: exact for ASCII, and saves a copy
     static int string(String text, int utf8Bytes, byte[] target, int at) {
         if (utf8Bytes > WireFormat.MAX_STRING_BYTES) {
-            throw new IllegalArgumentException("a string has at most 65535 bytes of UTF-8, got " + utf8Bytes);
+            throw new IllegalArgumentException("a string must not exceed 65535 bytes of UTF-8, got " + utf8Bytes);
         }
         WireFormat.putU16(target, at, utf8Bytes);
         int from = at + Short.BYTES;
@@ -128,7 +128,7 @@ final class DeltaOpWriter {
         } else if (Utf8.isWellFormed(text)) {
             System.arraycopy(text.getBytes(StandardCharsets.UTF_8), 0, target, from, utf8Bytes);
         } else {
-            throw new IllegalArgumentException("text holds an unpaired surrogate");
+            throw new IllegalArgumentException("string cannot be encoded in UTF-8: it contains an unpaired surrogate");
         }
         return from + utf8Bytes;
     }

@@ -8,23 +8,22 @@ import io.gossip.core.reconcile.NodeHead;
 import io.gossip.core.state.KeyMutation;
 
 /**
- * Writes a delta op by op as long as it surely fits.
+ * Writes the block stream of a delta one operation at a time, for as long as each operation is certain to fit.
  *
- * <p>Blocks are compressed as soon as they are full and count with their real length from then on; what is pending
- * counts raw. With {@code out} bytes written and {@code s} bytes of ops pending, the new one included, the bound is
+ * <p>A block is compressed as soon as it is full, and counts with its actual length from then on. Pending bytes count
+ * uncompressed. With {@code out} bytes written and {@code s} bytes pending, including the new operation, the bound is
  * {@code out + s + 3 · ceil(s / 16,384) + 1}.
  */
 final class DeltaStreamWriter implements ByteBudget {
     /**
-     * Most bytes of ops in one delta, however well they compress: bounds the work of one answer here and at the receiver,
-     * and stays far below the content that receivers accept.
+     * The maximum uncompressed length of one delta. It bounds the work per response for both sender and receiver, and
+     * is far below the content limit of receivers.
      */
     static final int MAX_CONTENT_BYTES = 1 << 20;
 
     /**
-     * What any network carries in one packet, bytes of the whole datagram: the least MTU of IPv6, 1,280, less the heads of
-     * IPv6 and UDP. Up to there fewer bytes are no fewer packets, and compressing would only cost time here and at the
-     * receiver.
+     * The largest datagram that any network carries in one packet: the minimum IPv6 MTU of 1,280 bytes, minus the IPv6
+     * and UDP headers. Up to this size, compression saves no packets and only costs CPU time on both sides.
      */
     static final int ONE_PACKET_BYTES = 1_232;
 
@@ -32,29 +31,25 @@ final class DeltaStreamWriter implements ByteBudget {
     private byte[] target = new byte[0];
     private int start;
     private int end;
-    private int cutBytes;
+    private int flushedBytes;
     private int budget;
 
     /**
      * Begins a delta.
      *
-     * @param target has {@link BlockStreamWriter#SLACK_BYTES} behind {@code start + budget}
-     * @param budget most bytes it may take, its end byte included
+     * @param target the output, with {@link BlockStreamWriter#SLACK_BYTES} after {@code start + budget}
+     * @param budget the maximum length of the delta, including its end byte
      */
     void begin(byte[] target, int start, int budget) {
         this.target = target;
         this.start = start;
         this.end = start;
         this.budget = budget;
-        this.cutBytes = 0;
+        this.flushedBytes = 0;
         pending.clear();
     }
 
-    /**
-     * Ends the delta.
-     *
-     * @return where it ends in the target
-     */
+    /** Ends the delta and returns its end position in the target. */
     int finish() {
         if (pending.length() > 0) {
             boolean onePacket = end + encodedBound(pending.length()) <= ONE_PACKET_BYTES;
@@ -67,7 +62,7 @@ final class DeltaStreamWriter implements ByteBudget {
         return end + 1;
     }
 
-    /** Encoded length of a delta whose ops have {@code opBytes} bytes, if nothing compresses. */
+    /** Returns the encoded length of a delta with {@code opBytes} bytes of incompressible operations. */
     static long encodedBound(long opBytes) {
         long blockCount = (opBytes + WireFormat.BLOCK_BYTES - 1) / WireFormat.BLOCK_BYTES;
         return opBytes + WireFormat.BLOCK_HEADER_BYTES * blockCount + 1;
@@ -78,7 +73,7 @@ final class DeltaStreamWriter implements ByteBudget {
         if (!fits(nodeOp(head.identity()) + keyValueOp(keyBytes, valueBytes))) return false;
         pending.node(head.identity(), head.lastGcVersion(), head.fromVersionExcluded());
         pending.keyValue(mutation, keyBytes, valueBytes);
-        cutFullBlocks();
+        flushFullBlocks();
         return true;
     }
 
@@ -87,7 +82,7 @@ final class DeltaStreamWriter implements ByteBudget {
         if (!fits(nodeOp(head.identity()) + WireFormat.MAX_VERSION_OP_BYTES)) return false;
         pending.node(head.identity(), head.lastGcVersion(), head.fromVersionExcluded());
         pending.maxVersion(maxVersion);
-        cutFullBlocks();
+        flushFullBlocks();
         return true;
     }
 
@@ -95,7 +90,7 @@ final class DeltaStreamWriter implements ByteBudget {
     public boolean addKeyValue(KeyMutation mutation, int keyBytes, int valueBytes) {
         if (!fits(keyValueOp(keyBytes, valueBytes))) return false;
         pending.keyValue(mutation, keyBytes, valueBytes);
-        cutFullBlocks();
+        flushFullBlocks();
         return true;
     }
 
@@ -103,7 +98,7 @@ final class DeltaStreamWriter implements ByteBudget {
     public boolean addMaxVersion(long maxVersion) {
         if (!fits(WireFormat.MAX_VERSION_OP_BYTES)) return false;
         pending.maxVersion(maxVersion);
-        cutFullBlocks();
+        flushFullBlocks();
         return true;
     }
 
@@ -114,14 +109,14 @@ final class DeltaStreamWriter implements ByteBudget {
 
     private boolean fits(long opBytes) {
         long pendingBytes = pending.length() + opBytes;
-        return end - start + encodedBound(pendingBytes) <= budget && cutBytes + pendingBytes <= MAX_CONTENT_BYTES;
+        return end - start + encodedBound(pendingBytes) <= budget && flushedBytes + pendingBytes <= MAX_CONTENT_BYTES;
     }
 
-    private void cutFullBlocks() {
+    private void flushFullBlocks() {
         while (pending.length() > WireFormat.BLOCK_BYTES) {
             end = BlockStreamWriter.block(pending.bytes(), 0, WireFormat.BLOCK_BYTES, target, end);
             pending.dropFirst(WireFormat.BLOCK_BYTES);
-            cutBytes += WireFormat.BLOCK_BYTES;
+            flushedBytes += WireFormat.BLOCK_BYTES;
         }
     }
 

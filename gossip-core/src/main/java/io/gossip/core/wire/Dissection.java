@@ -8,16 +8,16 @@ import io.gossip.core.state.NodeDelta;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that a datagram holds, down to its blocks, for people who look at the wire; or why it was refused. */
+/** The detailed structure of a datagram, down to its blocks, or the reason why it is malformed. */
 public sealed interface Dissection permits Dissection.Anatomy, Malformed {
     /**
-     * A well-formed datagram.
+     * The structure of a well-formed datagram.
      *
-     * @param version version of the header
-     * @param type type of the header
-     * @param digest the digest of a SYN or SYN-ACK, else null
-     * @param clusterId the cluster id of a SYN, else null
-     * @param delta the delta of a SYN-ACK or ACK, else null
+     * @param version the protocol version in the header
+     * @param type the message type in the header
+     * @param digest the digest of a SYN or SYN-ACK, otherwise {@code null}
+     * @param clusterId the cluster id of a SYN, otherwise {@code null}
+     * @param delta the delta of a SYN-ACK or ACK, otherwise {@code null}
      */
     record Anatomy(
             ProtocolVersion version,
@@ -28,21 +28,21 @@ public sealed interface Dissection permits Dissection.Anatomy, Malformed {
             implements Dissection {}
 
     /**
-     * A digest.
+     * The digest of a datagram.
      *
-     * @param entries in the order of the wire, repeated identities included
-     * @param distinctNodes number of different identities
-     * @param stream the stream around the entries of a V1 digest; null for V0 and V2, which have a count instead
+     * @param entries the entries in wire order, including repeated identities
+     * @param distinctNodes the number of distinct identities
+     * @param stream the block stream of a V1 digest; {@code null} for V0 and V2, which have a count instead
      */
     record DigestPart(
             Digest entries, int distinctNodes, @Nullable Stream stream) {}
 
     /**
-     * A delta.
+     * The delta of a datagram.
      *
-     * @param stream the stream around the ops
-     * @param ops in the order of the wire
-     * @param nodeDeltas what they amount to, one per Node op
+     * @param stream the block stream that holds the operations
+     * @param ops the operations in wire order
+     * @param nodeDeltas the resulting node deltas, one per node operation
      */
     record DeltaPart(Stream stream, List<Op> ops, List<NodeDelta> nodeDeltas) {
         public DeltaPart {
@@ -54,8 +54,8 @@ public sealed interface Dissection permits Dissection.Anatomy, Malformed {
     /**
      * A block stream.
      *
-     * @param blocks all blocks but the end byte, in order
-     * @param content what they expand to, put together; not to be changed
+     * @param blocks the blocks in order, without the end byte
+     * @param content the concatenated, decompressed content of the blocks; must not be modified
      */
     record Stream(List<Block> blocks, byte[] content) {
         public Stream {
@@ -64,30 +64,30 @@ public sealed interface Dissection permits Dissection.Anatomy, Malformed {
     }
 
     /**
-     * A block of a stream.
+     * One block of a stream.
      *
-     * @param offset of its type byte in the datagram, bytes
-     * @param compressed whether the payload is zstd, not raw
-     * @param wireLength length of the payload, bytes
-     * @param content what it expands to; not to be changed
+     * @param offset the offset of its type byte in the datagram
+     * @param compressed whether the payload is compressed with zstd
+     * @param wireLength the length of the payload, in bytes
+     * @param content the decompressed content; must not be modified
      */
     record Block(int offset, boolean compressed, int wireLength, byte[] content) {}
 
     /** An operation of a delta. */
     sealed interface Op {
         /**
-         * Opens a node delta.
+         * The operation that opens a node delta.
          *
-         * @param identity the member
-         * @param lastGcVersion unsigned
-         * @param fromVersionExcluded unsigned
+         * @param identity the member that the node delta is about
+         * @param lastGcVersion the sender's last GC version for that member, unsigned
+         * @param fromVersionExcluded the version after which the node delta begins, unsigned
          */
         record Node(NodeIdentity identity, long lastGcVersion, long fromVersionExcluded) implements Op {}
 
-        /** Brings one write. */
+        /** The operation that carries one entry. */
         record KeyValue(KeyMutation mutation) implements Op {}
 
-        /** Raises the max version of the node delta (unsigned). */
+        /** The operation that raises the unsigned max version of the node delta. */
         record SetMaxVersion(long maxVersion) implements Op {}
     }
 }

@@ -10,16 +10,16 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/** What the reader came across in one datagram: its streams with their blocks, and the ops. */
+/** Records the streams, blocks and operations that the reader finds in one datagram. */
 final class DissectionRecorder implements ReadObserver {
     private final Deque<Dissection.Stream> streams = new ArrayDeque<>();
     private final List<Dissection.Op> ops = new ArrayList<>();
     private final List<SeenBlock> blocks = new ArrayList<>();
 
-    /** A block whose content is not cut out yet. */
+    /** A block whose content has not been copied out of its stream yet. */
     private record SeenBlock(int offset, int type, int wireLength, int contentLength) {}
 
-    /** The streams of the datagram, one with each call. */
+    /** Removes and returns the next stream of the datagram. */
     Dissection.Stream nextStream() {
         return streams.removeFirst();
     }

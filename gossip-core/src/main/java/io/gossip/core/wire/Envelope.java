@@ -4,9 +4,9 @@ package io.gossip.core.wire;
 import io.gossip.core.message.Message;
 
 /**
- * A message and the version it travels in: the unit on the wire.
+ * A message together with its protocol version, which is the content of one datagram.
  *
- * @param version protocol version of the header
- * @param message the content
+ * @param version the protocol version in the header
+ * @param message the message
  */
 public record Envelope(ProtocolVersion version, Message message) implements Decoded {}

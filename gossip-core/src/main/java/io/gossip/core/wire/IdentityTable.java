@@ -7,26 +7,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises the identities of known members by their bytes, so that reading the digest of a thousand members makes no
- * new identity objects.
+ * Recognizes the encoded identities of known members, so that decoding a digest allocates no identity objects for them.
  *
- * <p>Peers send digests in the order of the identities, which is ours too: the entry after the last one found is tried
- * first, then a hash index. Names are chosen by strangers and can be made to collide, so only a few places of the index
- * are looked at. A known member that found no place among them is not recognised: its reader builds an equal identity,
- * which costs a little time and is right all the same.
+ * <p>Peers send digests in identity order, so the table first tries the successor of the last match, and then a hash
+ * index. Untrusted senders choose node ids and can make them collide, so the number of probes is bounded. A known
+ * member that is not found within that bound is decoded as a new, equal identity, which is slower but still correct.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class IdentityTable {
     private static final int MAX_PROBES = 16;
 
-    /** Fewer identities stay in the processor's cache, wherever they lie, and a copy would only take memory. */
-    private static final int WORTH_A_COPY = 256;
+    /**
+     * The size from which encodings are copied into one array. Fewer identities stay in the CPU cache anyway, so a copy
+     * would only waste memory.
+     */
+    private static final int MIN_ENTRIES_TO_PACK = 256;
 
     private NodeIdentity[] entries = new NodeIdentity[0];
 
-    // Empty, or the wire forms one behind the other, as a digest has them: form i lies from ends[i] to ends[i + 1].
-    private byte[] forms = {};
+    // Either empty, or all encodings in digest order. Encoding i extends from ends[i] to ends[i + 1].
+    private byte[] packedEncodings = {};
     private int[] ends = {};
 
     private int[] slots = new int[1]; // 1 + index of an entry, 0 where empty; linear probing
@@ -34,13 +35,13 @@ public final class IdentityTable {
     private int next;
     private int found;
 
-    /** Makes a table that knows nobody. */
+    /** Creates an empty table. */
     public IdentityTable() {}
 
     /**
-     * Makes these the identities to recognise, instead of those before.
+     * Replaces the identities that the table recognizes.
      *
-     * @param sorted identities in ascending order, each once; another order only costs time
+     * @param sorted distinct identities in ascending order; any other order works, but is slower
      */
     public void replaceAll(List<NodeIdentity> sorted) {
         entries = sorted.toArray(NodeIdentity[]::new);
@@ -52,34 +53,34 @@ public final class IdentityTable {
         for (int i = 0; i < entries.length; i++) {
             index(i);
         }
-        layOut(entries.length < WORTH_A_COPY ? 0 : entries.length);
+        pack(entries.length < MIN_ENTRIES_TO_PACK ? 0 : entries.length);
     }
 
-    private void layOut(int count) {
+    private void pack(int count) {
         ends = new int[count + 1];
         for (int i = 0; i < count; i++) {
             ends[i + 1] = Math.addExact(ends[i], entries[i].wireLength());
         }
-        forms = new byte[ends[count]];
+        packedEncodings = new byte[ends[count]];
         for (int i = 0; i < count; i++) {
-            entries[i].writeTo(forms, ends[i]);
+            entries[i].writeTo(packedEncodings, ends[i]);
         }
     }
 
     /**
-     * Tries the identity that comes after the one found last.
+     * Tries to match the successor of the last match. An encoding contains its own length, so a match is always a whole
+     * identity.
      *
-     * @param bytes may have its wire form at {@code from}. A wire form tells its own length, so what matches it is the whole
-     *     identity
-     * @param from first byte, inclusive
-     * @param limit where the bytes end, exclusive
-     * @return the length of its wire form, and {@link #found} is this identity; 0 if another one stands there
+     * @param bytes the input
+     * @param from the start of the encoded identity, inclusive
+     * @param limit the end of the input, exclusive
+     * @return the length of the encoding, in which case {@link #found} returns the identity; 0 if it does not match
      */
     int findNext(byte[] bytes, int from, int limit) {
         if (next == entries.length) {
             return 0;
         }
-        int length = forms.length == 0 ? entries[next].wireLength() : ends[next + 1] - ends[next];
+        int length = packedEncodings.length == 0 ? entries[next].wireLength() : ends[next + 1] - ends[next];
         if (length > limit - from || !isNext(bytes, from, from + length)) {
             return 0;
         }
@@ -88,23 +89,23 @@ public final class IdentityTable {
     }
 
     private boolean isNext(byte[] bytes, int from, int to) {
-        return forms.length == 0
+        return packedEncodings.length == 0
                 ? entries[next].hasWireForm(bytes, from, to)
-                : Arrays.equals(forms, ends[next], ends[next + 1], bytes, from, to);
+                : Arrays.equals(packedEncodings, ends[next], ends[next + 1], bytes, from, to);
     }
 
-    /** The identity found last. */
+    /** Returns the last match. */
     NodeIdentity found() {
         return entries[found];
     }
 
     /**
-     * Finds the identity whose wire form is a stretch of bytes, with the index.
+     * Looks up an encoded identity in the hash index.
      *
-     * @param bytes holds the wire form
-     * @param from first byte, inclusive
-     * @param to last byte, exclusive
-     * @return the identity, or null if it is not recognised; then it may still equal a known one
+     * @param bytes the input
+     * @param from the start of the encoded identity, inclusive
+     * @param to its end, exclusive
+     * @return the identity, or {@code null} if it was not found, in which case it may still equal a known one
      */
     @Nullable
     NodeIdentity find(byte[] bytes, int from, int to) {
@@ -121,7 +122,7 @@ public final class IdentityTable {
         return null;
     }
 
-    /** {@return the number of identities known} */
+    /** {@return the number of identities in the table} */
     public int size() {
         return entries.length;
     }
@@ -143,7 +144,7 @@ public final class IdentityTable {
         }
     }
 
-    // The low bits of a polynomial hash depend on the last bytes only; fold the high ones in.
+    // The low bits of a polynomial hash are poorly distributed, so this folds in the high bits.
     private static int spread(int hash) {
         int mixed = hash * 0x9e3779b9;
         return mixed ^ mixed >>> 16;

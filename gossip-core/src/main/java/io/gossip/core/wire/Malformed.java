@@ -2,11 +2,11 @@
 package io.gossip.core.wire;
 
 /**
- * Why a datagram was refused.
+ * The reason why a datagram was rejected.
  *
- * @param error what is wrong
- * @param offset where in the datagram the trouble begins, bytes from 0; for trouble inside a decompressed block, the
- *     offset of that block
- * @param reason one line for people
+ * @param error the kind of defect
+ * @param offset the zero-based offset of the defect in the datagram; for a defect inside a block, the offset of that
+ *     block
+ * @param reason a one-line description for humans
  */
 public record Malformed(DecodeError error, int offset, String reason) implements Decoded, Dissection {}

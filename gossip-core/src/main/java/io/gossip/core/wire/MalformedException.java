@@ -2,8 +2,8 @@
 package io.gossip.core.wire;
 
 /**
- * Carries the first defect of a datagram from deep inside the reader to the package's boundary, where it becomes a
- * {@link Malformed}. Without a stack trace: strangers decide how often it is thrown, so it must cost little.
+ * Carries the first defect of a datagram to the public methods of this package, which return it as a {@link Malformed}.
+ * It has no stack trace, because untrusted senders control how often it is thrown.
  */
 final class MalformedException extends Exception {
     private static final long serialVersionUID = 1;

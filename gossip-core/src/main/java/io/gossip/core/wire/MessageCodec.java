@@ -18,24 +18,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns datagrams into messages and, for tools and tests, messages into datagrams. What a node sends it writes with
- * {@link DatagramWriter} instead, which asks for no message objects.
+ * Decodes datagrams into messages, and encodes messages for tools and tests. A node encodes with {@link DatagramWriter}
+ * instead, which needs no message objects.
  *
- * <p>Decoding is total: any bytes yield an {@link Envelope} or the first defect, no exception, and memory in proportion
- * to the content limit at most.
+ * <p>Decoding never throws. Any input yields an {@link Envelope} or its first defect, and uses memory at most in
+ * proportion to the content limit.
  *
- * <p><b>Threads:</b> confined; buffers are reused from call to call.
+ * <p><b>Threads:</b> not thread-safe; buffers are reused between calls.
  */
 public final class MessageCodec {
     private final MessageReader reader;
-    private @Nullable DatagramWriter writer; // made at the first message to encode: nodes only decode here
+    private @Nullable DatagramWriter writer; // created lazily, because nodes use this class only to decode
 
     /**
-     * A codec with its own buffers.
+     * Creates a codec with its own buffers.
      *
-     * @param maxStreamBytes most content that one stream may have after decompression, bytes
-     * @param known identities that decoded messages share instead of holding copies; the caller keeps it up to date
-     * @throws IllegalArgumentException if the limit is negative or close to 2^31
+     * @param maxStreamBytes the maximum decompressed length of one block stream, in bytes
+     * @param known the identities that decoded messages reuse; the caller keeps the table up to date
+     * @throws IllegalArgumentException if the limit is negative or above 2,147,352,577
      */
     public MessageCodec(int maxStreamBytes, IdentityTable known) {
         this(new MessageReader(maxStreamBytes, known, false));
@@ -46,8 +46,9 @@ public final class MessageCodec {
     }
 
     /**
-     * A codec that decodes into the same buffers as all others of its kind on the calling thread. So a digest that was {@linkplain
-     * #decodeInPassing decoded in passing} is valid until any of them decodes there again. Else as {@link #MessageCodec(int, IdentityTable)}.
+     * Creates a codec that decodes into thread-local buffers, which it shares with all other such codecs on the calling
+     * thread. A digest from {@link #decodeInPassing} is valid only until any of them decodes again on that thread. The
+     * parameters are those of {@link #MessageCodec(int, IdentityTable)}.
      */
     public static MessageCodec borrowing(int maxStreamBytes, IdentityTable known) {
         return new MessageCodec(new MessageReader(maxStreamBytes, known, true));
@@ -56,8 +57,8 @@ public final class MessageCodec {
     /**
      * Decodes one datagram.
      *
-     * @param datagram any bytes; not kept
-     * @return the message with its version, or why there is none
+     * @param datagram arbitrary bytes; not retained
+     * @return the message with its protocol version, or the reason why the datagram is malformed
      */
     public Decoded decode(byte[] datagram) {
         try {
@@ -68,27 +69,28 @@ public final class MessageCodec {
     }
 
     /**
-     * Decodes one datagram for a caller that is done with the message before it decodes the next one: the digest stands
-     * in arrays that the next call fills again. A node reads a digest of all its members for nearly every datagram.
+     * Decodes one datagram into reusable digest arrays, which the next call overwrites. This avoids allocations for a
+     * node, which reads a digest of all members in nearly every datagram.
      *
-     * @param datagram any bytes; not kept
-     * @return the message with its version, or why there is none; its digest is valid until the next call
+     * @param datagram arbitrary bytes; not retained
+     * @return the same result as {@link #decode}, except that its digest is valid only until the next call
      */
     public Decoded decodeInPassing(byte[] datagram) {
         try {
-            return reader.readInPassing(datagram);
+            return reader.readReusingDigest(datagram);
         } catch (MalformedException e) {
             return e.asValue();
         }
     }
 
     /**
-     * Encodes one message. Digest entries are written in ascending order of identity, of equal identities only the last.
+     * Encodes one message. Digest entries are written in identity order, and only the last entry of a repeated identity
+     * is kept.
      *
-     * @param envelope message and version
-     * @return the datagram, at most 65,507 bytes
-     * @throws IllegalArgumentException if the message cannot be written: too long, text that is not well-formed, or a
-     *     delta which {@link #decode} would refuse
+     * @param envelope the message and its protocol version
+     * @return the datagram, of at most 65,507 bytes
+     * @throws IllegalArgumentException if the message is too long, contains an unpaired surrogate, has buckets in a
+     *     version other than V2, or has a delta that {@link #decode} would reject
      */
     public byte[] encode(Envelope envelope) {
         if (writer == null) {
@@ -123,7 +125,7 @@ public final class MessageCodec {
     private static void digest(Digest digest, ProtocolVersion version, DatagramWriter writer) {
         Buckets buckets = digest.buckets();
         if (buckets != null && version != ProtocolVersion.V2) {
-            throw new IllegalArgumentException("a digest of " + version + " has no buckets");
+            throw new IllegalArgumentException("only a V2 digest can have buckets, but the version is " + version);
         }
         Map<NodeIdentity, NodeDigest> lastEntries = new TreeMap<>();
         for (int i = 0; i < digest.size(); i++) {
@@ -156,7 +158,7 @@ public final class MessageCodec {
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
             if (!seen.add(nodeDelta.identity())) {
                 throw new IllegalArgumentException(
-                        "a delta names each node once, but has again " + nodeDelta.identity());
+                        "a delta must not repeat a node, but has two node deltas for " + nodeDelta.identity());
             }
             requireAscendingVersions(nodeDelta);
         }

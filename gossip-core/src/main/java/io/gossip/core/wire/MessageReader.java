@@ -9,17 +9,17 @@ import io.gossip.core.reconcile.Digest;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 
-/** Reads a message from the left to the right and stops at the first defect. */
+/** Parses a message in one pass, and stops at the first defect. */
 final class MessageReader {
-    /** Bytes of a digest entry with a node id of usual length; a guess for the first allocation. */
-    private static final int USUAL_ENTRY_BYTES = 56;
+    /** The typical length of a digest entry, which is used to estimate the initial capacity. */
+    private static final int TYPICAL_ENTRY_BYTES = 56;
 
-    /** How a sealed datagram begins: 5e a1. */
-    private static final int SEALED = 0xa15e;
+    /** The first two bytes of an encrypted datagram, 5e a1. */
+    private static final int ENCRYPTED_MAGIC = 0xa15e;
 
-    private static final ThreadLocal<Scratch> OF_THREAD = ThreadLocal.withInitial(Scratch::new);
+    private static final ThreadLocal<Scratch> THREAD_SCRATCH = ThreadLocal.withInitial(Scratch::new);
 
-    /** What grows with the messages, and is needed no longer than until the next one. */
+    /** The buffers that grow with the messages, and whose content is needed only until the next message. */
     private static final class Scratch {
         final BlockStreamReader streams = new BlockStreamReader();
         final Digest.Builder entries = new Digest.Builder(0);
@@ -27,35 +27,37 @@ final class MessageReader {
 
     private final int maxStreamBytes;
     private final IdentityTable known;
-    private final boolean borrows;
+    private final boolean usesThreadLocalBuffers;
     private final ByteCursor datagram = new ByteCursor(position -> position);
     private Scratch scratch = new Scratch();
-    private boolean inPassing;
+    private boolean reusesDigestArrays;
 
-    /** One that {@code borrows} has its buffers in common with all others that do on the thread where it reads. */
-    MessageReader(int maxStreamBytes, IdentityTable known, boolean borrows) {
+    /**
+     * Creates a reader. With {@code usesThreadLocalBuffers}, it shares its buffers with all such readers on a thread.
+     */
+    MessageReader(int maxStreamBytes, IdentityTable known, boolean usesThreadLocalBuffers) {
         if (maxStreamBytes < 0 || maxStreamBytes > Integer.MAX_VALUE - 2 * WireFormat.MAX_BLOCK_BYTES) {
             throw new IllegalArgumentException(
                     "maxStreamBytes must be between 0 and 2147352577, was " + maxStreamBytes);
         }
         this.known = known;
         this.maxStreamBytes = maxStreamBytes;
-        this.borrows = borrows;
+        this.usesThreadLocalBuffers = usesThreadLocalBuffers;
     }
 
-    /** The digest is valid until the next message is read. */
-    Envelope readInPassing(byte[] bytes) throws MalformedException {
-        inPassing = true;
+    /** Reads a message whose digest is valid only until the next message is read. */
+    Envelope readReusingDigest(byte[] bytes) throws MalformedException {
+        reusesDigestArrays = true;
         try {
             return read(bytes, ReadObserver.NONE);
         } finally {
-            inPassing = false;
+            reusesDigestArrays = false;
         }
     }
 
     Envelope read(byte[] bytes, ReadObserver observer) throws MalformedException {
-        if (borrows) {
-            scratch = OF_THREAD.get();
+        if (usesThreadLocalBuffers) {
+            scratch = THREAD_SCRATCH.get();
         }
         datagram.reset(bytes, 0, bytes.length);
         if (bytes.length < WireFormat.HEADER_BYTES) {
@@ -66,9 +68,9 @@ final class MessageReader {
             throw datagram.malformed(
                     DecodeError.BAD_MAGIC,
                     0,
-                    magic == SEALED
-                            ? "is sealed, only a member with the secret can read it"
-                            : "does not begin with 53 b0");
+                    magic == ENCRYPTED_MAGIC
+                            ? "is encrypted, so only a member with the secret can read it"
+                            : "does not begin with the magic number 53 b0");
         }
         ProtocolVersion version = version(datagram.u8("version"));
         Message message = message(version, type(datagram.u8("type")), observer);
@@ -76,7 +78,7 @@ final class MessageReader {
             throw datagram.malformed(
                     DecodeError.TRAILING_BYTES,
                     datagram.position(),
-                    datagram.remaining() + " bytes behind the message");
+                    datagram.remaining() + " trailing bytes after the message");
         }
         return new Envelope(version, message);
     }
@@ -137,7 +139,7 @@ final class MessageReader {
     }
 
     private Digest streamedDigest(ByteCursor content) throws MalformedException {
-        Digest.Builder entries = builder(content.remaining() / USUAL_ENTRY_BYTES);
+        Digest.Builder entries = builder(content.remaining() / TYPICAL_ENTRY_BYTES);
         while (content.remaining() > 0) {
             addEntry(content, known, entries);
         }
@@ -145,7 +147,7 @@ final class MessageReader {
     }
 
     private Digest.Builder builder(int expectedEntries) {
-        if (!inPassing) {
+        if (!reusesDigestArrays) {
             return new Digest.Builder(expectedEntries);
         }
         scratch.entries.restart();

@@ -3,15 +3,15 @@ package io.gossip.core.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** The type byte of a message; it decides what stands behind the header. */
+/** The message type in the header, which determines the parts that follow. */
 public enum MessageType {
-    /** Opens a handshake: digest and cluster id. */
+    /** The first message of a handshake, with a digest and a cluster id. */
     SYN(0),
-    /** Answers a SYN: digest and delta. */
+    /** The response to a SYN, with a digest and a delta. */
     SYN_ACK(1),
-    /** Ends a handshake: delta. */
+    /** The last message of a handshake, with a delta. */
     ACK(2),
-    /** Answers a SYN of another cluster: nothing. */
+    /** The rejection of a SYN with a different cluster id. It has no body. */
     BAD_CLUSTER(3);
 
     private final int code;

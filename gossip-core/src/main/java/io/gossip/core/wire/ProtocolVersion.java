@@ -4,13 +4,13 @@ package io.gossip.core.wire;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The version byte of a message; it decides how a digest is laid out. */
+/** The protocol version in the header, which determines the encoding of the digest. */
 public enum ProtocolVersion {
-    /** Digests are plain, with a count in front. */
+    /** Digests are uncompressed, and start with the number of entries. */
     V0(0),
     /** Digests are compressed block streams. */
     V1(1),
-    /** Digests take two bytes for a member that both sides know. The Rust reference does not read it. */
+    /** Digests take two bytes per member that both sides know. This is an extension that chitchat cannot read. */
     V2(2);
 
     private final int code;
@@ -24,7 +24,7 @@ public enum ProtocolVersion {
         return code;
     }
 
-    /** {@return the codes of all versions with commas between them, as a member announces what it reads} */
+    /** {@return the comma-separated codes of all versions, as a member announces them in {@code gossip:protocol}} */
     public static String codes() {
         return Arrays.stream(values())
                 .map(version -> Integer.toString(version.code))

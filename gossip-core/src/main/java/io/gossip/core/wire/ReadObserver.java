@@ -4,23 +4,26 @@ package io.gossip.core.wire;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 
-/** Is told what the reader finds below the level of messages. Decoding does not look; the dissector does. */
+/**
+ * Receives the blocks and operations that the reader finds. The dissector records them, and normal decoding ignores
+ * them.
+ */
 interface ReadObserver {
-    /** Looks at nothing. */
+    /** The observer that ignores everything. */
     ReadObserver NONE = new ReadObserver() {};
 
-    /** A block of the current stream was read; its content is the last {@code contentLength} bytes so far. */
+    /** Called after each block. Its content is the last {@code contentLength} bytes of the stream so far. */
     default void block(int offset, int type, int wireLength, int contentLength) {}
 
-    /** The current stream ended; its content is the first {@code length} bytes, valid only during the call. */
+    /** Called at the end of a stream. Its content is the first {@code length} bytes, valid only during the call. */
     default void streamEnd(byte[] content, int length) {}
 
-    /** A Node op. */
+    /** Called for each node operation. */
     default void node(NodeIdentity identity, long lastGcVersion, long fromVersionExcluded) {}
 
-    /** A KeyValue op. */
+    /** Called for each key-value operation. */
     default void keyValue(KeyMutation mutation) {}
 
-    /** A SetMaxVersion op. */
+    /** Called for each set-max-version operation. */
     default void maxVersion(long maxVersion) {}
 }

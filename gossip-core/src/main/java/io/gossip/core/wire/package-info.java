@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Bytes to messages and back: the wire format of chitchat 0.13, versions 0 and 1. Decoding is total: any bytes yield a
- * message or a reason, within bounded memory. The only package that knows zstd, which is the C library that the
- * reference uses too: another one would have to refuse just what that refuses.
+ * The encoding and decoding of datagrams: protocol versions V0 and V1 of chitchat 0.13, and this library's V2. Decoding
+ * never throws: any input yields a message or a reason for its rejection, within bounded memory.
  */
 @NullMarked
 package io.gossip.core.wire;

@@ -34,7 +34,7 @@ class PrefixListenersTest {
     }
 
     @Test
-    void leavesTheEmptyKeyToTheEmptyPrefix() {
+    void emptyKeyMatchesOnlyTheEmptyPrefix() {
         log("");
         log("a");
         set("");
@@ -50,7 +50,7 @@ class PrefixListenersTest {
     }
 
     @Test
-    void handsOverValueAndOwner() {
+    void passesValueAndOwner() {
         List<Object> got = new ArrayList<>();
         listeners.subscribe("k", (key, value, owner) -> got.addAll(List.of(key, value, owner)));
         dispatch(new KeyChange("key", "value", 1, Kind.SET));
@@ -58,7 +58,7 @@ class PrefixListenersTest {
     }
 
     @Test
-    void takesChangesInOrderAndIgnoresOtherEvents() {
+    void dispatchesChangesInOrderAndIgnoresOtherEvents() {
         log("");
         listeners.dispatch(new ClusterEvent.MemberAlive(OWNER));
         dispatch(new KeyChange("b", "", 1, Kind.SET), new KeyChange("a", "", 2, Kind.SET));
@@ -66,7 +66,7 @@ class PrefixListenersTest {
     }
 
     @Test
-    void takesKeysAndPrefixesOfAnyScript() {
+    void supportsNonAsciiKeysAndPrefixes() {
         log("é");
         log("😀");
         log("ключ");
@@ -79,7 +79,7 @@ class PrefixListenersTest {
     }
 
     @Test
-    void containsWhatACallbackThrows() {
+    void isolatesListenerExceptions() {
         RuntimeException failure = new IllegalStateException("mine");
         listeners.subscribe("", (key, value, owner) -> {
             throw failure;
@@ -92,7 +92,7 @@ class PrefixListenersTest {
     }
 
     @Test
-    void endsASubscriptionOnceAndLeavesTheOthers() {
+    void closingTwiceKeepsOtherSubscriptions() {
         Registration first = log("a");
         log("a");
         first.close();
@@ -102,7 +102,7 @@ class PrefixListenersTest {
     }
 
     @Test
-    void doesNotCallWhoWasUnsubscribedByAnEarlierCallback() {
+    void skipsListenerClosedByAnEarlierListener() {
         List<Registration> later = new ArrayList<>();
         listeners.subscribe("", (key, value, owner) -> later.forEach(Registration::close));
         later.add(log(""));
@@ -112,7 +112,7 @@ class PrefixListenersTest {
     }
 
     @Test
-    void callsWhoSubscribedInACallbackFromTheNextChangeOn() {
+    void listenerAddedDuringDispatchStartsWithTheNextChange() {
         listeners.subscribe("", (key, value, owner) -> {
             if (key.equals("ab")) {
                 log("");

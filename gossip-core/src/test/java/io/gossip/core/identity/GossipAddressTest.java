@@ -31,7 +31,7 @@ class GossipAddressTest {
     }
 
     @Test
-    void readsBackWhatItPrints() {
+    void parsesItsOwnOutput() {
         Random random = new Random(7);
         for (int i = 0; i < 5_000; i++) {
             byte[] ip = new byte[random.nextBoolean() ? 4 : 16];
@@ -69,12 +69,12 @@ class GossipAddressTest {
                 "[1.2.3.4::]:1",
                 "[:::]:1"
             })
-    void refusesWhatIsNoAddress(String text) {
+    void rejectsInvalidAddresses(String text) {
         assertThatThrownBy(() -> GossipAddress.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void sortsAsTheReferenceDoes() {
+    void sortsLikeChitchat() {
         List<GossipAddress> inOrder = new ArrayList<>();
         for (String text : List.of(
                 "127.0.0.2:9",
@@ -93,7 +93,7 @@ class GossipAddressTest {
     }
 
     @Test
-    void keepsAMappedAddressApartFromTheOneItMaps() {
+    void distinguishesMappedIpv6FromIpv4() {
         assertThat(GossipAddress.parse("[::ffff:1.2.3.4]:5")).isNotEqualTo(GossipAddress.parse("1.2.3.4:5"));
     }
 
@@ -107,7 +107,7 @@ class GossipAddressTest {
         "223.255.255.255:1, false, false",
         "[fe80::1]:1, false, false"
     })
-    void knowsAddressesThatStandForNoSingleMember(String text, boolean wildcard, boolean group) {
+    void detectsWildcardAndGroupAddresses(String text, boolean wildcard, boolean group) {
         assertThat(GossipAddress.parse(text).isWildcard()).isEqualTo(wildcard);
         assertThat(GossipAddress.parse(text).isGroup()).isEqualTo(group);
     }

@@ -51,7 +51,7 @@ class NodeIdentityTest {
     }
 
     @Test
-    void refusesNamesThatCannotBeWritten() {
+    void rejectsNodeIdsThatCannotBeEncoded() {
         assertThatThrownBy(() -> new NodeIdentity("\ud800", 1, ADDRESS))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("surrogate");

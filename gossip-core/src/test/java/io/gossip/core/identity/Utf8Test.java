@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class Utf8Test {
     @Test
-    void theStartOfATextEndsWithAWholeCharacter() {
+    void truncationNeverSplitsASurrogatePair() {
         assertThat(Utf8.start("ab\ud83d\ude00c", 2)).isEqualTo("ab");
         assertThat(Utf8.start("ab\ud83d\ude00c", 3)).isEqualTo("ab");
         assertThat(Utf8.start("ab\ud83d\ude00c", 4)).isEqualTo("ab\ud83d\ude00");

@@ -62,7 +62,7 @@ class RendezvousTest {
                 .allSatisfy(count -> assertThat(count).isBetween(9_500, 10_500));
     }
 
-    /** Read backwards, this is also the join of each member. */
+    /** In reverse, this also covers the join of each member. */
     @Test
     void aLeaveMovesOnlyTheKeysOfThatMemberAndSpreadsThem() {
         Rendezvous<String> all = members("node-%d", IntStream.range(0, 10));

@@ -19,18 +19,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three replicas that write, delete, collect and exchange deltas of any size, some of them late: whatever the order, each
- * ends with what the owners have, and no deleted key comes back.
+ * Three replicas write, delete, collect tombstones and exchange deltas of random sizes, some of them delayed. In any
+ * order of events, all replicas converge to the owners' states, and no deleted key reappears.
  */
+@SuppressWarnings("deprecation") // Digest.of(ClusterState, Predicate) must keep working
 class ConvergencePropertyTest {
     private static final int REPLICAS = 3;
 
-    /** So long that every copy has the deletion before any copy may forget it, as the grace period is meant to be. */
+    /** A grace period that is meant to be long enough for a deletion to spread before its tombstone is dropped. */
     private static final long GRACE = 40;
 
     private final List<ClusterState> replicas = new ArrayList<>();
     private final List<NodeIdentity> identities = new ArrayList<>();
-    private final List<Map<String, String>> truth = new ArrayList<>();
+    private final List<Map<String, String>> expected = new ArrayList<>();
     private final List<NodeDelta> late = new ArrayList<>();
     private final DeltaBuilder builder = new DeltaBuilder();
     private long now;
@@ -58,7 +59,7 @@ class ConvergencePropertyTest {
     private void setUp() {
         for (int i = 0; i < REPLICAS; i++) {
             identities.add(identity("n" + i));
-            truth.add(new TreeMap<>());
+            expected.add(new TreeMap<>());
         }
         for (int i = 0; i < REPLICAS; i++) {
             ClusterState cluster = new ClusterState();
@@ -77,11 +78,11 @@ class ConvergencePropertyTest {
         String key = "k" + random.nextInt(12);
         if (random.nextInt(3) == 0) {
             copy(replica, replica).delete(key, now);
-            truth.get(replica).remove(key);
+            expected.get(replica).remove(key);
         } else {
             String value = "v".repeat(random.nextInt(20)) + now;
             copy(replica, replica).set(key, value, now);
-            truth.get(replica).put(key, value);
+            expected.get(replica).put(key, value);
         }
     }
 
@@ -116,11 +117,11 @@ class ConvergencePropertyTest {
         node.apply(nodeDelta, now);
         assertThat(node.lastGcVersion() > gc || (node.lastGcVersion() == gc && node.maxVersion() >= max))
                 .isTrue();
-        assertNothingIsInvented(node, owner);
+        assertNotAheadOfOwner(node, owner);
     }
 
-    /** Each entry of a copy is the owner's present one, or an older one that the owner has since overwritten or dropped. */
-    private void assertNothingIsInvented(NodeState node, int owner) {
+    /** Checks that a replica is never ahead of its owner, for the whole state and for each key. */
+    private void assertNotAheadOfOwner(NodeState node, int owner) {
         NodeState original = copy(owner, owner);
         assertThat(node.maxVersion()).isLessThanOrEqualTo(original.maxVersion());
         for (KeyMutation entry : original.snapshot().entries()) {
@@ -129,7 +130,7 @@ class ConvergencePropertyTest {
         }
     }
 
-    /** No more writes: after enough exchanges everyone has what the owners have, and only that. */
+    /** Exchanges deltas without further writes, and checks that all replicas then equal their owners' states. */
     private void settle(Random random) {
         for (int round = 0; round < 60; round++) {
             for (int to = 0; to < REPLICAS; to++) {
@@ -140,8 +141,8 @@ class ConvergencePropertyTest {
         for (int replica = 0; replica < REPLICAS; replica++) {
             for (int owner = 0; owner < REPLICAS; owner++) {
                 assertThat(visible(copy(replica, owner)))
-                        .as("what n%d has of n%d at %d", replica, owner, now)
-                        .isEqualTo(truth.get(owner));
+                        .as("replica on n%d of n%d at %d", replica, owner, now)
+                        .isEqualTo(expected.get(owner));
             }
         }
     }

@@ -6,7 +6,7 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
 
-/** Counts raw bytes as the wire has them, without compression. */
+/** A budget that counts the bytes of the wire format without compression. */
 final class CountingBudget implements ByteBudget {
     static final int MAX_VERSION_OP = 9;
     private static final int BLOCK = 16_384;
@@ -30,12 +30,12 @@ final class CountingBudget implements ByteBudget {
         return keyBytes + valueBytes + 14;
     }
 
-    /** Encoded size of ops with these raw bytes in all. */
+    /** Returns the encoded size of a stream with the given total length of operations. */
     static int encoded(int rawBytes) {
         return rawBytes + 3 * ((rawBytes + BLOCK - 1) / BLOCK) + 1;
     }
 
-    /** Encoded size of a whole delta, counted from what is in it. */
+    /** Returns the encoded size of a whole delta. */
     static int encoded(Delta delta) {
         int raw = 0;
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A delta is the longest prefix, of all there is to tell, that fits the budget. */
+/** Checks that a delta is the longest prefix of all missing updates that fits the budget. */
 class DeltaBudgetTest {
     private final ClusterState cluster = new ClusterState();
     private final DeltaBuilder builder = new DeltaBuilder();
@@ -31,13 +31,13 @@ class DeltaBudgetTest {
 
     @Test
     @DisplayName("T15 every budget is used up: the most stale node's values with its tombstone, then the next node")
-    void mostStaleNodeThenTheNext() {
+    void fillsBudgetWithMostStaleNodeFirst() {
         assertEveryBudgetIsUsedUp();
     }
 
     @Test
     @DisplayName("T16 every budget is used up when the peer knows part of both nodes")
-    void everyBudgetFromPartlyKnownNodes() {
+    void fillsBudgetForPartlyKnownNodes() {
         filled(cluster.create(identity("node3")), 0, 9, set("k", "v", 9));
         assertEveryBudgetIsUsedUp();
     }
@@ -93,7 +93,7 @@ class DeltaBudgetTest {
     private void assertLongestPrefixes(Digest peer, Delta whole) {
         List<Delta> prefixes = prefixes(whole);
         int full = CountingBudget.encoded(whole);
-        // No entry is ever too large alone here, so none is skipped.
+        // Every entry fits into these budgets on its own, so none is skipped as oversized.
         for (int budget = 100; budget <= full + 10; budget++) {
             Delta longest = Delta.EMPTY;
             for (Delta prefix : prefixes) {
@@ -105,7 +105,7 @@ class DeltaBudgetTest {
         }
     }
 
-    /** All cuts of a delta behind an entry, shortest first. */
+    /** Returns all prefixes of a delta that end after an entry, shortest first. */
     private static List<Delta> prefixes(Delta whole) {
         List<Delta> prefixes = new ArrayList<>();
         List<NodeDelta> complete = new ArrayList<>();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a delta holds, in which order. */
+/** Tests the content and the order of deltas. */
 class DeltaBuilderTest {
     private final ClusterState cluster = new ClusterState();
     private final StubDeltaPolicy policy = new StubDeltaPolicy();
@@ -85,7 +85,7 @@ class DeltaBuilderTest {
 
     @Test
     @DisplayName("T17 a node missing from the digest comes first, from version 0, then the known one")
-    void unknownFirst() {
+    void sendsUnknownNodesFirst() {
         withKeys("node1", 3);
         withKeys("node2", 2);
         Delta delta = build(known("node1", 0, 1));
@@ -97,7 +97,7 @@ class DeltaBuilderTest {
 
     @Test
     @DisplayName("T18 a node scheduled for deletion never appears")
-    void excluded() {
+    void omitsExcludedNodes() {
         withKeys("node1", 2);
         withKeys("node2", 2);
         policy.standings.put("node1", Standing.EXCLUDED);
@@ -106,7 +106,7 @@ class DeltaBuilderTest {
 
     @Test
     @DisplayName("T19 a deletion is sent as tombstone until it is collected, then as a reset with the live keys")
-    void resetAfterCollection() {
+    void sendsResetAfterGarbageCollection() {
         NodeState node = cluster.create(identity("node1"));
         node.set("key_a", "1", 0);
         node.set("key_b", "2", 0);
@@ -141,7 +141,7 @@ class DeltaBuilderTest {
     }
 
     @Test
-    void ofUnknownNodesThatWithTheLowestMaxVersionGoesFirst() {
+    void ordersUnknownNodesByAscendingMaxVersion() {
         node("huge", 0, -1, set("k", "v", -1));
         withKeys("large", 5);
         withKeys("small", 1);
@@ -150,8 +150,8 @@ class DeltaBuilderTest {
     }
 
     @Test
-    @DisplayName("nodes that are last keep their order behind all others")
-    void lastBehindAllOthers() {
+    @DisplayName("low-priority nodes keep their order after all others")
+    void sendsLowPriorityNodesLast() {
         withKeys("a", 1);
         withKeys("b", 2);
         withKeys("c", 3);
@@ -162,19 +162,19 @@ class DeltaBuilderTest {
     }
 
     @Test
-    @DisplayName("of duplicates in a digest the last one counts, wherever it stands")
+    @DisplayName("the last duplicate in a digest counts, at any position")
     void lastDuplicateCounts() {
         withKeys("a", 3);
         withKeys("b", 3);
         withKeys("c", 3);
         Delta delta =
-                build(known("c", 0, 3), known("stranger", 0, 9), known("a", 0, 3), known("b", 0, 3), known("a", 0, 2));
+                build(known("c", 0, 3), known("unknown", 0, 9), known("a", 0, 3), known("b", 0, 3), known("a", 0, 2));
         assertThat(delta.nodeDeltas()).containsExactly(StateFixtures.delta("a", 0, 2, set("key3", "v3", 3)));
     }
 
     @Test
-    @DisplayName("of equal versions only one is sent: receivers refuse versions that do not rise")
-    void equalVersions() {
+    @DisplayName("only one of two equal versions is sent, because receivers require increasing versions")
+    void sendsOnlyOneOfEqualVersions() {
         NodeState node = cluster.create(identity("n1"));
         node.apply(StateFixtures.delta("n1", 0, 0, set("a", "", 2), set("b", "", 2), set("c", "", 3)), 0);
         assertThat(build().nodeDeltas())
@@ -183,7 +183,7 @@ class DeltaBuilderTest {
 
     @Test
     @DisplayName("an entry that can never fit does not block other nodes, nor do its successors overtake it")
-    void tooLargeAnEntry() {
+    void oversizedEntryBlocksOnlyItsOwner() {
         node("blocked", 0, 3, set("a", "v", 1), set("b", "x".repeat(300), 2), set("c", "v", 3));
         node("next", 0, 4, set("d", "v", 4));
         assertThat(build(new CountingBudget(200)).nodeDeltas())
@@ -195,7 +195,7 @@ class DeltaBuilderTest {
     }
 
     @Test
-    void whatFitsAnotherTimeEndsTheDelta() {
+    void entryThatFitsALaterDeltaEndsThisOne() {
         node("a", 0, 2, set("k", "v", 1), set("l", "x".repeat(100), 2));
         node("b", 0, 3, set("m", "v", 3));
         assertThat(build(new CountingBudget(165)).nodeDeltas())
@@ -203,8 +203,8 @@ class DeltaBuilderTest {
     }
 
     @Test
-    @DisplayName("no node is named without anything behind it")
-    void noBareNode() {
+    @DisplayName("no node operation is sent without a following operation")
+    void neverSendsEmptyNodeDelta() {
         withKeys("n1", 1);
         int nodeOp = CountingBudget.nodeOp(identity("n1"));
         for (int budget = 0; budget < CountingBudget.encoded(nodeOp + 14 + 6); budget++) {
@@ -216,7 +216,7 @@ class DeltaBuilderTest {
     }
 
     @Test
-    void withheldKeysAreLeftOutAndThePeerIsLedPastThem() {
+    void omitsWithheldKeysAndAdvancesTheMaxVersion() {
         node("end", 0, 5, set("a", "", 3), set("hidden", "", 5));
         node("middle", 0, 6, set("a", "", 2), set("hidden", "", 4), set("b", "", 6));
         node("only", 0, 7, set("hidden", "", 7));
@@ -232,7 +232,7 @@ class DeltaBuilderTest {
     }
 
     @Test
-    void aCutNodeIsNotLedPastItsWithheldKeys() {
+    void truncatedNodeDeltaDoesNotAdvancePastWithheldKeys() {
         node("n1", 0, 3, set("a", "", 1), set("hidden", "", 2), set("b", "x".repeat(50), 3));
         policy.withheld.add("hidden");
         assertThat(build(new CountingBudget(100)).nodeDeltas())

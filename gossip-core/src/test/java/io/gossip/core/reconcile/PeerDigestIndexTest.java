@@ -20,7 +20,7 @@ class PeerDigestIndexTest {
 
     @ParameterizedTest
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
-    void theShortLookAgreesWithTheLongOne(long randomSeed) {
+    void fastPathAgreesWithTheIndex(long randomSeed) {
         Random random = new Random(randomSeed);
         int nothing = 0;
         for (int run = 0; run < 5_000; run++) {
@@ -30,10 +30,10 @@ class PeerDigestIndexTest {
             PeerDigestIndex knowledge = new PeerDigestIndex(nodes, digest);
             boolean lacking = false;
             for (int at = 0; at < nodes.size(); at++) {
-                lacking |= knowledge.lacksSomething(at, nodes);
+                lacking |= knowledge.isBehind(at, nodes);
             }
             boolean alike = entries.stream().map(NodeDigest::identity).toList().equals(nodes.identities());
-            assertThat(PeerDigestIndex.lacksNothing(nodes, digest)).isEqualTo(alike && !lacking);
+            assertThat(PeerDigestIndex.isUpToDate(nodes, digest)).isEqualTo(alike && !lacking);
             nothing += alike && !lacking ? 1 : 0;
         }
         assertThat(nothing).isBetween(100, 4_900);
@@ -48,7 +48,7 @@ class PeerDigestIndexTest {
         return cluster.inOrder();
     }
 
-    /** Mostly what is there, sometimes another member instead, one more, one less, or another order. */
+    /** Returns entries that usually match the node states, but sometimes replace, add, omit or reorder members. */
     private static List<NodeDigest> entries(NodeStates nodes, Random random) {
         List<NodeDigest> entries = new ArrayList<>();
         for (int at = 0; at < nodes.size(); at++) {

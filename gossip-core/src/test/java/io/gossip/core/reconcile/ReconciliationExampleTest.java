@@ -17,7 +17,8 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** How state and reconciliation are used, from the first write to the other side's copy. */
+/** Examples of using state and reconciliation, from the first write to the peer's replica. */
+@SuppressWarnings("deprecation") // Digest.of(ClusterState, Predicate) must keep working
 class ReconciliationExampleTest {
     @Test
     void aStateIsWrittenReadAndCollected() {
@@ -34,11 +35,11 @@ class ReconciliationExampleTest {
     }
 
     @Test
-    void aDigestAsksAndADeltaAnswers() {
+    void deltaBringsPeerUpToDate() {
         ClusterState ours = new ClusterState();
         ours.create(identity("a")).set("service", "searcher", 0);
         ClusterState theirs = new ClusterState();
-        NodeState theirCopy = theirs.create(identity("a")); // heard of by a digest, nothing known yet
+        NodeState theirCopy = theirs.create(identity("a")); // listed in a digest, but without keys yet
 
         Digest question = Digest.of(theirs, node -> true);
         Delta answer = new DeltaBuilder()

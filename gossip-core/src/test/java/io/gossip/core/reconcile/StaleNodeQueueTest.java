@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Who is a candidate for a delta, and how urgent. */
+/** Tests which members are candidates for a delta, and their priority. */
 class StaleNodeQueueTest {
     private final StaleNodeQueue staleNodes = new StaleNodeQueue();
 
@@ -21,7 +21,7 @@ class StaleNodeQueueTest {
         return staleNodes.offer(node, fromVersion, false, new Random(1));
     }
 
-    /** A node with keys at versions 1 to {@code max}; the greatest version is on the least key. */
+    /** Returns a node with keys at versions 1 to {@code max}, in descending key order. */
     private static NodeState withKeys(String nodeId, int max) {
         return filled(
                 new NodeState(identity(nodeId)),
@@ -47,14 +47,14 @@ class StaleNodeQueueTest {
     }
 
     @Test
-    @DisplayName("T2 nothing offered, nothing found")
-    void nothingOffered() {
+    @DisplayName("T2 the queue starts empty")
+    void startsEmpty() {
         assertThat(staleNodes.inOrder()).isEmpty();
     }
 
     @Test
     @DisplayName("T3 at floor 0 a node with a max version is unknown, with or without values")
-    void offeredAtFloorZero() {
+    void nodeOfferedFromVersionZeroIsUnknown() {
         assertThat(offer(filled(new NodeState(identity("none")), 0, 2), 0)).isTrue();
         assertThat(offer(withKeys("one", 1), 0)).isTrue();
         assertThat(offer(withKeys("two", 2), 0)).isTrue();
@@ -65,7 +65,7 @@ class StaleNodeQueueTest {
 
     @Test
     @DisplayName("T4 at floor 1 only a node with something above it is kept, and is not unknown")
-    void offeredAtFloorOne() {
+    void keepsOnlyNodesWithNewerVersions() {
         assertThat(offer(new NodeState(identity("none")), 1)).isFalse();
         assertThat(offer(withKeys("one", 1), 1)).isFalse();
         assertThat(offer(withKeys("three", 3), 1)).isTrue();
@@ -74,7 +74,7 @@ class StaleNodeQueueTest {
 
     @Test
     @DisplayName("T5 unknown nodes first, then the most stale; nodes with nothing newer not at all")
-    void mostUrgentFirst() {
+    void sortsByPriority() {
         offer(withKeys("one stale", 3), 2);
         offer(new NodeState(identity("empty")), 0);
         offer(withKeys("unknown", 2), 0);

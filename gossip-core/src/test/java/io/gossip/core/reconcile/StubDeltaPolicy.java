@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** A policy written down by node ids and keys; what is not named is sent as usual. */
+/** A policy that is configured by node id and by key. Everything else is sent normally. */
 final class StubDeltaPolicy implements DeltaPolicy {
     final Map<String, Standing> standings = new HashMap<>();
     final Set<String> withheld = new HashSet<>();

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 class PeerSelectorTest {
     private static final int ROUNDS = 20_000;
-    private static final Offset<Double> GENEROUS = within(0.02);
-    private static final List<GossipAddress> NOBODY = List.of();
+    private static final Offset<Double> TOLERANCE = within(0.02);
+    private static final List<GossipAddress> NONE = List.of();
 
     private final PeerSelector selector = new PeerSelector();
     private final Random random = new Random(7);
@@ -28,58 +28,58 @@ class PeerSelectorTest {
         List<GossipAddress> seeds = addresses(1, 2);
         Map<GossipAddress, Integer> picked = new HashMap<>();
         for (int i = 0; i < ROUNDS; i++) {
-            PeerSelection selection = select(NOBODY, NOBODY, NOBODY, seeds);
+            PeerSelection selection = select(NONE, NONE, NONE, seeds);
             assertThat(selection.live()).isEmpty();
             assertThat(selection.dead()).isNull();
             picked.merge(selection.seed(), 1, Integer::sum);
         }
         assertThat(picked.keySet()).containsExactlyInAnyOrderElementsOf(seeds);
-        assertThat(share(picked.getOrDefault(seeds.get(0), 0))).isCloseTo(0.5, GENEROUS);
+        assertThat(share(picked.getOrDefault(seeds.get(0), 0))).isCloseTo(0.5, TOLERANCE);
     }
 
     @Test
-    void picksThreeOfNineLiveOnesEachAsOften() {
+    void picksThreeOfNineLiveMembersUniformly() {
         Map<GossipAddress, Integer> picked = new HashMap<>();
         List<GossipAddress> live = addresses(1, 9);
         for (int i = 0; i < ROUNDS; i++) {
-            List<GossipAddress> chosen = select(live, live, NOBODY, NOBODY).live();
+            List<GossipAddress> chosen = select(live, live, NONE, NONE).live();
             assertThat(chosen).hasSize(3).doesNotHaveDuplicates();
             chosen.forEach(address -> picked.merge(address, 1, Integer::sum));
         }
         assertThat(picked).hasSize(9);
-        assertThat(picked.values()).allSatisfy(count -> assertThat(share(count)).isCloseTo(1 / 3.0, GENEROUS));
+        assertThat(picked.values()).allSatisfy(count -> assertThat(share(count)).isCloseTo(1 / 3.0, TOLERANCE));
     }
 
     @Test
-    void picksEachPairOfFourAsOften() {
+    void picksEachPairOfFourUniformly() {
         Map<List<GossipAddress>, Integer> picked = new HashMap<>();
         List<GossipAddress> live = addresses(1, 4);
         for (int i = 0; i < ROUNDS; i++) {
-            var chosen = selector.select(new Peers(live, live, NOBODY, NOBODY), 2, random)
+            var chosen = selector.select(new Peers(live, live, NONE, NONE), 2, random)
                     .live();
             picked.merge(chosen.stream().sorted().toList(), 1, Integer::sum);
         }
         assertThat(picked).hasSize(6);
-        assertThat(picked.values()).allSatisfy(count -> assertThat(share(count)).isCloseTo(1 / 6.0, GENEROUS));
+        assertThat(picked.values()).allSatisfy(count -> assertThat(share(count)).isCloseTo(1 / 6.0, TOLERANCE));
     }
 
     @Test
-    void triesADeadOneInTenRoundsAndASeedInThirtyPercentIfNoneIsChosen() {
+    void picksDeadMemberInTenAndSeedInThirtyPercentOfRounds() {
         List<GossipAddress> live = addresses(1, 9);
         List<GossipAddress> dead = addresses(20, 20);
-        int deads = 0;
+        int deadPicks = 0;
         int seeds = 0;
         for (int i = 0; i < ROUNDS; i++) {
             PeerSelection selection = select(join(live, dead), live, dead, addresses(30, 32));
-            deads += selection.dead() == null ? 0 : 1;
+            deadPicks += selection.dead() == null ? 0 : 1;
             seeds += selection.seed() == null ? 0 : 1;
         }
-        assertThat(share(deads)).isCloseTo(0.1, GENEROUS);
-        assertThat(share(seeds)).isCloseTo(0.3, GENEROUS);
+        assertThat(share(deadPicks)).isCloseTo(0.1, TOLERANCE);
+        assertThat(share(seeds)).isCloseTo(0.3, TOLERANCE);
     }
 
     @Test
-    void picksNoSeedWhenOneIsAmongTheChosenAndThereAreAsManyLiveOnes() {
+    void picksNoExtraSeedIfOneIsChosenAndEnoughMembersAreLive() {
         List<GossipAddress> live = addresses(1, 9);
         List<GossipAddress> seeds = addresses(7, 9);
         int withoutSeedAmongThem = 0;
@@ -97,10 +97,10 @@ class PeerSelectorTest {
     }
 
     @Test
-    void alwaysPicksASeedWhenFewerLiveOnesThanSeeds() {
+    void alwaysPicksSeedWithFewerLiveMembersThanSeeds() {
         List<GossipAddress> live = addresses(1, 2);
         for (int i = 0; i < 1_000; i++) {
-            PeerSelection selection = select(live, live, NOBODY, addresses(2, 4));
+            PeerSelection selection = select(live, live, NONE, addresses(2, 4));
             assertThat(selection.live()).containsExactlyInAnyOrderElementsOf(live);
             assertThat(selection.dead()).isNull();
             assertThat(selection.seed()).isIn(addresses(2, 4));
@@ -108,20 +108,20 @@ class PeerSelectorTest {
     }
 
     @Test
-    void fallsBackToKnownOnesWhenNobodyIsLive() {
+    void fallsBackToKnownMembersIfNoneIsLive() {
         List<GossipAddress> known = addresses(1, 4);
         for (int i = 0; i < 1_000; i++) {
-            PeerSelection selection = select(known, NOBODY, known, NOBODY);
+            PeerSelection selection = select(known, NONE, known, NONE);
             assertThat(selection.live()).hasSize(3).doesNotHaveDuplicates().isSubsetOf(known);
             assertThat(selection.dead()).isIn(known);
             assertThat(selection.seed()).isNull();
-            assertThat(select(known, NOBODY, known, addresses(9, 9)).seed()).isNotNull();
+            assertThat(select(known, NONE, known, addresses(9, 9)).seed()).isNotNull();
         }
     }
 
     @Test
-    void picksNobodyWhenThereIsNobody() {
-        assertThat(select(NOBODY, NOBODY, NOBODY, NOBODY)).isEqualTo(new PeerSelection(NOBODY, null, null));
+    void picksNothingWithoutCandidates() {
+        assertThat(select(NONE, NONE, NONE, NONE)).isEqualTo(new PeerSelection(NONE, null, null));
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Which node deltas are applied, and what they leave. */
+/** Tests which node deltas are applied, and the resulting state. */
 class ApplyDeltaTest {
     private final NodeState node = new NodeState(identity("n1"));
 
@@ -58,8 +58,8 @@ class ApplyDeltaTest {
     }
 
     @Test
-    @DisplayName("T14 newer values replace, older ones are ignored, a reset leaves only what the delta brings")
-    void newerReplacesOlderIsIgnored() {
+    @DisplayName("T14 newer values replace older ones, older values are ignored, and a reset drops all other keys")
+    void storesNewerValuesAndIgnoresOlderOnes() {
         ClusterState cluster = new ClusterState();
         NodeState node1 = filled(cluster.create(identity("node1")), 0, 3, set("key_a", "0", 1), set("key_b", "3", 3));
         NodeState node2 = filled(cluster.create(identity("node2")), 0, 2, set("key_c", "0", 1), set("key_d", "1", 2));
@@ -72,7 +72,7 @@ class ApplyDeltaTest {
 
     @Test
     @DisplayName("T21 a simple delta replaces one key and adds one")
-    void simpleDelta() {
+    void replacesAndAddsKeys() {
         start(0, 2, set("key_a", "0", 1), set("key_b", "1", 2));
         AppliedDelta applied = node.apply(delta("n1", 0, 2, set("key_a", "2", 3), set("key_c", "3", 4)), 0);
         assertThat(applied)
@@ -97,7 +97,7 @@ class ApplyDeltaTest {
 
     @Test
     @DisplayName("T23 a delta from version 6 onto max version 5 changes nothing")
-    void deltaFromTheFuture() {
+    void rejectsDeltaWithVersionGap() {
         start(0, 5, set("key", "v", 5));
         assertThat(apply(delta("n1", 0, 6, set("key", "w", 7)))).isEqualTo(DeltaVerdict.REJECT_FROM_FUTURE);
         assertVersions(0, 5);
@@ -105,8 +105,8 @@ class ApplyDeltaTest {
     }
 
     @Test
-    @DisplayName("T24 a peer that followed the history needs no reset when more was collected elsewhere")
-    void collectedElsewhere() {
+    @DisplayName("T24 an up-to-date replica needs no reset when the sender has collected more tombstones")
+    void upToDateReplicaNeedsNoReset() {
         start(18, 31, set("key", "v", 31));
         assertThat(apply(delta("n1", 30, 31, set("new", "w", 32)))).isEqualTo(DeltaVerdict.APPLY);
         assertVersions(18, 32);
@@ -114,8 +114,8 @@ class ApplyDeltaTest {
     }
 
     @Test
-    @DisplayName("T25 a peer that missed a collection forgets its keys")
-    void missedCollection() {
+    @DisplayName("T25 a replica that missed a garbage collection drops its keys")
+    void resetsReplicaThatMissedGarbageCollection() {
         start(0, 17, set("old", "v", 17));
         assertThat(apply(delta("n1", 30, 0, set("new", "w", 32)))).isEqualTo(DeltaVerdict.APPLY_AFTER_RESET);
         assertVersions(30, 32);
@@ -124,7 +124,7 @@ class ApplyDeltaTest {
 
     @Test
     @DisplayName("T26 a delta of an older history is ignored completely")
-    void olderHistory() {
+    void ignoresOutdatedDelta() {
         start(0, 32, set("key", "v", 32));
         assertThat(apply(delta("n1", 17, 0, set("other", "w", 30)))).isEqualTo(DeltaVerdict.REJECT_ALREADY_KNOWN);
         assertVersions(0, 32);
@@ -132,8 +132,8 @@ class ApplyDeltaTest {
     }
 
     @Test
-    @DisplayName("T27 a reset that was cut by the budget is applied though max version falls behind last GC version")
-    void resetThatWasCut() {
+    @DisplayName("T27 a truncated reset is applied although the max version falls below the last GC version")
+    void appliesTruncatedReset() {
         start(50, 70, set("old", "v", 70));
         assertThat(apply(delta("n1", 120, 0, set("key", "w", 80)))).isEqualTo(DeltaVerdict.APPLY_AFTER_RESET);
         assertVersions(120, 80);
@@ -144,7 +144,7 @@ class ApplyDeltaTest {
 
     @Test
     @DisplayName("T28 a last GC version equal to our max version is no reason for a reset")
-    void equalToMaxVersion() {
+    void lastGcVersionEqualToMaxVersionCausesNoReset() {
         start(50, 70, set("key", "v", 70));
         assertThat(apply(delta("n1", 70, 70, set("new", "w", 100)))).isEqualTo(DeltaVerdict.APPLY);
         assertVersions(50, 100);
@@ -152,8 +152,8 @@ class ApplyDeltaTest {
     }
 
     @Test
-    @DisplayName("T29 a delta from nothing that knows less than we do loses us nothing")
-    void knowsLess() {
+    @DisplayName("T29 a delta from version 0 that is behind the replica drops no keys")
+    void outdatedFullDeltaDropsNoKeys() {
         start(0, 20, set("key", "v", 20));
         assertThat(apply(delta("n1", 20, 0, set("other", "w", 18)))).isEqualTo(DeltaVerdict.REJECT_ALREADY_KNOWN);
         assertVersions(0, 20);
@@ -161,8 +161,8 @@ class ApplyDeltaTest {
     }
 
     @Test
-    @DisplayName("a node delta with nothing behind it does not empty the state")
-    void bareDelta() {
+    @DisplayName("a node delta without operations does not clear the state")
+    void ignoresDeltaWithoutOperations() {
         start(0, 5, set("key", "v", 5));
         assertThat(apply(delta("n1", 9, 0))).isEqualTo(DeltaVerdict.REJECT_BARE);
         assertVersions(0, 5);
@@ -178,8 +178,8 @@ class ApplyDeltaTest {
     }
 
     @Test
-    @DisplayName("equal versions and keys that occur twice leave a sound state")
-    void equalVersions() {
+    @DisplayName("equal versions and keys that occur twice leave a consistent state")
+    void toleratesEqualVersionsAndRepeatedKeys() {
         apply(delta("n1", 0, 0, set("a", "1", 3), set("b", "2", 3), set("a", "late", 2), set("c", "3", 4)));
         assertThat(node.snapshot().entries()).containsExactly(set("a", "1", 3), set("b", "2", 3), set("c", "3", 4));
         assertThat(node.countNewerThan(2)).isEqualTo(3);
@@ -196,7 +196,7 @@ class ApplyDeltaTest {
     }
 
     @Test
-    void aTombstoneHasNoValueWhateverWasSentWithIt() {
+    void dropsTheValueOfAReceivedTombstone() {
         AppliedDelta applied =
                 node.apply(delta("n1", 0, 0, new KeyMutation("key", "ghost", 1, EntryStatus.TOMBSTONE)), 3);
         assertThat(applied.changes()).containsExactly(new KeyChange("key", "", 1, KeyChange.Kind.DELETED));
@@ -205,8 +205,8 @@ class ApplyDeltaTest {
     }
 
     @Test
-    void aKeyDeletedBeforeAResetDoesNotComeBackFromOneWhoMissedItsDeletion() {
-        // "gone" was set at 7, deleted at 8 and collected; the reset brought only "kept".
+    void laggingPeerCannotResurrectKeyDuringReset() {
+        // "gone" was set at version 7, deleted at 8 and garbage-collected. The reset carried only "kept".
         start(0, 7, set("kept", "1", 6), set("gone", "x", 7));
         assertThat(apply(delta("n1", 8, 0, set("kept", "1", 6)))).isEqualTo(DeltaVerdict.APPLY_AFTER_RESET);
         assertThat(apply(delta("n1", 0, 6, set("gone", "x", 7)))).isEqualTo(DeltaVerdict.REJECT_MISSED_DELETIONS);
@@ -216,7 +216,7 @@ class ApplyDeltaTest {
     }
 
     @Test
-    void aResetGoesOnFromOneWhoHasTheTombstonesStill() {
+    void resetContinuesFromPeerThatStillHasTheTombstones() {
         start(0, 7, set("kept", "1", 6), set("gone", "x", 7));
         assertThat(apply(delta("n1", 8, 0, set("kept", "1", 6)))).isEqualTo(DeltaVerdict.APPLY_AFTER_RESET);
         assertThat(apply(delta("n1", 0, 6, tombstone("gone", 8), set("new", "y", 9))))

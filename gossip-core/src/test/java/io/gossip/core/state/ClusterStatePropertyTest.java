@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Many node states in one cluster state, come, go and change. Each has a twin that stands alone and that the same happens
- * to: what node states share must not show.
+ * Adds, removes and changes many node states in one cluster state, and compares each with a standalone model that gets
+ * the same operations. Sharing tables must have no visible effect.
  */
 class ClusterStatePropertyTest {
     private static final int NODES = 12;
@@ -28,20 +28,20 @@ class ClusterStatePropertyTest {
     private final NodeState own = cluster.create(identity("n0"));
     private final Map<NodeIdentity, NodeState> present = new TreeMap<>(Map.of(own.identity(), own));
     private final List<NodeState> gone = new ArrayList<>();
-    private final Map<NodeState, NodeState> twins = new HashMap<>(Map.of(own, new NodeState(own.identity())));
+    private final Map<NodeState, NodeState> models = new HashMap<>(Map.of(own, new NodeState(own.identity())));
     private NodeStates list = cluster.inOrder();
     private long now;
 
     @ParameterizedTest
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
-    void nodeStatesAreAsIfTheyStoodAlone(long randomSeed) {
+    void nodeStatesBehaveLikeStandaloneOnes(long randomSeed) {
         Random random = new Random(randomSeed);
         for (int i = 0; i < 700; i++) {
             step(random);
             assertList(cluster.inOrder());
             assertThat(cluster.inOrder()).containsExactlyElementsOf(present.values());
             assertList(list);
-            gone.forEach(this::assertLikeItsTwin);
+            gone.forEach(this::assertMatchesModel);
             assertSize();
         }
     }
@@ -50,19 +50,19 @@ class ClusterStatePropertyTest {
         NodeIdentity any = identity("n" + random.nextInt(NODES));
         now += random.nextInt(3);
         switch (random.nextInt(10)) {
-            case 0 -> comeOrGo(any);
+            case 0 -> addOrRemove(any);
             case 1 -> collect();
             case 2 -> listSome(random);
             default -> change(random);
         }
     }
 
-    private void comeOrGo(NodeIdentity identity) {
+    private void addOrRemove(NodeIdentity identity) {
         NodeState leaving = present.get(identity);
         if (leaving == null) {
             NodeState node = cluster.create(identity);
             present.put(identity, node);
-            twins.put(node, new NodeState(identity));
+            models.put(node, new NodeState(identity));
         } else if (leaving != own) {
             cluster.remove(identity);
             list = list.contains(leaving) ? cluster.inOrder() : list;
@@ -71,7 +71,7 @@ class ClusterStatePropertyTest {
         }
     }
 
-    /** A list lives on when others come and go. */
+    /** Takes a list that must stay valid while other node states are added and removed. */
     private void listSome(Random random) {
         list = NodeStates.copyOf(
                 present.values().stream().filter(node -> random.nextBoolean()).toList());
@@ -79,7 +79,7 @@ class ClusterStatePropertyTest {
 
     private void collect() {
         cluster.collectExpired(now, GRACE_NANOS, own, 0);
-        present.values().forEach(node -> twinOf(node).gcKeysMarkedForDeletion(GRACE_NANOS, now));
+        present.values().forEach(node -> modelOf(node).gcKeysMarkedForDeletion(GRACE_NANOS, now));
     }
 
     private void change(Random random) {
@@ -88,11 +88,11 @@ class ClusterStatePropertyTest {
         NodeState node = nodes.get(random.nextInt(nodes.size()));
         long randomSeed = random.nextLong();
         change(node, new Random(randomSeed));
-        change(twinOf(node), new Random(randomSeed));
+        change(modelOf(node), new Random(randomSeed));
     }
 
     private void change(NodeState node, Random random) {
-        String key = "k" + random.nextInt(2 * KeyIndex.MOST_FLAT);
+        String key = "k" + random.nextInt(2 * KeyIndex.MAX_ARRAY_ENTRIES);
         String value = "\u00e9".repeat(random.nextInt(4));
         switch (random.nextInt(9)) {
             case 0, 1 -> node.set(key, value, now);
@@ -124,28 +124,28 @@ class ClusterStatePropertyTest {
         return mutations;
     }
 
-    private NodeState twinOf(NodeState node) {
-        NodeState twin = twins.get(node);
-        assertThat(twin).isNotNull();
-        return twin;
+    private NodeState modelOf(NodeState node) {
+        NodeState model = models.get(node);
+        assertThat(model).isNotNull();
+        return model;
     }
 
     private void assertList(NodeStates nodes) {
         for (int i = 0; i < nodes.size(); i++) {
-            NodeState twin = twinOf(nodes.get(i));
-            assertLikeItsTwin(nodes.get(i));
-            assertThat(nodes.identity(i)).isEqualTo(twin.identity());
-            assertThat(nodes.heartbeat(i)).isEqualTo(twin.heartbeat());
-            assertThat(nodes.lastGcVersion(i)).isEqualTo(twin.lastGcVersion());
-            assertThat(nodes.maxVersion(i)).isEqualTo(twin.maxVersion());
+            NodeState model = modelOf(nodes.get(i));
+            assertMatchesModel(nodes.get(i));
+            assertThat(nodes.identity(i)).isEqualTo(model.identity());
+            assertThat(nodes.heartbeat(i)).isEqualTo(model.heartbeat());
+            assertThat(nodes.lastGcVersion(i)).isEqualTo(model.lastGcVersion());
+            assertThat(nodes.maxVersion(i)).isEqualTo(model.maxVersion());
         }
     }
 
-    private void assertLikeItsTwin(NodeState node) {
-        assertThat(node.snapshot()).isEqualTo(twinOf(node).snapshot());
+    private void assertMatchesModel(NodeState node) {
+        assertThat(node.snapshot()).isEqualTo(modelOf(node).snapshot());
     }
 
-    /** What is counted on the way, against a look at all entries. */
+    /** Compares the incremental counters with a full scan. */
     private void assertSize() {
         long entries = 0;
         long bytes = 0;

@@ -15,14 +15,14 @@ class ClusterStateTest {
     private final ClusterState cluster = new ClusterState();
 
     @Test
-    @DisplayName("T6 asking for an unknown node gives nothing")
-    void unknownNode() {
+    @DisplayName("T6 looking up an unknown node returns null")
+    void returnsNullForUnknownNode() {
         cluster.create(identity("known"));
         assertThat(cluster.find(identity("unknown"))).isNull();
     }
 
     @Test
-    void nodeStatesStandInIdentityOrder() {
+    void listsNodeStatesInIdentityOrder() {
         NodeState b = cluster.create(identity("b"));
         NodeState a = cluster.create(identity("a"));
         assertThat(cluster.inOrder()).containsExactly(a, b);
@@ -35,7 +35,7 @@ class ClusterStateTest {
         List<NodeState> before = cluster.inOrder();
         long versionBefore = cluster.membershipVersion();
         a.set("k", "v", 0);
-        cluster.remove(identity("stranger"));
+        cluster.remove(identity("unknown"));
         assertThat(cluster.inOrder()).isSameAs(before);
         assertThat(cluster.membershipVersion()).isEqualTo(versionBefore);
         cluster.remove(identity("a"));
@@ -45,14 +45,14 @@ class ClusterStateTest {
     }
 
     @Test
-    void aNodeStateIsNeverCreatedOverAnother() {
+    void rejectsDuplicateNodeState() {
         NodeState a = cluster.create(identity("a"));
         assertThatThrownBy(() -> cluster.create(identity("a"))).isInstanceOf(IllegalStateException.class);
         assertThat(cluster.find(identity("a"))).isSameAs(a);
     }
 
     @Test
-    void slotsAreSmallAndUsedAgain() {
+    void reusesTheLowestFreeSlot() {
         ClusterState cluster = new ClusterState();
         for (int i = 0; i < 100; i++) {
             assertThat(cluster.create(identity("n" + i)).slot()).isEqualTo(i);
@@ -66,7 +66,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void whoIsRemovedKeepsItsNumbersAndWhoGetsItsSlotBeginsAtZero() {
+    void removedStateKeepsItsNumbersAndReusedSlotStartsAtZero() {
         NodeState gone = filled(cluster.create(identity("gone")), 3, 7, set("k", "v", 7));
         gone.heartbeat(11);
         cluster.remove(identity("gone"));
@@ -85,7 +85,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void listsAreMadeOfNodeStatesThatBelongTogether() {
+    void listRejectsNodeStatesOfDifferentClusterStates() {
         NodeState a = cluster.create(identity("a"));
         NodeState b = cluster.create(identity("b"));
         NodeState alone = new NodeState(identity("alone"));

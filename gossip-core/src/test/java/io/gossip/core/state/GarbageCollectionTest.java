@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Collecting tombstones and limited values. */
+/** Tests the garbage collection of tombstones and expiring values. */
 class GarbageCollectionTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final long START = Long.MAX_VALUE - SECOND; // monotonic time may wrap
@@ -29,8 +29,8 @@ class GarbageCollectionTest {
     }
 
     @Test
-    @DisplayName("T13 a tombstone goes when its grace period is over, not before; live keys stay")
-    void tombstoneGoesAfterGrace() {
+    @DisplayName("T13 a tombstone is dropped after its grace period and not before, and other keys stay")
+    void dropsTombstoneAfterGracePeriod() {
         NodeState node = new NodeState(identity("node"));
         node.set("a", "1", START);
         node.set("b", "2", START);
@@ -57,7 +57,7 @@ class GarbageCollectionTest {
     }
 
     @Test
-    void limitedValuesGoWithTheirValueAndOverwrittenOnesStay() {
+    void expiresValuesUnlessOverwritten() {
         other.apply(delta("other", 0, 0, ttl("t", "x", 1), ttl("u", "y", 2)), START);
         other.apply(delta("other", 0, 2, set("u", "z", 3)), START + SECOND);
         assertThat(collect(10))
@@ -68,7 +68,7 @@ class GarbageCollectionTest {
     }
 
     @Test
-    void whatIsDroppedIsReportedInVersionOrder() {
+    void reportsDroppedEntriesInVersionOrder() {
         filled(other, 0, 9, tombstone("b", 9), tombstone("c", 3), tombstone("a", 5));
         assertThat(cluster.collectExpired(10, 10, own, 60))
                 .singleElement()
@@ -78,8 +78,8 @@ class GarbageCollectionTest {
     }
 
     @Test
-    @DisplayName("the own state is collected at most once per interval, the others at once")
-    void ownStateIsCollectedNowAndThen() {
+    @DisplayName("the local state is collected at most once per interval, and replicas immediately")
+    void collectsLocalStateAtMostOncePerInterval() {
         own.setWithTtl("first", "", START);
         assertThat(collect(10)).hasSize(1);
         own.setWithTtl("second", "", START + 11 * SECOND);
@@ -87,7 +87,7 @@ class GarbageCollectionTest {
         other.apply(delta("other", 0, 0, tombstone("x", 1)), START + 11 * SECOND);
         assertThat(collect(25)).extracting(Collected::node).containsExactly(other);
         assertThat(collect(69)).isEmpty();
-        own.setWithTtl("third", "again", START + 69 * SECOND); // was held back already
+        own.setWithTtl("third", "again", START + 69 * SECOND); // its earlier entry was already deferred
         own.setWithTtl("fourth", "", START + 69 * SECOND);
         assertThat(collect(70))
                 .singleElement()
@@ -102,7 +102,7 @@ class GarbageCollectionTest {
     }
 
     @Test
-    void anIntervalInWhichNothingWasDroppedDelaysNothing() {
+    void emptyCollectionDoesNotStartTheInterval() {
         own.setWithTtl("a", "", START);
         assertThat(collect(9)).isEmpty();
         assertThat(collect(10)).hasSize(1);
@@ -117,7 +117,7 @@ class GarbageCollectionTest {
     }
 
     @Test
-    void aResetTakesWhatWaitedOutOfTheQueue() {
+    void resetRemovesEntriesFromTheExpiryQueue() {
         other.apply(delta("other", 0, 0, tombstone("x", 1)), START);
         other.apply(delta("other", 5, 0, set("x", "v", 6)), START);
         assertThat(collect(1000)).isEmpty();
@@ -125,7 +125,7 @@ class GarbageCollectionTest {
     }
 
     @Test
-    void aKeyThatIsToggledForEverWaitsOnlyOnce() {
+    void repeatedlyDeletedKeyIsQueuedOnlyOnce() {
         SharedTables tables = SharedTables.ofOne();
         ExpiryQueue queue = tables.expiry();
         NodeState node = new NodeState(identity("node"), 0, tables);

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KeyChangeTest {
     @ParameterizedTest
     @CsvSource({"SET, SET", "TOMBSTONE, DELETED", "DELETE_AFTER_TTL, DELETE_AFTER_TTL"})
-    void aWriteIsAChangeOfItsKind(EntryStatus status, KeyChange.Kind kind) {
+    void mapsEachStatusToItsKindOfChange(EntryStatus status, KeyChange.Kind kind) {
         assertThat(KeyChange.of(new KeyMutation("k", "v", 7, status))).isEqualTo(new KeyChange("k", "v", 7, kind));
     }
 }

@@ -16,7 +16,7 @@ class KeyIndexTest {
         Random random = new Random(randomSeed);
         var index = new KeyIndex();
         var model = new TreeMap<String, StoredEntry>(Utf8::compare);
-        int keys = 1 + random.nextInt(3 * KeyIndex.MOST_FLAT);
+        int keys = 1 + random.nextInt(3 * KeyIndex.MAX_ARRAY_ENTRIES);
         for (int i = 0; i < 3_000; i++) {
             String key = key(random, keys);
             switch (random.nextInt(200)) {
@@ -45,7 +45,7 @@ class KeyIndexTest {
         }
     }
 
-    // Keys of one, two and four bytes of UTF-8: their order is not that of chars.
+    // Keys whose UTF-8 order differs from their UTF-16 order.
     private static String key(Random random, int keys) {
         int number = random.nextInt(keys);
         String first = switch (number % 3) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the owner's writes do, line by line of the table in docs/reference/algorithm.md. */
+/** Tests local writes against each row of the table in docs/reference/algorithm.md. */
 class LocalWritesTest {
     private final NodeState node = new NodeState(identity("n1"));
 
@@ -58,7 +58,7 @@ class LocalWritesTest {
         change.ifPresent(what -> {
             assertThat(what.version()).isEqualTo(node.maxVersion());
             assertThat(stored(node, "k").sinceNanos())
-                    .as("its time begins now")
+                    .as("start of the grace period")
                     .isEqualTo(what.kind() == KeyChange.Kind.SET ? 0 : 7);
         });
     }
@@ -144,13 +144,13 @@ class LocalWritesTest {
     }
 
     @Test
-    @DisplayName("T11 a key to be deleted later is still readable, and can be made permanent")
-    void limitedKeyIsReadable() {
+    @DisplayName("T11 an expiring key is still readable, and can be made permanent")
+    void expiringKeyIsReadable() {
         node.set("a", "1", 0);
         node.deleteAfterTtl("a", 42);
-        VersionedValue limited = new VersionedValue("1", 2, EntryStatus.DELETE_AFTER_TTL, 42);
-        assertThat(node.get("a")).isEqualTo(limited);
-        assertThat(limited.isDeleted()).isFalse();
+        VersionedValue expiring = new VersionedValue("1", 2, EntryStatus.DELETE_AFTER_TTL, 42);
+        assertThat(node.get("a")).isEqualTo(expiring);
+        assertThat(expiring.isDeleted()).isFalse();
         assertThat(node.value("a")).contains("1");
         node.set("a", "1", 50);
         assertThat(node.get("a")).isEqualTo(new VersionedValue("1", 3, EntryStatus.SET, 0));
@@ -177,8 +177,8 @@ class LocalWritesTest {
     }
 
     @Test
-    @DisplayName("T31 set makes a key plain again that was to be deleted later")
-    void setMakesPlain() {
+    @DisplayName("T31 set makes an expiring value ordinary again")
+    void setCancelsExpiry() {
         node.set("key", "1", 0);
         node.deleteAfterTtl("key", 0);
         assertThat(stored(node, "key").status()).isEqualTo(EntryStatus.DELETE_AFTER_TTL);
@@ -195,7 +195,7 @@ class LocalWritesTest {
     }
 
     @Test
-    void keysStandInTheOrderOfTheirUtf8Bytes() {
+    void sortsKeysByUtf8Bytes() {
         for (String key : List.of("\ud83d\ude00", "\uffee", "b", "a", "ab", "")) {
             node.set(key, "", 0);
         }
@@ -205,7 +205,7 @@ class LocalWritesTest {
     }
 
     @Test
-    void anUnchangedStateHandsOutTheSameEntriesAgain() {
+    void snapshotsOfUnchangedStateShareTheirEntries() {
         node.set("a", "1", 0);
         List<KeyMutation> entries = node.snapshot().entries();
         node.heartbeat(9);
@@ -253,7 +253,7 @@ class LocalWritesTest {
     }
 
     @Test
-    void renumberingThatCannotBeDoneChangesNothing() {
+    void failedRenumberingChangesNothing() {
         node.set("a", "1", 0);
         node.set("b", "2", 0);
         assertThatThrownBy(() -> node.renumberAbove(1, 0)).isInstanceOf(IllegalArgumentException.class);

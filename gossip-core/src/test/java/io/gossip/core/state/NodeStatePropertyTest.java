@@ -12,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Laws of a node state, under whatever happens to it. */
+/** Checks the invariants of a node state under random operations. */
 class NodeStatePropertyTest {
     private static final String[] KEYS = {"", "a", "b", "key", "\u00e9", "\u4e16", "\ud83d\ude00", "z"};
 
@@ -23,7 +23,7 @@ class NodeStatePropertyTest {
 
     @ParameterizedTest
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
-    void versionsNeverDecreaseAndWhatIsCountedIsTrue(long randomSeed) {
+    void versionsNeverDecreaseAndCountersStayCorrect(long randomSeed) {
         Random random = new Random(randomSeed);
         for (int i = 0; i < 3_000; i++) {
             long gc = node.lastGcVersion();
@@ -75,7 +75,8 @@ class NodeStatePropertyTest {
         return new NodeDelta(node.identity(), near(node.maxVersion(), random), from, mutations, version);
     }
 
-    /** Everything that is kept up to date on the way, against a look at all entries. */
+    /** Compares the incremental counters and indexes with a full scan. */
+    @SuppressWarnings("deprecation") // hasNewerThan must keep working
     private void assertCounts(long floor) {
         List<KeyMutation> all = node.snapshot().entries();
         List<KeyMutation> newer = all.stream()

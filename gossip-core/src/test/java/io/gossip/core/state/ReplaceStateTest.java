@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A state handed in whole. */
+/** Tests replacing a whole node state. */
 class ReplaceStateTest {
     private final NodeState node = new NodeState(identity("n1"));
 
@@ -51,16 +51,16 @@ class ReplaceStateTest {
     }
 
     @Test
-    void contradictionsAreNamedAndChangeNothing() {
+    void rejectsInconsistentEntriesWithoutChangingState() {
         filled(node, 0, 1, set("k", "v", 1));
-        assertTrouble("'b' has version 2 like", set("a", "", 2), set("b", "", 2));
-        assertTrouble("'a' has version 0", set("a", "", 0));
-        assertTrouble("'a' has version 18446744073709551615 above max version 9", set("a", "", -1));
-        assertTrouble("'a' occurs twice", set("a", "", 1), set("a", "", 2));
+        assertRejected("'b' has version 2, which another key", set("a", "", 2), set("b", "", 2));
+        assertRejected("'a' has version 0", set("a", "", 0));
+        assertRejected("'a' has version 18446744073709551615 above max version 9", set("a", "", -1));
+        assertRejected("'a' occurs twice", set("a", "", 1), set("a", "", 2));
         assertThat(node.snapshot().entries()).containsExactly(set("k", "v", 1));
     }
 
-    private void assertTrouble(String message, KeyMutation... entries) {
+    private void assertRejected(String message, KeyMutation... entries) {
         assertThatThrownBy(() -> node.replaceIfNewer(List.of(entries), 9, 0, 0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);

@@ -15,7 +15,7 @@ class SharedInstancesTest {
     private final SharedInstances shared = new SharedInstances(64);
 
     @Test
-    void handsOutTheInstanceItSawFirst() {
+    void returnsTheFirstEqualInstance() {
         NodeIdentity identity = shared.identity(identity(1));
         KeyMutation mutation = shared.mutation(mutation("key", "value", 1));
         assertThat(shared.identity(identity(1))).isSameAs(identity);
@@ -24,7 +24,7 @@ class SharedInstancesTest {
     }
 
     @Test
-    void keepsNoLongValues() {
+    void doesNotCacheLongValues() {
         String longValue = "x".repeat(257);
         KeyMutation first = shared.mutation(mutation("key", longValue, 1));
         assertThat(shared.mutation(mutation("key", longValue, 1)))
@@ -32,10 +32,10 @@ class SharedInstancesTest {
                 .isNotSameAs(first);
     }
 
-    /** Whatever was forgotten in between, what comes back equals what was asked for. */
+    /** The result equals the argument, regardless of what the cache has evicted. */
     @ParameterizedTest
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
-    void alwaysAnswersWithAnEqualValue(long randomSeed) {
+    void alwaysReturnsAnEqualValue(long randomSeed) {
         Random random = new Random(randomSeed);
         var small = new SharedInstances(2 + random.nextInt(20));
         for (int i = 0; i < 10_000; i++) {
@@ -47,10 +47,10 @@ class SharedInstancesTest {
     }
 
     @Test
-    void refusesNumbersOfPlacesThatMakeNoSense() {
+    void rejectsInvalidSize() {
         assertThatThrownBy(() -> new SharedInstances(1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("places must be between 2 and 1048576, was 1");
+                .hasMessage("the number of slots must be between 2 and 1048576, was 1");
     }
 
     @Test

@@ -6,7 +6,7 @@ import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
 import java.util.Objects;
 
-/** Short ways to write down what the tests of state and reconciliation start from. */
+/** Factory methods for the tests of state and reconciliation. */
 public final class StateFixtures {
     private StateFixtures() {}
 
@@ -26,23 +26,23 @@ public final class StateFixtures {
         return new KeyMutation(key, value, version, EntryStatus.DELETE_AFTER_TTL);
     }
 
-    /** A node delta that ends with its last mutation. */
+    /** Returns a node delta whose max version is that of its last mutation. */
     public static NodeDelta delta(String nodeId, long gc, long from, KeyMutation... mutations) {
         long max = mutations.length == 0 ? 0 : mutations[mutations.length - 1].version();
         return new NodeDelta(identity(nodeId), gc, from, List.of(mutations), max);
     }
 
-    /** A node delta of nothing but "set max version". */
+    /** Returns a node delta with only a set-max-version operation. */
     public static NodeDelta delta(String nodeId, long gc, long from, long max) {
         return new NodeDelta(identity(nodeId), gc, from, List.of(), max);
     }
 
-    /** A key that must be there, tombstones included. */
+    /** Returns the entry of a key, which must exist and may be a tombstone. */
     public static VersionedValue stored(NodeState node, String key) {
         return Objects.requireNonNull(node.get(key), key);
     }
 
-    /** Brings a fresh node state to these entries and versions. */
+    /** Fills a new node state with the given versions and entries. */
     public static NodeState filled(NodeState node, long gc, long max, KeyMutation... entries) {
         if (node.replaceIfNewer(List.of(entries), max, gc, 0).isEmpty()) {
             throw new AssertionError("not newer");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Searches by version in a state that is large enough for the bookmark to be used. */
 class VersionIndexTest {
     @Test
-    void findsWhatIsNewerWhileEntriesAreOverwrittenAndCollected() {
+    void findsNewerEntriesDuringOverwritesAndGarbageCollection() {
         Random random = new Random(1);
         NodeState node = new NodeState(StateFixtures.identity("a"));
         for (int step = 0; step < 3_000; step++) {

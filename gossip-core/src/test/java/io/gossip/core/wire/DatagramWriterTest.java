@@ -55,7 +55,7 @@ class DatagramWriterTest {
     }
 
     @Test
-    void refusesADigestThatLeavesTooLittleRoom() {
+    void rejectsDigestThatLeavesTooLittleSpace() {
         DigestImage image = image(100);
         int digestBytes = 2 + image.plainBytes();
         DatagramWriter exact = new DatagramWriter(4 + digestBytes + 50);
@@ -67,22 +67,22 @@ class DatagramWriterTest {
     }
 
     @Test
-    void refusesACompressedDigestThatLeavesTooLittleRoom() {
+    void rejectsCompressedDigestThatLeavesTooLittleSpace() {
         DigestImage image = image(1000);
         writer.begin(ProtocolVersion.V1, MessageType.SYN_ACK);
         assertThat(writer.digest(image, 0)).isTrue();
         int digestBytes = writer.digestBytes();
         assertThat(digestBytes).isLessThan(image.plainBytes());
         writer.begin(ProtocolVersion.V1, MessageType.SYN_ACK);
-        int room = 65_507 - 4 - digestBytes;
-        assertThat(writer.digest(image, room + 1)).isFalse();
+        int spaceLeft = 65_507 - 4 - digestBytes;
+        assertThat(writer.digest(image, spaceLeft + 1)).isFalse();
         assertThat(writer.length()).isEqualTo(4);
-        assertThat(writer.digest(image, room)).isTrue();
+        assertThat(writer.digest(image, spaceLeft)).isTrue();
         assertThat(writer.length()).isEqualTo(4 + digestBytes);
     }
 
     @Test
-    void refusesADigestFarBeyondADatagram() {
+    void rejectsDigestMuchLargerThanADatagram() {
         DigestImage image = image(70_000);
         for (ProtocolVersion version : ProtocolVersion.values()) {
             writer.begin(version, MessageType.SYN);
@@ -92,17 +92,17 @@ class DatagramWriterTest {
     }
 
     @Test
-    void leavesTheDeltaWhatTheDigestLeft() {
+    void limitsDeltaToTheSpaceAfterTheDigest() {
         DatagramWriter small = new DatagramWriter(4 + 2 + 64);
         small.begin(ProtocolVersion.V0, MessageType.SYN_ACK);
         assertThat(small.digest(image(0), 0)).isTrue();
-        ByteBudget byRoom = small.beginDelta(1000);
-        assertThat(byRoom.fitsAlone(new NodeIdentity("n1", 1, GossipAddress.parse("1.2.3.4:5")), 5, 5))
+        ByteBudget limitedByDatagram = small.beginDelta(1000);
+        assertThat(limitedByDatagram.fitsAlone(new NodeIdentity("n1", 1, GossipAddress.parse("1.2.3.4:5")), 5, 5))
                 .isTrue();
-        assertThat(byRoom.fitsAlone(new NodeIdentity("n1", 1, GossipAddress.parse("1.2.3.4:5")), 5, 6))
+        assertThat(limitedByDatagram.fitsAlone(new NodeIdentity("n1", 1, GossipAddress.parse("1.2.3.4:5")), 5, 6))
                 .isFalse();
-        ByteBudget byCaller = small.beginDelta(63);
-        assertThat(byCaller.fitsAlone(new NodeIdentity("n1", 1, GossipAddress.parse("1.2.3.4:5")), 5, 5))
+        ByteBudget limitedByCaller = small.beginDelta(63);
+        assertThat(limitedByCaller.fitsAlone(new NodeIdentity("n1", 1, GossipAddress.parse("1.2.3.4:5")), 5, 5))
                 .isFalse();
     }
 
@@ -139,7 +139,7 @@ class DatagramWriterTest {
 
     private static DigestImage image(int size) {
         DigestImage image = new DigestImage();
-        image.layout(identities(size + 3)); // layouts replace each other
+        image.layout(identities(size + 3)); // the next layout must replace this one
         image.layout(identities(size));
         for (int i = 0; i < size; i++) {
             image.set(i, -1, 2, 3);

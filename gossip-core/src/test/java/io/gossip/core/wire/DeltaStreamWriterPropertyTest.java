@@ -39,11 +39,11 @@ class DeltaStreamWriterPropertyTest {
                     .isEqualTo((int) DeltaStreamWriter.encodedBound(length));
         }
         assertThat(DeltaStreamWriter.encodedBound(40_051))
-                .isEqualTo(40_061); // three blocks, three bytes each, and the end
+                .isEqualTo(40_061); // three block headers of three bytes, and the end byte
     }
 
     @Test
-    void takesWhatFitsStaysWithinTheBudgetAndIsReadBackWhole() {
+    void acceptedOperationsFitTheBudgetAndRoundTrip() {
         long randomSeed = RandomMessages.randomSeed();
         Random random = new Random(randomSeed);
         RandomMessages messages = new RandomMessages(randomSeed);
@@ -65,15 +65,15 @@ class DeltaStreamWriterPropertyTest {
     }
 
     @Test
-    void blocksThatCompressedMakeRoomForMore() {
+    void compressedBlocksFreeSpaceForMoreOperations() {
         DatagramWriter writer = new DatagramWriter(WireFormat.MAX_DATAGRAM_BYTES);
         writer.begin(ProtocolVersion.V0, MessageType.ACK);
-        ByteBudget room = writer.beginDelta(WireFormat.MAX_DATAGRAM_BYTES);
+        ByteBudget space = writer.beginDelta(WireFormat.MAX_DATAGRAM_BYTES);
         String value = "always the same text ".repeat(5);
         int version = 1;
-        assertThat(room.addNodeWithKeyValue(HEAD, new KeyMutation("k", value, version, EntryStatus.SET), 1, 105))
+        assertThat(space.addNodeWithKeyValue(HEAD, new KeyMutation("k", value, version, EntryStatus.SET), 1, 105))
                 .isTrue();
-        while (room.addKeyValue(new KeyMutation("k", value, ++version, EntryStatus.SET), 1, 105)) {}
+        while (space.addKeyValue(new KeyMutation("k", value, ++version, EntryStatus.SET), 1, 105)) {}
         writer.endDelta();
 
         assertThat(version * 120).as("raw bytes of the ops").isBetween(1_000_000, DeltaStreamWriter.MAX_CONTENT_BYTES);
@@ -90,14 +90,14 @@ class DeltaStreamWriterPropertyTest {
     }
 
     @Test
-    void takesANodeAndItsFirstOpTogetherOrNotAtAll() {
-        // Node op 36, KeyValue op 14 + 10, block head 3, end byte 1.
+    void addsNodeAndFirstOperationAtomically() {
+        // Node op 36, KeyValue op 14 + 10, block header 3, end byte 1.
         assertThat(budget(64).addNodeWithKeyValue(HEAD, FIVE_AND_FIVE, 5, 5)).isTrue();
         ByteBudget tight = budget(63);
         assertThat(tight.addNodeWithKeyValue(HEAD, FIVE_AND_FIVE, 5, 5)).isFalse();
         assertThat(tight.fitsAlone(N1, 5, 5)).isFalse();
         assertThat(tight.fitsAlone(N1, 5, 4)).isTrue();
-        // Nothing was counted: there is room for exactly 59 bytes of ops.
+        // The rejected operation was not counted, so there is space for exactly 59 bytes of operations.
         assertThat(tight.addNodeWithKeyValue(HEAD, FIVE_AND_FOUR, 5, 4)).isTrue();
         assertThat(tight.addMaxVersion(9)).isFalse();
         assertThat(tight.fitsAlone(N1, 5, 4)).isTrue();
@@ -107,26 +107,26 @@ class DeltaStreamWriterPropertyTest {
     void countsASetMaxVersionAsNineBytes() {
         assertThat(budget(49).addNodeWithMaxVersion(HEAD, 1)).isTrue();
         assertThat(budget(48).addNodeWithMaxVersion(HEAD, 1)).isFalse();
-        ByteBudget roomy = budget(58);
-        assertThat(roomy.addNodeWithMaxVersion(HEAD, 1)).isTrue();
-        assertThat(roomy.addMaxVersion(2)).isTrue();
-        assertThat(roomy.addMaxVersion(3)).isFalse();
+        ByteBudget spacious = budget(58);
+        assertThat(spacious.addNodeWithMaxVersion(HEAD, 1)).isTrue();
+        assertThat(spacious.addMaxVersion(2)).isTrue();
+        assertThat(spacious.addMaxVersion(3)).isFalse();
     }
 
     @Test
     void survivesLengthsThatOverflowAnInt() {
-        ByteBudget room = budget(65_503);
-        assertThat(room.addNodeWithKeyValue(HEAD, FIVE_AND_FIVE, Integer.MAX_VALUE, Integer.MAX_VALUE))
+        ByteBudget space = budget(65_503);
+        assertThat(space.addNodeWithKeyValue(HEAD, FIVE_AND_FIVE, Integer.MAX_VALUE, Integer.MAX_VALUE))
                 .isFalse();
-        assertThat(room.fitsAlone(N1, Integer.MAX_VALUE, Integer.MAX_VALUE)).isFalse();
+        assertThat(space.fitsAlone(N1, Integer.MAX_VALUE, Integer.MAX_VALUE)).isFalse();
         assertThat(budget(-5).addNodeWithMaxVersion(HEAD, 1)).isFalse();
     }
 
     private static byte[] ackOf(String value) {
         DatagramWriter writer = new DatagramWriter(WireFormat.MAX_DATAGRAM_BYTES);
         writer.begin(ProtocolVersion.V0, MessageType.ACK);
-        ByteBudget room = writer.beginDelta(WireFormat.MAX_DATAGRAM_BYTES);
-        room.addNodeWithKeyValue(HEAD, new KeyMutation("k", value, 1, EntryStatus.SET), 1, value.length());
+        ByteBudget space = writer.beginDelta(WireFormat.MAX_DATAGRAM_BYTES);
+        space.addNodeWithKeyValue(HEAD, new KeyMutation("k", value, 1, EntryStatus.SET), 1, value.length());
         writer.endDelta();
         return writer.finish();
     }
@@ -137,8 +137,8 @@ class DeltaStreamWriterPropertyTest {
         return stream;
     }
 
-    /** Offers random ops until one is refused; what was refused must not have surely fitted. Returns what was taken. */
-    private static Delta offer(ByteBudget room, RandomMessages messages, Random random, int maxBytes) {
+    /** Offers random operations until one is rejected, and returns the delta of those that were accepted. */
+    private static Delta offer(ByteBudget space, RandomMessages messages, Random random, int maxBytes) {
         List<NodeDelta> taken = new ArrayList<>();
         String filler = "v".repeat(random.nextInt(Math.max(1, maxBytes / 2)));
         for (int node = 0; ; node++) {
@@ -146,24 +146,24 @@ class DeltaStreamWriterPropertyTest {
                     new NodeIdentity(node + messages.text(10), 1, GossipAddress.parse("[::1]:" + (1 + node % 60_000)));
             NodeHead head = new NodeHead(identity, 0, 0);
             if (random.nextInt(5) == 0) {
-                if (!room.addNodeWithMaxVersion(head, 9)) return new Delta(taken);
+                if (!space.addNodeWithMaxVersion(head, 9)) return new Delta(taken);
                 taken.add(new NodeDelta(identity, 0, 0, List.of(), 9));
                 continue;
             }
             List<KeyMutation> mutations = new ArrayList<>();
-            boolean refused = false;
-            for (int keys = 1 + random.nextInt(6); keys > 0 && !refused; keys--) {
+            boolean rejected = false;
+            for (int keys = 1 + random.nextInt(6); keys > 0 && !rejected; keys--) {
                 String value = random.nextInt(8) == 0 ? filler : messages.text(12);
                 KeyMutation next = new KeyMutation(messages.text(12), value, mutations.size() + 1, EntryStatus.SET);
                 int keyBytes = Utf8.length(next.key());
                 int valueBytes = Utf8.length(value);
-                refused = mutations.isEmpty()
-                        ? !room.addNodeWithKeyValue(head, next, keyBytes, valueBytes)
-                        : !room.addKeyValue(next, keyBytes, valueBytes);
-                if (!refused) mutations.add(next);
+                rejected = mutations.isEmpty()
+                        ? !space.addNodeWithKeyValue(head, next, keyBytes, valueBytes)
+                        : !space.addKeyValue(next, keyBytes, valueBytes);
+                if (!rejected) mutations.add(next);
             }
             if (!mutations.isEmpty()) taken.add(new NodeDelta(identity, 0, 0, mutations, mutations.size()));
-            if (refused) return new Delta(taken);
+            if (rejected) return new Delta(taken);
         }
     }
 }

@@ -10,43 +10,43 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** How a digest is compressed: for speed if it is short and fits so, else for length. */
+/** Checks that a digest is compressed for speed if it is short and fits that way, and otherwise for size. */
 class DigestCompressionTest {
     private static final int LIMIT = 60_000;
 
     private final byte[] target = new byte[LIMIT + BlockStreamWriter.SLACK_BYTES];
 
     @Test
-    void aShortOneIsCompressedForSpeed() {
+    void compressesShortDigestForSpeed() {
         byte[] content = entries(200);
-        assertThat(digest(content, LIMIT)).isGreaterThan(thorough(content));
+        assertThat(digest(content, LIMIT)).isGreaterThan(compressedForSize(content));
     }
 
     @Test
-    void oneThatDoesNotFitSoIsCompressedForLength() {
+    void compressesForSizeIfTheFastResultDoesNotFit() {
         byte[] content = entries(200);
         int shortest = digest(content, digest(content, LIMIT) - 1);
-        assertThat(shortest).isCloseTo(thorough(content), withinPercentage(3));
+        assertThat(shortest).isCloseTo(compressedForSize(content), withinPercentage(3));
         assertThat(digest(content, shortest)).isEqualTo(shortest);
         assertThat(digest(content, shortest - 1)).isEqualTo(BlockStreamWriter.DOES_NOT_FIT);
     }
 
     @Test
-    void aLongOneIsCompressedForLength() {
+    void compressesLongDigestForSize() {
         byte[] content = entries(500);
         assertThat(content.length).isGreaterThan(WireFormat.BLOCK_BYTES);
-        assertThat(digest(content, LIMIT)).isCloseTo(thorough(content), withinPercentage(3));
+        assertThat(digest(content, LIMIT)).isCloseTo(compressedForSize(content), withinPercentage(3));
     }
 
     private int digest(byte[] content, int limit) {
         return BlockStreamWriter.writeDigest(content, content.length, target, 0, limit);
     }
 
-    private int thorough(byte[] content) {
+    private int compressedForSize(byte[] content) {
         return BlockStreamWriter.write(content, content.length, target, 0, LIMIT);
     }
 
-    /** Looks like entries of members with random names: what the two levels differ in. */
+    /** Returns digest entries with random node ids, for which the two compression levels differ. */
     private static byte[] entries(int members) {
         Random random = new Random(3);
         ByteBuffer content = ByteBuffer.allocate(members * 64);

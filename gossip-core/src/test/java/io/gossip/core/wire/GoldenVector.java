@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A recorded datagram and what it means; the schema is in {@code vectors/README.md}. */
+/** A recorded datagram and its expected decoding. {@code vectors/README.md} describes the schema. */
 record GoldenVector(String name, byte[] datagram, JsonNode json) {
     static List<GoldenVector> valid() {
         return all("/vectors/valid");
@@ -37,7 +37,7 @@ record GoldenVector(String name, byte[] datagram, JsonNode json) {
         return json.get("canonical").booleanValue();
     }
 
-    /** The message that {@code decoded} describes. */
+    /** Returns the message that the field {@code decoded} describes. */
     Envelope expected() {
         JsonNode decoded = json.get("decoded");
         ProtocolVersion version = decoded.get("version").intValue() == 0 ? ProtocolVersion.V0 : ProtocolVersion.V1;

@@ -29,7 +29,7 @@ class GoldenVectorTest {
 
     @ParameterizedTest
     @MethodSource("valid")
-    void decodesWhatTheReferenceSent(GoldenVector vector) {
+    void decodesValidVectors(GoldenVector vector) {
         assertThat(codec.decode(vector.datagram())).isEqualTo(vector.expected());
     }
 
@@ -38,8 +38,8 @@ class GoldenVectorTest {
     void decodesTheSameWithAllIdentitiesKnown(GoldenVector vector) {
         IdentityTable known = new IdentityTable();
         known.replaceAll(identities(vector.expected().message()));
-        MessageCodec knowing = new MessageCodec(MAX_STREAM_BYTES, known);
-        assertThat(knowing.decode(vector.datagram())).isEqualTo(vector.expected());
+        MessageCodec codecWithKnownIdentities = new MessageCodec(MAX_STREAM_BYTES, known);
+        assertThat(codecWithKnownIdentities.decode(vector.datagram())).isEqualTo(vector.expected());
     }
 
     @ParameterizedTest
@@ -75,7 +75,7 @@ class GoldenVectorTest {
 
     @ParameterizedTest
     @MethodSource("malformed")
-    void refusesWithTheCodeOfTheVector(GoldenVector vector) {
+    void rejectsMalformedVectorsWithTheExpectedCode(GoldenVector vector) {
         DecodeError code = DecodeError.valueOf(vector.json().get("code").textValue());
         assertThat(codec.decode(vector.datagram())).isInstanceOfSatisfying(Malformed.class, malformed -> {
             assertThat(malformed.error()).isEqualTo(code);

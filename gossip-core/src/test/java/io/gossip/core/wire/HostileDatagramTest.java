@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Bytes that no healthy node sends. A thrown exception fails a test here by itself. */
+/** Tests the decoder with input that no healthy node sends. Any exception fails the test. */
 class HostileDatagramTest {
     private static final String ACK_V0 = "53b00002";
 
@@ -31,9 +31,9 @@ class HostileDatagramTest {
 
     @ParameterizedTest
     @MethodSource("valid")
-    void refusesEveryTruncation(GoldenVector vector) {
+    void rejectsEveryTruncation(GoldenVector vector) {
         for (int length = 0; length < vector.datagram().length; length++) {
-            // Of the long ones every 37th: the fields repeat.
+            // Long datagrams repeat their fields, so every 37th length is enough.
             if (length > 2000 && length % 37 != 0) continue;
             assertThat(codec.decode(Arrays.copyOf(vector.datagram(), length)))
                     .as("first %d bytes", length)
@@ -43,17 +43,17 @@ class HostileDatagramTest {
 
     @ParameterizedTest
     @MethodSource("valid")
-    void refusesEveryTruncationOfWhatNamesKnownMembers(GoldenVector vector) {
+    void rejectsEveryTruncationWithKnownIdentities(GoldenVector vector) {
         Digest digest = digestOf(vector.expected().message());
         IdentityTable known = new IdentityTable();
         known.replaceAll(IntStream.range(0, digest.size())
                 .mapToObj(digest::identity)
                 .distinct()
                 .toList());
-        MessageCodec knowing = new MessageCodec(GoldenVectorTest.MAX_STREAM_BYTES, known);
-        assertThat(knowing.decode(vector.datagram())).isEqualTo(vector.expected());
+        MessageCodec codecWithKnownIdentities = new MessageCodec(GoldenVectorTest.MAX_STREAM_BYTES, known);
+        assertThat(codecWithKnownIdentities.decode(vector.datagram())).isEqualTo(vector.expected());
         for (int length = 0; length < Math.min(2_000, vector.datagram().length); length++) {
-            assertThat(knowing.decode(Arrays.copyOf(vector.datagram(), length)))
+            assertThat(codecWithKnownIdentities.decode(Arrays.copyOf(vector.datagram(), length)))
                     .as("first %d bytes", length)
                     .isInstanceOf(Malformed.class);
         }
@@ -84,7 +84,7 @@ class HostileDatagramTest {
     }
 
     @Test
-    void survivesNoiseBehindAValidHeader() {
+    void survivesRandomBytesAfterAValidHeader() {
         long randomSeed = RandomMessages.randomSeed();
         Random random = new Random(randomSeed);
         for (int i = 0; i < 20_000; i++) {
@@ -97,7 +97,7 @@ class HostileDatagramTest {
     }
 
     @Test
-    void stopsABombAtTheContentLimit() {
+    void stopsDecompressionBombAtTheContentLimit() {
         byte[] block = block(1, Zstd.compress(new byte[65_535]));
         ByteArrayOutputStream bomb = new ByteArrayOutputStream();
         bomb.writeBytes(HexFormat.of().parseHex(ACK_V0));
@@ -105,9 +105,9 @@ class HostileDatagramTest {
             bomb.writeBytes(block);
         }
         byte[] datagram = bomb.toByteArray();
-        MessageCodec modest = new MessageCodec(200_000, new IdentityTable());
-        // Three blocks are 196,605 bytes; the fourth is too much.
-        assertThat(modest.decode(datagram))
+        MessageCodec limitedCodec = new MessageCodec(200_000, new IdentityTable());
+        // Three blocks are 196,605 bytes, so the fourth exceeds the limit.
+        assertThat(limitedCodec.decode(datagram))
                 .isEqualTo(new Malformed(
                         DecodeError.STREAM_TOO_LARGE, 4 + 3 * block.length, "stream content exceeds 200000 bytes"));
         assertThat(error(codec.decode(datagram))).isEqualTo(DecodeError.STREAM_TOO_LARGE);
@@ -128,7 +128,7 @@ class HostileDatagramTest {
     @Test
     void readsTheLongestDatagramOfRawBlocks() {
         NodeIdentity identity = new NodeIdentity("n1", 1, GossipAddress.parse("127.0.0.1:7280"));
-        // Header 4, four block heads 12, Node op 36, KeyValue op 14, end byte 1: 67 bytes around the value.
+        // Header 4, four block headers 12, Node op 36, KeyValue op 14 and end byte 1 add 67 bytes to the value.
         KeyMutation mutation = new KeyMutation("", "x".repeat(65_507 - 67), 1, EntryStatus.SET);
         Delta delta = new Delta(List.of(new NodeDelta(identity, 0, 0, List.of(mutation), 1)));
         DeltaOpWriter ops = new DeltaOpWriter();
@@ -144,7 +144,7 @@ class HostileDatagramTest {
     }
 
     @Test
-    void takesEmptyBlocksAndSkippableFramesForNothing() {
+    void ignoresEmptyBlocksAndSkippableFrames() {
         byte[] skippable = HexFormat.of().parseHex("502a4d1803000000aabbcc");
         byte[] empty = Zstd.compress(new byte[0]);
         byte[] datagram = ack(block(1, new byte[0]), block(2, new byte[0]), block(1, skippable), block(1, empty));
@@ -152,7 +152,7 @@ class HostileDatagramTest {
     }
 
     @Test
-    void refusesFramesThatAreNotOfTheCurrentFormat() {
+    void rejectsLegacyZstdFrames() {
         byte[] frame = Zstd.compress(new byte[100]);
         for (int legacy = 0x22; legacy <= 0x27; legacy++) {
             byte[] old = frame.clone();
@@ -165,7 +165,7 @@ class HostileDatagramTest {
     }
 
     @Test
-    void refusesAFrameThatNeedsADictionary() {
+    void rejectsFrameThatNeedsADictionary() {
         // Magic, descriptor "single segment, one byte of dictionary id", id 7, content size 1, one raw last block "a".
         byte[] frame = HexFormat.of().parseHex("28b52ffd" + "21" + "07" + "01" + "090000" + "61");
         assertThat(error(codec.decode(ack(block(1, frame))))).isEqualTo(DecodeError.BAD_ZSTD);
@@ -174,14 +174,14 @@ class HostileDatagramTest {
     }
 
     @Test
-    void refusesACountBeforeMakingRoomForIt() {
+    void rejectsExcessiveEntryCountBeforeAllocating() {
         byte[] datagram = HexFormat.of().parseHex("53b00000ffff");
         assertThat(codec.decode(datagram))
                 .isEqualTo(new Malformed(DecodeError.TRUNCATED, 4, "too short for 65535 digest entries"));
     }
 
     @Test
-    void reportsWhereTheTroubleIs() {
+    void reportsTheOffsetOfTheDefect() {
         byte[] first = HexFormat.of().parseHex("0002006e310100000000000000047f000001701c" + "00".repeat(16));
         byte[] second = {9};
         Malformed malformed = (Malformed) codec.decode(ack(block(2, first), block(2, second)));

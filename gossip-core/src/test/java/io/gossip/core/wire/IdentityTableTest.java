@@ -19,7 +19,7 @@ class IdentityTableTest {
     private final IdentityTable table = new IdentityTable();
 
     @Test
-    void knowsNobodyAtFirst() {
+    void startsEmpty() {
         assertThat(find(identity("a"))).isNull();
     }
 
@@ -43,7 +43,7 @@ class IdentityTableTest {
 
     @ParameterizedTest(name = "among {0}")
     @ValueSource(ints = {1, 1_000})
-    void theNextOneIsFoundOnlyIfAllOfItIsThere(int size) {
+    void matchesTheSuccessorOnlyIfItIsComplete(int size) {
         List<NodeIdentity> sorted = IntStream.range(0, size)
                 .mapToObj(i -> identity("node-" + (1000 + i)))
                 .toList();
@@ -61,7 +61,7 @@ class IdentityTableTest {
 
     @ParameterizedTest(name = "among {0}")
     @ValueSource(ints = {3, 1_000})
-    void eachIsTheNextInItsTurn(int size) {
+    void matchesSortedIdentitiesWithoutTheIndex(int size) {
         List<NodeIdentity> sorted = IntStream.range(0, size)
                 .mapToObj(i -> identity("node-" + (1000 + i) + "x".repeat(i % 7)))
                 .toList();
@@ -75,7 +75,7 @@ class IdentityTableTest {
     }
 
     @Test
-    void forgetsThoseWhoLeft() {
+    void dropsReplacedIdentities() {
         table.replaceAll(List.of(identity("a"), identity("b")));
         table.replaceAll(List.of(identity("b")));
         assertThat(find(identity("a"))).isNull();
@@ -84,7 +84,7 @@ class IdentityTableTest {
     }
 
     @Test
-    void staysRightWhenNamesCollide() {
+    void staysCorrectWhenHashesCollide() {
         // "Aa" and "BB" have the same polynomial hash, and so have all strings put together from them.
         List<NodeIdentity> colliding = new ArrayList<>();
         for (int bits = 0; bits < 1024; bits++) {
@@ -97,10 +97,10 @@ class IdentityTableTest {
         assertThat(colliding.stream().map(NodeIdentity::hashCode).distinct()).hasSize(1);
         table.replaceAll(colliding);
         for (NodeIdentity identity : colliding) {
-            assertThat(find(identity)).isSameAs(identity); // in order: needs no index
+            assertThat(find(identity)).isSameAs(identity); // in order, so the index is not needed
         }
         assertThat(find(colliding.get(500)))
-                .isIn(null, colliding.get(500)); // maybe not recognised, never taken for another
+                .isIn(null, colliding.get(500)); // may be missed, but is never confused with another
     }
 
     private @Nullable NodeIdentity find(NodeIdentity wanted) {

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.gossip.core.message.Message;
 
-/** {@code JAZZER_FUZZ=1 mvn -pl gossip-core test -Dtest=MessageCodecFuzzTest} explores; without it, a plain test. */
+/**
+ * Fuzzes the decoder with {@code JAZZER_FUZZ=1 mvn -pl gossip-core test -Dtest=MessageCodecFuzzTest}. Without that
+ * variable, it replays the stored inputs.
+ */
 class MessageCodecFuzzTest {
     private static final int MAX_STREAM_BYTES = 1024 * 1024;
 
@@ -18,7 +21,8 @@ class MessageCodecFuzzTest {
             try {
                 assertThat(codec.decode(codec.encode(envelope))).isEqualTo(decoded);
             } catch (IllegalArgumentException e) {
-                assertThat(datagram.length).isGreaterThan(1000); // compressed better than we do
+                assertThat(datagram.length)
+                        .isGreaterThan(1000); // the input was compressed better than our encoder does
             }
         }
         if (decoded instanceof Malformed malformed) {

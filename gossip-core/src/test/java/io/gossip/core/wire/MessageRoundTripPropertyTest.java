@@ -32,7 +32,7 @@ class MessageRoundTripPropertyTest {
                     .as("random seed %d, message %d", randomSeed, i)
                     .isEqualTo(envelope);
             assertThat(codec.decodeInPassing(datagram))
-                    .as("random seed %d, message %d in passing", randomSeed, i)
+                    .as("random seed %d, message %d, reused arrays", randomSeed, i)
                     .isEqualTo(envelope);
         }
     }
@@ -75,7 +75,7 @@ class MessageRoundTripPropertyTest {
     }
 
     @Test
-    void refusesToEncodeWhatCannotBeWritten() {
+    void rejectsMessagesThatCannotBeEncoded() {
         NodeIdentity identity = new NodeIdentity("n1", 1, ADDRESS);
         assertThatThrownBy(() -> codec.encode(ack(delta(identity, "x".repeat(65_536)))))
                 .isInstanceOf(IllegalArgumentException.class);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 
-/** Messages made up from a random seed, with the numbers and texts that tend to go wrong. */
+/** Generates random messages from a seed, with a bias towards boundary numbers and unusual characters. */
 final class RandomMessages {
     private static final String[] LETTERS = {"a", "Z", "-", "\0", "é", "ю", "～", "\ufffd", "\uffff", "😀", "𐀀"};
     private static final List<EntryStatus> STATUSES = List.of(EntryStatus.values());
@@ -27,7 +27,7 @@ final class RandomMessages {
         this.random = new Random(randomSeed);
     }
 
-    /** The random seed given on the command line, or a new one; printed either way. */
+    /** Prints and returns the random seed from the command line, or a new one. */
     static long randomSeed() {
         long randomSeed = Long.getLong("gossip.randomSeed", new Random().nextLong());
         System.out.println("random seed: -Dgossip.randomSeed=" + randomSeed);
@@ -67,7 +67,7 @@ final class RandomMessages {
         return new Delta(nodeDeltas);
     }
 
-    /** At most {@code count} identities, ascending. */
+    /** Returns at most {@code count} identities in ascending order. */
     List<NodeIdentity> identities(int count) {
         TreeSet<NodeIdentity> identities = new TreeSet<>();
         for (int i = 0; i < count; i++) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of the wire format: golden vectors, hostile bytes, and the arithmetic of the size budget. */
+/** Tests of the wire format: golden vectors, malformed input and the size budget. */
 @NullMarked
 package io.gossip.core.wire;
 

@@ -7,8 +7,8 @@ import java.io.UncheckedIOException;
 import java.lang.ref.Cleaner;
 
 /**
- * Gives the memory of zstd contexts back, which lies outside the heap: they live as long as their thread, which has
- * no end that one could hook into.
+ * Frees the off-heap memory of zstd contexts. A context lives as long as its thread, and there is no hook for the end
+ * of a thread.
  */
 public final class NativeMemoryCleaner {
     private static final Cleaner CLEANER = Cleaner.create();

@@ -6,10 +6,14 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
 /**
- * Zstandard in pure Java, by aircompressor, for JVMs that cannot load the native library. That library neither skips skippable
- * frames nor checks a frame's content size, so this class splits the payload into frames (RFC 8878, section 3.1).
+ * A pure Java zstd implementation, based on aircompressor, for JVMs that cannot load the native library. aircompressor
+ * neither skips skippable frames nor checks a frame's content size, so this class splits the payload into frames itself
+ * (RFC 8878, section 3.1).
  *
- * <p>It is called through method handles because its jar declares no module name, so this module cannot require it. Confined.
+ * <p>It calls aircompressor through method handles, because that jar declares no module name and this module therefore
+ * cannot require it.
+ *
+ * <p><b>Threads:</b> not thread-safe.
  */
 final class PureJavaZstd {
     private static final int DESCRIPTOR_OFFSET = Integer.BYTES;
@@ -20,7 +24,7 @@ final class PureJavaZstd {
     private static final int BLOCK_HEADER_BYTES = 3;
     private static final int RLE_BLOCK = 1;
 
-    /** A content size of two bytes counts from here. */
+    /** The offset that is added to a two-byte content size. */
     private static final int TWO_BYTE_SIZE_OFFSET = 256;
 
     private final MethodHandle compress = method("ZstdCompressor", "compress");
@@ -87,7 +91,10 @@ final class PureJavaZstd {
         }
     }
 
-    /** Moves from behind the magic number to the end of the frame. Returns the declared content size, or -1 if there is none. */
+    /**
+     * Advances from the end of the magic number to the end of the frame. Returns the declared content size, or -1 if
+     * there is none.
+     */
     private static long skipFrame(Cursor cursor) {
         int descriptor = (int) cursor.read(1);
         require((descriptor & RESERVED) == 0);

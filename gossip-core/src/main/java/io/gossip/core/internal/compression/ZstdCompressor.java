@@ -6,33 +6,36 @@ import io.gossip.core.internal.encoding.WireFormat;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Compresses one block into one zstd frame with content size and without checksum. */
+/** Compresses one block into one zstd frame that has a content size and no checksum. */
 public final class ZstdCompressor {
-    /** Room that the compression of one block may need, whatever it holds: {@code ZSTD_COMPRESSBOUND}. */
+    /** The worst-case compressed length of one block, as {@code ZSTD_COMPRESSBOUND} computes it. */
     public static final int BLOCK_BOUND =
             WireFormat.BLOCK_BYTES + (WireFormat.BLOCK_BYTES >> 8) + (((128 << 10) - WireFormat.BLOCK_BYTES) >> 11);
 
     /**
-     * Slightly fewer bytes than the reference's level 3 gives, and 10 to 15 percent less time. Its table of matches has 8 KiB; the
-     * level alone would take 128 KiB, mostly misses of the processor's cache when several members share a machine.
+     * The compressor for deltas. Its output is slightly smaller than at chitchat's level 3, and takes 10 to 15 % less
+     * time. Its match table has 8 KiB. The level's default of 128 KiB would mostly cause CPU cache misses when several
+     * members share a machine.
      */
     public static final ZstdCompressor DELTAS = new ZstdCompressor(1, 11);
 
     /**
-     * An entry of a digest is most like those just before it, so a table that forgets the others will do, and is faster. Digests of
-     * numbered members come out shorter, those of random names some 2 % longer.
+     * The compressor for large digests. An entry is most similar to the ones just before it, so a small match table is
+     * sufficient and faster. Digests with numbered node ids become smaller, and those with random ids about 2 % larger.
      */
     public static final ZstdCompressor DIGESTS = new ZstdCompressor(1, 7);
 
     /**
-     * About a third less time to write and half the time to read, because what is not found a second time
-     * is left as it is. They come out up to a fifth longer, not at all if node ids and addresses are alike. (Frames of
-     * our own, in which each entry is compared with the one before, are written faster still, and longer wherever
-     * members are not numbered on one machine.)
+     * The compressor for small digests. It leaves literals uncompressed, which saves about a third of the time to write
+     * and half of the time to read. The output is up to 20 % larger, and no larger if node ids and addresses are
+     * similar.
+     *
+     * <p>Custom frames that compare each entry only with the previous one would be even faster to write, but are larger
+     * unless the members are numbered and run on one machine.
      */
-    public static final ZstdCompressor QUICK_DIGESTS = new ZstdCompressor(-1, 7);
+    public static final ZstdCompressor FAST_DIGESTS = new ZstdCompressor(-1, 7);
 
-    /** A context keeps nothing from one block to the next, so all members on a thread use the same. */
+    /** The contexts of each thread. They keep no state between blocks, so all members on a thread share them. */
     private static final ThreadLocal<Map<ZstdCompressor, ZstdCompressCtx>> CONTEXTS =
             ThreadLocal.withInitial(HashMap::new);
 
@@ -47,10 +50,10 @@ public final class ZstdCompressor {
     }
 
     /**
-     * Compresses {@code length} bytes, at most a block.
+     * Compresses {@code length} bytes, which must not exceed one block.
      *
-     * @param target has room for {@link #BLOCK_BOUND} bytes from {@code at} on
-     * @return bytes written
+     * @param target the output, with space for {@link #BLOCK_BOUND} bytes from {@code at}
+     * @return the number of bytes written
      */
     public int compress(byte[] source, int from, int length, byte[] target, int at) {
         if (!ZstdLibrary.isNative()) return FALLBACK.get().compress(source, from, length, target, at);

@@ -8,17 +8,17 @@ import io.gossip.core.internal.encoding.WireFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Expands the payload of one block: any number of zstd frames and skippable frames, nothing else. The output has a fixed
- * bound; what a frame says about its own size is not believed.
+ * Decompresses the payload of one block, which may consist only of zstd frames and skippable frames. The output has a
+ * fixed bound, because the size that a frame declares is not trusted.
  */
 public final class ZstdDecompressor {
-    /** What {@link #decompress} returns for a payload that is not as the wire format wants it. */
+    /** The result of {@link #decompress} for an invalid payload. */
     public static final int BAD = -1;
 
     static final int FRAME_MAGIC = 0xfd2fb528;
-    private static final int SKIPPABLE_MAGIC = 0x184d2a50; // the last four bits are free
+    private static final int SKIPPABLE_MAGIC = 0x184d2a50; // the low four bits may have any value
 
-    private static final ThreadLocal<ZstdDecompressor> OF_THREAD = ThreadLocal.withInitial(ZstdDecompressor::new);
+    private static final ThreadLocal<ZstdDecompressor> THREAD_INSTANCE = ThreadLocal.withInitial(ZstdDecompressor::new);
 
     private final byte[] content = new byte[WireFormat.MAX_BLOCK_BYTES];
     private final @Nullable PureJavaZstd fallback = ZstdLibrary.isNative() ? null : new PureJavaZstd();
@@ -26,20 +26,23 @@ public final class ZstdDecompressor {
 
     private ZstdDecompressor() {}
 
-    /** The one that all members on this thread use: it takes more memory than what a member knows of a hundred others. */
+    /**
+     * Returns the instance that all members on this thread share. It takes more memory than the state of a hundred
+     * members.
+     */
     public static ZstdDecompressor ofThread() {
-        return OF_THREAD.get();
+        return THREAD_INSTANCE.get();
     }
 
-    /** Holds what was expanded last, from 0 on. */
+    /** Returns the buffer that holds the last decompressed content, starting at index 0. */
     public byte[] content() {
         return content;
     }
 
     /**
-     * Expands a payload.
+     * Decompresses a payload into {@link #content}.
      *
-     * @return bytes of {@link #content}, or {@link #BAD}
+     * @return the length of the content, or {@link #BAD}
      */
     public int decompress(byte[] source, int from, int length) {
         if (length == 0) return 0;

@@ -6,8 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The choice between the two implementations of zstd, made once per JVM. The native one is faster, but its jar has to unpack it into
- * the temporary directory and run it from there. Where that fails, {@link PureJavaZstd} takes over.
+ * Selects the zstd implementation, once per JVM. The native library is faster, and is the one that chitchat uses, so
+ * both reject the same frames. Its jar has to unpack it into the temporary directory and load it from there. If that
+ * fails, {@link PureJavaZstd} is used.
  */
 public final class ZstdLibrary {
     private static final @Nullable String FAILURE = loadNative();
@@ -38,7 +39,7 @@ public final class ZstdLibrary {
         }
     }
 
-    /** Returns why the native library could not be loaded, or nothing if it was. */
+    /** Returns why the native library could not be loaded, or empty if it was loaded. */
     public static Optional<String> nativeFailure() {
         return Optional.ofNullable(FAILURE);
     }

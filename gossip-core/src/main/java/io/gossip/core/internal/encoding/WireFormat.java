@@ -5,18 +5,18 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Numbers of the wire format and the little-endian way they stand in a byte array. */
+/** The constants of the wire format, and accessors for its little-endian numbers in byte arrays. */
 public final class WireFormat {
     public static final int MAGIC = 0xb053;
     public static final int HEADER_BYTES = 4;
 
-    /** Largest UDP payload over IPv4: 65,535 bytes minus the IP and UDP headers. */
+    /** The largest UDP payload over IPv4: 65,535 bytes minus the IP and UDP headers. */
     public static final int MAX_DATAGRAM_BYTES = 65_507;
 
-    /** Content of every block but the last of a stream. */
+    /** The content length of every block of a stream except the last. */
     public static final int BLOCK_BYTES = 16_384;
 
-    /** Most content that one block may hold. */
+    /** The maximum content length of one block that a reader accepts. */
     public static final int MAX_BLOCK_BYTES = 65_535;
 
     public static final int BLOCK_HEADER_BYTES = 3;
@@ -28,18 +28,18 @@ public final class WireFormat {
     public static final int KEY_VALUE_OP = 1;
     public static final int MAX_VERSION_OP = 2;
 
-    /** Bytes of a Node op besides the identity: tag, last GC version, from version. */
+    /** The length of a node operation without its identity: tag, last GC version and from version. */
     public static final int NODE_OP_FIXED_BYTES = 1 + 2 * Long.BYTES;
 
-    /** Bytes of a KeyValue op besides key and value: tag, two lengths, version, status. */
+    /** The length of a key-value operation without its key and value: tag, two lengths, version and status. */
     public static final int KEY_VALUE_OP_FIXED_BYTES = 1 + 2 * Short.BYTES + Long.BYTES + 1;
 
     public static final int MAX_VERSION_OP_BYTES = 1 + Long.BYTES;
 
-    /** Heartbeat, last GC version and max version of a digest entry. */
+    /** The length of the heartbeat, last GC version and max version of a digest entry. */
     public static final int DIGEST_NUMBERS_BYTES = 3 * Long.BYTES;
 
-    /** A digest entry with an empty node id and an IPv4 address: the shortest there is. */
+    /** The length of the shortest digest entry, which has an empty node id and an IPv4 address. */
     public static final int MIN_DIGEST_ENTRY_BYTES = 17 + DIGEST_NUMBERS_BYTES;
 
     public static final int MAX_STRING_BYTES = 0xffff;

@@ -20,7 +20,7 @@ class PureJavaZstdTest {
     private final PureJavaZstd java = new PureJavaZstd();
     private final byte[] content = new byte[WireFormat.MAX_BLOCK_BYTES];
 
-    /** Text, runs and noise of up to a block, often short. */
+    /** Returns up to one block of text, zeros and random bytes. Half of the results are short. */
     private byte[] block() {
         int length = 1 + random.nextInt(random.nextBoolean() ? 300 : WireFormat.BLOCK_BYTES);
         int kinds = 1 + random.nextInt(3);
