@@ -482,6 +482,7 @@ public final class NodeState {
      * @deprecated The protocol does not use this method. Use {@code countNewerThan(version) > 0}.
      */
     @Deprecated(since = "0.3.0")
+    @SuppressWarnings("InlineMeSuggester")
     public boolean hasNewerThan(long version) {
         return entries.byVersion().hasNewerThan(version);
     }

@@ -17,7 +17,7 @@ import io.gossip.core.reconcile.HashRange;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads a digest of version 2. Buckets may not overlap, so no datagram makes its receiver look at a member twice. */
+/** Decodes a V2 digest. Buckets must not overlap, so no datagram can make its receiver process a member twice. */
 final class CompactDigestReader {
     private final ByteCursor in;
     private final IdentityTable known;
@@ -30,7 +30,7 @@ final class CompactDigestReader {
     Digest read(Digest.Builder entries) throws MalformedException {
         int kind = in.u8("the kind of digest");
         if (kind > BUCKETS_ASKING_BACK) {
-            throw bad(in.position() - 1, "the kind of digest must be 0 to 2, was " + kind);
+            throw invalidDigest(in.position() - 1, "the kind of digest must be 0 to 2, was " + kind);
         }
         for (long left = in.varint("the entry count"); left != 0; left--) {
             entries.add(
@@ -57,15 +57,15 @@ final class CompactDigestReader {
         int at = in.position() - 1;
         int bits = head & BITS;
         if (bits > HashRange.MOST_BITS) {
-            throw bad(at, "a prefix has at most " + HashRange.MOST_BITS + " bits, was " + bits);
+            throw invalidDigest(at, "a prefix has at most " + HashRange.MOST_BITS + " bits, was " + bits);
         }
         long prefix = (head & HAS_PREFIX) != 0 ? in.varint("a prefix") : reached >>> (HashRange.MOST_BITS - bits);
         if (prefix >>> bits != 0) {
-            throw bad(at, "a bucket lies behind the last place");
+            throw invalidDigest(at, "a bucket lies beyond the last hash position");
         }
         HashRange range = new HashRange(bits, (int) prefix);
         if (range.start() < reached) {
-            throw bad(at, "a bucket begins before the end of the one before it");
+            throw invalidDigest(at, "a bucket begins before the end of the one before it");
         }
         return range;
     }
@@ -76,7 +76,8 @@ final class CompactDigestReader {
         }
         int members = in.u8("the member count");
         if (members > Bucket.MOST_MEMBERS) {
-            throw bad(in.position() - 1, "a bucket has at most " + Bucket.MOST_MEMBERS + " members, was " + members);
+            throw invalidDigest(
+                    in.position() - 1, "a bucket has at most " + Bucket.MOST_MEMBERS + " members, was " + members);
         }
         int check = in.i32("a check");
         return switch (form) {
@@ -92,7 +93,7 @@ final class CompactDigestReader {
             told |= (long) in.u8("a bitmap") << bit;
         }
         if (Long.SIZE - Long.numberOfLeadingZeros(told) > members) {
-            throw bad(in.position() - 1, "a bitmap marks somebody beyond its " + members + " members");
+            throw invalidDigest(in.position() - 1, "a bitmap has a bit set beyond its " + members + " members");
         }
         return new Bucket.News(range, members, check, told, in.u16s(Long.bitCount(told), "heartbeats"));
     }
@@ -105,7 +106,7 @@ final class CompactDigestReader {
         return new Bucket.Numbers(range, check, numbers);
     }
 
-    private MalformedException bad(int at, String reason) {
+    private MalformedException invalidDigest(int at, String reason) {
         return in.malformed(DecodeError.BAD_DIGEST, at, reason);
     }
 }

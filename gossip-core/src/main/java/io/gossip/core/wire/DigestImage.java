@@ -8,31 +8,31 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The digest of this node as bytes that are ready to be sent. Between two messages only numbers change, in place; the
- * identities are laid out anew only when members come or go.
+ * The entries of the local digest, already encoded for sending. Between messages, the heartbeats and versions are
+ * updated in place. The identities are encoded again only when members are added or removed.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class DigestImage {
     private byte[] bytes = new byte[0];
     private int length;
-    private int[] numbersAt = new int[0]; // per entry: where its three numbers begin
+    private int[] numbersAt = new int[0]; // the offset of each entry's heartbeat and versions
     private int size;
 
-    /** Makes the image of an empty digest. */
+    /** Creates the image of an empty digest. */
     public DigestImage() {}
 
     /**
-     * Lays out one entry per identity, with all numbers 0, instead of the entries before.
+     * Replaces all entries with one per identity, whose heartbeat and versions are 0.
      *
-     * @param sorted identities in ascending order, each once: the order in which nodes send them
+     * @param sorted distinct identities in ascending order, which is the order on the wire
      */
     public void layout(List<NodeIdentity> sorted) {
         size = sorted.size();
         if (numbersAt.length < size) {
             numbersAt = new int[size + size / 4];
         }
-        makeRoom(sorted);
+        ensureCapacity(sorted);
         int at = 0;
         for (int i = 0; i < size; i++) {
             NodeIdentity identity = sorted.get(i);
@@ -46,12 +46,9 @@ public final class DigestImage {
     }
 
     /**
-     * Sets the numbers of one entry.
+     * Sets the heartbeat and the versions of one entry. All three are unsigned.
      *
-     * @param index position of its identity in the list last laid out
-     * @param heartbeat unsigned
-     * @param lastGcVersion unsigned
-     * @param maxVersion unsigned
+     * @param index the position of the entry's identity in the list that was last passed to {@link #layout}
      * @throws IndexOutOfBoundsException if there is no such entry
      */
     public void set(int index, long heartbeat, long lastGcVersion, long maxVersion) {
@@ -69,17 +66,17 @@ public final class DigestImage {
         return size;
     }
 
-    /** {@return the length of all entries in bytes, without a count or blocks around them} */
+    /** {@return the length of all entries in bytes, without the entry count or block headers} */
     public int plainBytes() {
         return length;
     }
 
-    /** The entries: the first {@link #plainBytes()} of these bytes. */
+    /** Returns the buffer whose first {@link #plainBytes()} bytes are the entries. */
     byte[] bytes() {
         return bytes;
     }
 
-    private void makeRoom(List<NodeIdentity> sorted) {
+    private void ensureCapacity(List<NodeIdentity> sorted) {
         long needed = 0;
         for (NodeIdentity identity : sorted) {
             needed += identity.wireLength() + WireFormat.DIGEST_NUMBERS_BYTES;
@@ -92,7 +89,7 @@ public final class DigestImage {
         }
     }
 
-    /** The entries as values, for version 2, which writes numbers in another way. */
+    /** Decodes the entries for protocol V2, which encodes numbers differently. */
     Digest toDigest() {
         ByteCursor in = new ByteCursor(position -> position);
         in.reset(bytes(), 0, plainBytes());

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /** Generates random messages from a seed, with a bias towards boundary numbers and unusual characters. */
 final class RandomMessages {
-    private static final String[] LETTERS = {"a", "Z", "-", "\0", "é", "ю", "～", "\ufffd", "\uffff", "😀", "𐀀"};
+    private static final String[] CHARACTERS = {"a", "Z", "-", "\0", "é", "ю", "～", "\ufffd", "\uffff", "😀", "𐀀"};
     private static final List<EntryStatus> STATUSES = List.of(EntryStatus.values());
     private static final long[] NUMBERS = {0, 1, 2, Long.MAX_VALUE, Long.MIN_VALUE, -2, -1};
 
@@ -82,10 +82,10 @@ final class RandomMessages {
         return random.nextInt(3) == 0 ? random.nextInt(1000) : NUMBERS[random.nextInt(NUMBERS.length)];
     }
 
-    String text(int maxLetters) {
+    String text(int maxCharacters) {
         StringBuilder text = new StringBuilder();
-        for (int i = random.nextInt(maxLetters + 1); i > 0; i--) {
-            text.append(random.nextInt(4) == 0 ? LETTERS[random.nextInt(LETTERS.length)] : "k");
+        for (int i = random.nextInt(maxCharacters + 1); i > 0; i--) {
+            text.append(random.nextInt(4) == 0 ? CHARACTERS[random.nextInt(CHARACTERS.length)] : "k");
         }
         return text.toString();
     }

@@ -12,14 +12,14 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 
-/** Writes a digest of version 2, and tells beforehand how long its parts may be. */
+/** Encodes a V2 digest, and computes upper bounds for the lengths of its parts. */
 public final class CompactDigestWriter {
-    // the first byte of a digest
+    // The first byte of a digest is its kind.
     public static final int WHOLE = 0;
     public static final int BUCKETS = 1;
     public static final int BUCKETS_ASKING_BACK = 2;
 
-    // the first byte of a bucket: form, whether a prefix follows, bits
+    // The first byte of a bucket holds its form, whether a prefix follows, and the length of the prefix.
     public static final int BRIEF = 0x00;
     public static final int NEWS = 0x40;
     public static final int NUMBERS = 0x80;
@@ -28,12 +28,12 @@ public final class CompactDigestWriter {
     public static final int HAS_PREFIX = 0x20;
     public static final int BITS = 0x1f;
 
-    /** Beside entries and buckets, at most: the first byte and two counts. */
+    /** The maximum length of a digest without its entries and buckets: the kind and two counts. */
     public static final int FRAME_BYTES = 1 + 2 + 3;
 
     private final ByteBuffer out;
 
-    /** A writer into this array. */
+    /** Creates a writer for the given array. */
     public CompactDigestWriter(byte[] target) {
         this.out = ByteBuffer.wrap(target).order(ByteOrder.LITTLE_ENDIAN);
     }
@@ -45,7 +45,10 @@ public final class CompactDigestWriter {
                 + bytesOf(entry.maxVersion());
     }
 
-    /** With its prefix, which is left out where it follows from the bucket before. */
+    /**
+     * Returns the length of a bucket including its prefix, although the prefix is omitted if the previous bucket
+     * implies it.
+     */
     public static int bytesOf(Bucket bucket) {
         int head = 1 + bytesOf(bucket.range().prefix());
         int checked = head + 1 + Integer.BYTES;
@@ -68,7 +71,7 @@ public final class CompactDigestWriter {
         return (Long.SIZE - Long.numberOfLeadingZeros(varint | 1) + 6) / 7;
     }
 
-    /** Writes from a position on; returns where the digest ends, -1 if that would be beyond the limit. */
+    /** Writes a digest at {@code from}, and returns its end, or -1 if it would exceed the limit. */
     public int write(Digest digest, int from, int limit) {
         out.limit(limit).position(from);
         Buckets buckets = digest.buckets();
