@@ -6,7 +6,10 @@ import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 
-/** What members agree on. Names no class of {@code gossip-consistent}, so that the cluster manager does without. */
+/**
+ * The linearizable maps, counters and locks of a cluster manager. This interface names no class of
+ * {@code gossip-consistent}, so the cluster manager loads without that optional module.
+ */
 interface AgreedData {
     <K, V> AsyncMap<K, V> map(String name);
 
@@ -14,6 +17,6 @@ interface AgreedData {
 
     Future<Lock> lock(String name, long timeoutMillis);
 
-    /** Frees the locks of this member, and hands over to others. */
+    /** Releases this member's locks, and hands its role in the Raft group over to other members. */
     Future<Void> leave();
 }

@@ -25,9 +25,9 @@ final class BusAddress {
     static @Nullable String clusterHost(Vertx vertx) {
         EventBusOptions options;
         try {
-            options = (EventBusOptions) field(vertx).get(vertx.eventBus());
-        } catch (ReflectiveOperationException | InaccessibleObjectException hidden) {
-            return null; // the routes decide, and the log line shows the result
+            options = (EventBusOptions) optionsField(vertx).get(vertx.eventBus());
+        } catch (ReflectiveOperationException | InaccessibleObjectException inaccessible) {
+            return null; // the routing table then decides, and the startup log line shows the result
         }
         String host = options.getHost();
         boolean isBehindProxy = host != null
@@ -42,21 +42,24 @@ final class BusAddress {
             return;
         }
         try {
-            Field field = field(vertx);
+            Field field = optionsField(vertx);
             EventBusOptions options = (EventBusOptions) field.get(vertx.eventBus());
             if (options.getPort() == 0) {
                 // A copy, because the application may use its options for several instances.
                 field.set(vertx.eventBus(), new EventBusOptions(options).setPort(port));
             }
-        } catch (ReflectiveOperationException | InaccessibleObjectException hidden) {
+        } catch (ReflectiveOperationException | InaccessibleObjectException inaccessible) {
             throw new IllegalStateException(
-                    "Cannot apply bus-port. Use EventBusOptions.setPort instead or, on the module path, add"
-                            + " --add-opens io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster",
-                    hidden);
+                    "Cannot apply bus-port. Use EventBusOptions.setPort instead or, on the module path, add "
+                            + PrivateFields.ADD_OPENS,
+                    inaccessible);
         }
     }
 
-    /** {@return the address to announce} Vert.x reports a wildcard cluster host as it is, and nobody could connect to that. */
+    /**
+     * {@return the address to announce} Vert.x reports a wildcard cluster host unchanged, and no member could connect
+     * to that.
+     */
     static NodeInfo reachable(NodeInfo own, GossipNode node) {
         return isLiteral(own.host(), InetAddress::isAnyLocalAddress)
                 ? new NodeInfo(node.self().gossipAddress().host(), own.port(), own.metadata())
@@ -73,9 +76,7 @@ final class BusAddress {
                 .isPresent();
     }
 
-    private static Field field(Vertx vertx) throws NoSuchFieldException {
-        Field field = vertx.eventBus().getClass().getDeclaredField("options");
-        field.setAccessible(true);
-        return field;
+    private static Field optionsField(Vertx vertx) throws NoSuchFieldException {
+        return PrivateFields.find(vertx.eventBus(), "options");
     }
 }

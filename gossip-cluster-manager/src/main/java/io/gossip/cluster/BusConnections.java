@@ -6,23 +6,22 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.lang.reflect.Field;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the event bus connect anew to a member. Vert.x offers no way to, so this reads two of its private fields; where that fails,
- * the log says so once, and the old connection stays.
+ * Makes the event bus reconnect to a member. Vert.x has no API for that, so this class reads two of its private fields.
+ * If that fails, it logs one warning and the old connection stays in use.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class BusConnections {
     private static final Logger LOG = Loggers.of(GossipClusterManager.class);
 
-    /** Another thread may just be writing to the old connection. */
+    /** The delay before the old connection is closed, because another thread may still be writing to it. */
     private static final long CLOSE_AFTER_MILLIS = 1_000;
 
-    /** Twice the default connect timeout of Vert.x. */
+    /** At one attempt per second, this is twice the default connect timeout of Vert.x. */
     private static final int MAX_CLOSE_ATTEMPTS = 120;
 
     private final Vertx vertx;
@@ -32,8 +31,10 @@ final class BusConnections {
         this.vertx = vertx;
     }
 
-    /** The next message takes a new connection. The old one is closed in good order, and delivers what it still can. */
-    void renew(String nodeId) {
+    /**
+     * Makes the next message open a new connection. The old one is closed gracefully, so it delivers what it still can.
+     */
+    void reconnect(String nodeId) {
         if (field(vertx.eventBus(), "outboundConnections") instanceof Map<?, ?> connections) {
             Object old = connections.remove(nodeId);
             if (old != null) {
@@ -44,7 +45,7 @@ final class BusConnections {
 
     private void closeLater(Object connection, int attempt) {
         vertx.setTimer(CLOSE_AFTER_MILLIS, timer -> {
-            synchronized (connection) { // as its own methods are
+            synchronized (connection) { // the connection's own methods use this lock
                 if (field(connection, "socket") instanceof NetSocket socket) {
                     socket.close();
                 } else if (attempt < MAX_CLOSE_ATTEMPTS) {
@@ -56,16 +57,15 @@ final class BusConnections {
 
     private @Nullable Object field(Object owner, String name) {
         try {
-            Field field = owner.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(owner);
-        } catch (ReflectiveOperationException | RuntimeException hidden) {
+            return PrivateFields.find(owner, name).get(owner);
+        } catch (ReflectiveOperationException | RuntimeException inaccessible) {
             if (!hasWarned) {
                 hasWarned = true;
                 LOG.log(
                         Level.WARNING,
-                        "cannot renew connections of the event bus, so it is slow to recover from a cut network: "
-                                + hidden);
+                        "Cannot replace stale event bus connections, so the bus recovers slowly from a network partition."
+                                + " Use Vert.x 5.0 to 5.2 and, on the module path, add " + PrivateFields.ADD_OPENS
+                                + ". Cause: " + inaccessible);
             }
             return null;
         }

@@ -30,25 +30,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is on the event bus, and who listens to which address, as the members' keys say.
+ * The members of the clustered event bus and their consumers, as the members' gossip keys describe them.
  *
- * <p>A member counts while it is alive. Its keys stay readable longer, so that a reply on its way still finds where to go;
- * but no address leads to somebody who is not there.
+ * <p>A member is <em>present</em> while it is live and has joined the bus. Only the consumers of present members are
+ * returned. The address of a member stays available for longer, so that a reply in flight can still be delivered.
  *
- * <p><b>Threads:</b> confined to the context of the node, but for {@link #present}.
+ * <p><b>Threads:</b> confined to the context of the node, except for {@link #present}.
  */
 final class BusMembers {
-    /** Whoever has not said by then that it is on the bus is taken for a member that only gossips. */
-    private static final long NEW_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** A member that has not joined the bus this long after it was listed is assumed to have no cluster manager. */
+    private static final long NEW_MEMBER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final class Member {
         private final NodeIdentity identity;
         private final String nodeId;
         private final long listedNanos = System.nanoTime();
-        /** By address, as its keys have them. */
+        /** The encoded sequence numbers of the member's consumers, by address. */
         private final Map<String, String> consumers = new HashMap<>();
 
-        private Welcome welcome = Welcome.NONE;
+        private Welcome acknowledgement = Welcome.NONE;
         private boolean closing;
         private boolean alive;
         private boolean joined;
@@ -69,9 +69,9 @@ final class BusMembers {
     private final Map<NodeIdentity, Member> members = new TreeMap<>();
     private final Map<String, Set<Member>> byAddress = new HashMap<>();
     private final OwnConsumers localOnly = new OwnConsumers();
-    private final Set<String> touched = new LinkedHashSet<>();
-    private final List<Runnable> arrivals = new ArrayList<>();
-    private boolean isWelcomeDue;
+    private final Set<String> changedAddresses = new LinkedHashSet<>();
+    private final List<Runnable> membershipNotifications = new ArrayList<>();
+    private boolean isAcknowledgementDue;
     private boolean hasProgress;
     private volatile List<String> present = List.of();
     private volatile @Nullable RegistrationListener registrationListener;
@@ -98,7 +98,10 @@ final class BusMembers {
         nodeListener = listener;
     }
 
-    /** {@return the names of all who are there, this member included, in the same order everywhere; from any thread} */
+    /**
+     * {@return the Vert.x node ids of all present members, including this one} The order is the same at every member.
+     * Any thread may call this method.
+     */
     List<String> present() {
         return present;
     }
@@ -113,12 +116,12 @@ final class BusMembers {
             }
             alive(member, listed.state() == MemberState.LIVE || member.identity.equals(self));
         }
-        tell();
+        notifyListeners();
     }
 
     void changed(List<ClusterEvent> events) {
         events.forEach(this::changed);
-        tell();
+        notifyListeners();
     }
 
     String ownNodeId() {
@@ -126,61 +129,74 @@ final class BusMembers {
     }
 
     private Stream<Member> others() {
-        return members.values().stream().filter(one -> one.isPresent() && !one.identity.equals(self));
+        return members.values().stream().filter(member -> member.isPresent() && !member.identity.equals(self));
     }
 
-    /** {@return the members whose welcome for this member has not arrived} */
-    List<NodeIdentity> notWelcoming() {
-        return others().filter(one -> !one.welcome.names(ownNodeId))
-                .map(one -> one.identity)
+    /** {@return the present members that have not acknowledged this member's join} */
+    List<NodeIdentity> missingAcknowledgements() {
+        return others().filter(member -> !member.acknowledgement.includes(ownNodeId))
+                .map(member -> member.identity)
                 .toList();
     }
 
-    /** {@return the largest number of members that another member saw when it wrote its welcome} */
-    int largestWelcome() {
-        return others().mapToInt(one -> one.welcome.members()).max().orElse(0);
+    /** {@return the largest number of members that another member reported in its join acknowledgement} */
+    int largestReportedSize() {
+        return others().mapToInt(member -> member.acknowledgement.members())
+                .max()
+                .orElse(0);
     }
 
     /** {@return those of the given members that are live and on the bus} */
     Set<NodeIdentity> onBus(Set<NodeIdentity> candidates) {
         return candidates.isEmpty()
                 ? candidates
-                : others().map(one -> one.identity).filter(candidates::contains).collect(Collectors.toSet());
+                : others().map(member -> member.identity)
+                        .filter(candidates::contains)
+                        .collect(Collectors.toSet());
     }
 
-    /** {@return whether keys have come, since the last call, of a member whose welcome is not here yet} */
+    /**
+     * {@return whether keys have arrived, since the last call, from a member that has not yet acknowledged the join}
+     */
     boolean takeProgress() {
-        boolean had = hasProgress;
+        boolean result = hasProgress;
         hasProgress = false;
-        return had;
+        return result;
     }
 
-    /** {@return what to tell those who are joining, if anybody came or went since the last call} */
-    Optional<Welcome> takeWelcome() {
-        if (!isWelcomeDue) {
+    /**
+     * {@return the acknowledgement for the members that are joining; empty unless membership changed since the last
+     * call}
+     */
+    Optional<Welcome> takeAcknowledgement() {
+        if (!isAcknowledgementDue) {
             return Optional.empty();
         }
-        isWelcomeDue = false;
-        List<String> joining =
-                others().filter(one -> one.info == null).map(one -> one.nodeId).toList();
+        isAcknowledgementDue = false;
+        List<String> joining = others().filter(member -> member.info == null)
+                .map(member -> member.nodeId)
+                .toList();
         return joining.isEmpty() ? Optional.empty() : Optional.of(Welcome.of(present.size(), joining));
     }
 
-    /** {@return whom a write waits for, and this member; one of the reference would take a round to confirm what it has no use for} */
+    /**
+     * {@return the members whose acknowledgement a write waits for, and this member} Members without a cluster manager
+     * are omitted: a chitchat member would need a gossip round to acknowledge a key that it does not use.
+     */
     Set<NodeIdentity> readers() {
         long nowNanos = System.nanoTime();
         return members.values().stream()
-                .filter(one -> one.joined || nowNanos - one.listedNanos < NEW_NANOS)
-                .map(one -> one.identity)
+                .filter(member -> member.joined || nowNanos - member.listedNanos < NEW_MEMBER_NANOS)
+                .map(member -> member.identity)
                 .collect(Collectors.toSet());
     }
 
     private void changed(ClusterEvent event) {
         if (event instanceof ClusterEvent.MemberRemoved removed) {
-            Member gone = members.remove(removed.identity());
-            if (gone != null) {
-                alive(gone, false);
-                forgetConsumers(gone);
+            Member removedMember = members.remove(removed.identity());
+            if (removedMember != null) {
+                alive(removedMember, false);
+                forgetConsumers(removedMember);
             }
             return;
         }
@@ -192,8 +208,8 @@ final class BusMembers {
         } else if (event instanceof ClusterEvent.KeysChanged keys) {
             if (keys.reset()) {
                 forgetConsumers(member);
-                // No key is left, as when its signer is removed. Other resets bring the keys anew,
-                // perhaps in parts, and nobody must fail over meanwhile.
+                // A reset without keys means that the member's signer is no longer trusted. After any other reset, the
+                // keys arrive again, possibly in parts, and the member must not appear to have left meanwhile.
                 if (keys.changes().isEmpty() && keys.maxVersion() != 0) {
                     keyChanged(member, BusKeys.NODE, null);
                 }
@@ -203,7 +219,8 @@ final class BusMembers {
                         change.kind() == KeyChange.Kind.SET || change.kind() == KeyChange.Kind.DELETE_AFTER_TTL;
                 keyChanged(member, change.key(), visible ? change.value() : null);
             }
-            hasProgress |= member.joined && !member.identity.equals(self) && !member.welcome.names(ownNodeId);
+            hasProgress |=
+                    member.joined && !member.identity.equals(self) && !member.acknowledgement.includes(ownNodeId);
         }
     }
 
@@ -219,15 +236,15 @@ final class BusMembers {
         if (key.startsWith(BusKeys.CONSUMERS)) {
             String address = key.substring(BusKeys.CONSUMERS.length());
             consumers(member, address, value);
-        } else if (key.equals(BusKeys.WELCOME)) {
-            member.welcome = value == null ? Welcome.NONE : Welcome.read(value);
+        } else if (key.equals(BusKeys.JOIN_ACKNOWLEDGEMENT)) {
+            member.acknowledgement = value == null ? Welcome.NONE : Welcome.read(value);
         } else if (key.equals(BusKeys.CLOSING)) {
             member.closing = value != null && !member.identity.equals(self);
-            touched.addAll(member.consumers.keySet());
+            changedAddresses.addAll(member.consumers.keySet());
         } else if (key.equals(BusKeys.NODE)) {
             boolean before = member.isPresent();
             member.joined = value != null;
-            // Kept when the key goes: whoever says goodbye still gets the answers that are on their way.
+            // The address is kept when the key is deleted, so a member that leaves still gets the replies in flight.
             member.info = value == null ? member.info : BusKeys.readNode(value).orElse(null);
             presenceMayHaveChanged(member, before);
         }
@@ -236,16 +253,16 @@ final class BusMembers {
     private void consumers(Member member, String address, @Nullable String numbers) {
         if (numbers == null) {
             member.consumers.remove(address);
-            byAddress.computeIfPresent(address, (same, listeners) -> {
-                listeners.remove(member);
-                return listeners.isEmpty() ? null : listeners;
+            byAddress.computeIfPresent(address, (same, owners) -> {
+                owners.remove(member);
+                return owners.isEmpty() ? null : owners;
             });
         } else {
             member.consumers.put(address, numbers);
             byAddress.computeIfAbsent(address, same -> new LinkedHashSet<>()).add(member);
         }
         if (member.isPresent()) {
-            touched.add(address);
+            changedAddresses.add(address);
         }
     }
 
@@ -260,15 +277,15 @@ final class BusMembers {
         if (now == before) {
             return;
         }
-        touched.addAll(member.consumers.keySet());
-        isWelcomeDue = true;
+        changedAddresses.addAll(member.consumers.keySet());
+        isAcknowledgementDue = true;
         present = members.values().stream()
                 .filter(Member::isPresent)
-                .map(one -> one.nodeId)
+                .map(member -> member.nodeId)
                 .toList();
         NodeListener listener = nodeListener;
         if (listener != null && !member.identity.equals(self)) {
-            arrivals.add(() -> {
+            membershipNotifications.add(() -> {
                 if (now) {
                     listener.nodeAdded(member.nodeId);
                 } else {
@@ -278,15 +295,15 @@ final class BusMembers {
         }
     }
 
-    // Once per step, with the whole list of each address: that is what the bus replaces its own by.
-    private void tell() {
-        List<String> addresses = List.copyOf(touched);
-        touched.clear();
+    // Runs once per step. An update has all consumers of an address, because the bus replaces its list with it.
+    private void notifyListeners() {
+        List<String> addresses = List.copyOf(changedAddresses);
+        changedAddresses.clear();
         update(keyedRoutes, addresses);
         update(registrationListener, addresses);
-        List<Runnable> told = List.copyOf(arrivals);
-        arrivals.clear();
-        told.forEach(Runnable::run);
+        List<Runnable> notifications = List.copyOf(membershipNotifications);
+        membershipNotifications.clear();
+        notifications.forEach(Runnable::run);
     }
 
     private void update(@Nullable RegistrationListener listener, List<String> addresses) {
@@ -299,7 +316,10 @@ final class BusMembers {
         }
     }
 
-    /** {@return who listens to an address, consumers of this process alone included; closing members only if nobody else does} */
+    /**
+     * {@return the consumers of an address, including this member's local-only consumers} The consumers of closing
+     * members are returned only if there are no others.
+     */
     List<RegistrationInfo> registrations(String address) {
         List<RegistrationInfo> staying = new ArrayList<>();
         List<RegistrationInfo> closing = new ArrayList<>();
@@ -314,14 +334,14 @@ final class BusMembers {
         return staying.isEmpty() ? closing : staying;
     }
 
-    /** Consumers that other members are not told of. */
+    /** Adds or removes a local-only consumer, which is not announced to other members. */
     void localOnly(String address, long number, boolean added) {
         localOnly.change(address, number, added);
-        touched.add(address);
-        tell();
+        changedAddresses.add(address);
+        notifyListeners();
     }
 
-    /** {@return where the bus reaches a member, also one that has just gone; empty if it never said} */
+    /** {@return the event bus address of a member, even one that has just left; empty if it never announced one} */
     Optional<NodeInfo> info(String nodeId) {
         return members.values().stream()
                 .filter(member -> member.nodeId.equals(nodeId))

@@ -37,13 +37,16 @@ import org.jspecify.annotations.Nullable;
  * event bus have one order.
  */
 final class BusNode {
-    /** A member that does not confirm in time still receives the change by gossip. */
-    private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(1);
+    /** A member that does not acknowledge a change in time still receives it by gossip. */
+    private static final Duration ACKNOWLEDGEMENT_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Longer, because a member that misses a consumer fails its requests, and no response to a browser waits for this. */
+    /**
+     * Longer, because requests from a member that has missed a consumer fail, and no HTTP response waits for a
+     * registration.
+     */
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The wait for messages that were sent before their senders knew that this member closes. */
+    /** The time to wait for messages that were sent before their senders knew that this member is closing. */
     private static final long DRAIN_MILLIS = 20;
 
     private final Vertx vertx;
@@ -54,16 +57,16 @@ final class BusNode {
     private final OwnConsumers consumers = new OwnConsumers();
     private final ClusterMonitor monitor = new ClusterMonitor();
     private final ControlKeys controlKeys;
-    private final Reunions reunions;
+    private final Reunions staleConnections;
     private final ReplicatedMaps maps;
     private final MapOperations mapOperations;
-    private final MapKinds mapKinds;
+    private final MapKinds mapConflicts;
     private final JoinBarrier joinBarrier;
     private final Confirmations announcements;
     private final Confirmations registrations;
     private final Confirmations closing;
     private final Confirmations fallbackWrites;
-    /** In a field, since Vert.x holds its hooks weakly. */
+    /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
     private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
 
     private BusNode(Vertx vertx, DedicatedEventLoop loop, GossipNode node, BusMembers members) {
@@ -72,18 +75,18 @@ final class BusNode {
         this.node = node;
         this.members = members;
         controlKeys = new ControlKeys(node, context);
-        reunions = new Reunions(node.self(), new BusConnections(vertx)::renew, controlKeys::setLater);
-        maps = new ReplicatedMaps(node, context, controlKeys, monitor, this::ticked);
-        announcements = confirmations(Operation.REGISTRATION, CONFIRMATION_TIMEOUT, members::readers);
-        registrations = confirmations(Operation.REGISTRATION, REGISTRATION_TIMEOUT, members::readers);
-        closing = confirmations(Operation.LEAVE, CONFIRMATION_TIMEOUT, members::readers);
-        fallbackWrites = confirmations(Operation.WRITE, CONFIRMATION_TIMEOUT, maps.fallback()::readers);
+        staleConnections = new Reunions(node.self(), new BusConnections(vertx)::reconnect, controlKeys::setLater);
+        maps = new ReplicatedMaps(node, context, controlKeys, monitor, this::onTick);
+        announcements = tracker(Operation.REGISTRATION, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
+        registrations = tracker(Operation.REGISTRATION, REGISTRATION_TIMEOUT, members::readers);
+        closing = tracker(Operation.LEAVE, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
+        fallbackWrites = tracker(Operation.WRITE, ACKNOWLEDGEMENT_TIMEOUT, maps.fallback()::readers);
         mapOperations = new MapOperations(node, context, maps, fallbackWrites, monitor);
-        mapKinds = new MapKinds(node.self());
+        mapConflicts = new MapKinds(node.self());
         joinBarrier = new JoinBarrier(context, node, members, maps, monitor);
     }
 
-    private Confirmations confirmations(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {
+    private Confirmations tracker(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {
         String change = switch (operation) {
             case WRITE -> "a map write through the gossip fallback";
             case LEAVE -> "that this member is closing";
@@ -94,43 +97,43 @@ final class BusNode {
                 readers,
                 late -> monitor.timedOut(
                         operation,
-                        () -> "No confirmation from " + MemberNames.of(late) + " within " + timeout.toSeconds()
+                        () -> "No acknowledgement from " + MemberNames.of(late) + " within " + timeout.toSeconds()
                                 + " s for " + change + ". Gossip keeps sending it"));
     }
 
     /**
      * Starts the node of a cluster manager.
      *
-     * @param begun receives the members before any listener is notified of them
-     * @return the running node, when it follows all changes
+     * @param onCreated receives the registry before it notifies any listener
+     * @return the running node, once it observes all changes of the cluster
      */
-    static Future<BusNode> start(Vertx vertx, GossipNodeOptions options, Consumer<BusMembers> begun) {
+    static Future<BusNode> start(Vertx vertx, GossipNodeOptions options, Consumer<BusMembers> onCreated) {
         BusAddress.usePort(vertx, options.getBusPort());
-        HostEnvironment embedding = new HostEnvironment(true, BusAddress.clusterHost(vertx));
+        HostEnvironment environment = new HostEnvironment(true, BusAddress.clusterHost(vertx));
         DedicatedEventLoop loop = new DedicatedEventLoop(vertx);
         // A node has a peer port only if some option asks for one.
         GossipNodeOptions withPeerPort = options.isLifeLine()
                 ? options
                 : new GossipNodeOptions(options).setMaxMapBytes(MapLimits.mapBytes(options));
-        return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, embedding)
+        return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, environment)
                 .compose(node -> Future.succeededFuture()
                         .compose(started -> {
                             BusMembers members = new BusMembers(node.self());
-                            begun.accept(members);
-                            return new BusNode(vertx, loop, node, members).follow();
+                            onCreated.accept(members);
+                            return new BusNode(vertx, loop, node, members).observeCluster();
                         })
                         .recover(failure -> node.close().transform(closed -> Future.failedFuture(failure)))));
     }
 
     // Called on the loop, so the observer is called within each step of the node.
-    private Future<BusNode> follow() {
+    private Future<BusNode> observeCluster() {
         ((VertxInternal) vertx).closeFuture().add(closeHook);
         NodeInternals.of(node).attach(ClusterManagerMonitor.class, monitor);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()
                 .compose(started -> node.observe(
                         first -> {
-                            mapKinds.begin(first);
+                            mapConflicts.begin(first);
                             members.begin(first);
                             maps.begin(first);
                         },
@@ -146,28 +149,32 @@ final class BusNode {
         return mapOperations;
     }
 
-    MapKinds mapKinds() {
-        return mapKinds;
+    MapKinds mapConflicts() {
+        return mapConflicts;
     }
 
     private void changed(List<ClusterEvent> events) {
-        mapKinds.changed(events);
-        events.forEach(reunions::changed);
+        mapConflicts.changed(events);
+        events.forEach(staleConnections::changed);
         maps.changed(events);
         members.changed(events);
-        welcome();
+        acknowledgeJoins();
     }
 
-    private void ticked() {
+    private void onTick() {
         mapOperations.resume();
-        welcome();
+        acknowledgeJoins();
     }
 
-    /** A joining member of release 0.2 takes the welcome to mean that it has all map entries, so they go first. */
-    private void welcome() {
+    /**
+     * A joining member of release 0.2 takes the acknowledgement to mean that it has all map entries, so they are
+     * published first.
+     */
+    private void acknowledgeJoins() {
         if (!maps.fallback().isBackfilling()) {
-            members.takeWelcome()
-                    .ifPresent(welcome -> controlKeys.setLater(BusKeys.WELCOME, Optional.of(welcome.write())));
+            members.takeAcknowledgement()
+                    .ifPresent(acknowledgement ->
+                            controlKeys.setLater(BusKeys.JOIN_ACKNOWLEDGEMENT, Optional.of(acknowledgement.write())));
         }
     }
 
@@ -185,11 +192,11 @@ final class BusNode {
 
     /** Joins the event bus; completes when this member has the registrations and map entries of the others. */
     Future<Void> join() {
-        return begin(access -> announce(access, BusKeys.NODE, "{}", announcements)
+        return runOnNode(access -> announce(access, BusKeys.NODE, "{}", announcements)
                 .compose(announced -> joinBarrier.await())
                 .map(passed -> {
                     maps.markReady();
-                    monitor.follow(new StatusReport(
+                    monitor.useSource(new StatusReport(
                             maps,
                             monitor,
                             List.of(joinBarrier::problem, controlKeys::problem),
@@ -199,48 +206,48 @@ final class BusNode {
                 }));
     }
 
-    /** Runs a task that uses the members of the bus on the context of the node. */
+    /** Runs a task on the context of the node, where it may use the registry. */
     <T extends @Nullable Object> Future<T> onContext(Supplier<T> task) {
         return node.withState(access -> task.get());
     }
 
-    /** Writes one of this member's control keys; completes when the others know it. */
+    /** Writes one of this member's control keys; completes when the other members have acknowledged it. */
     Future<Void> announce(String key, String value) {
-        return begin(access -> announce(access, key, value, announcements));
+        return runOnNode(access -> announce(access, key, value, announcements));
     }
 
-    private Future<Void> announce(ClusterAccess access, String key, String value, Confirmations confirmations) {
-        return confirmations.of(controlKeys.set(access, key, Optional.of(value)));
+    private Future<Void> announce(ClusterAccess access, String key, String value, Confirmations tracker) {
+        return tracker.await(controlKeys.set(access, key, Optional.of(value)));
     }
 
-    /** Adds or removes a consumer; completes when the others know. */
+    /** Adds or removes a consumer; completes when the other members have acknowledged the change. */
     Future<Void> register(String address, RegistrationInfo consumer, boolean added) {
-        return begin(access -> {
+        return runOnNode(access -> {
             if (consumer.localOnly()) {
                 members.localOnly(address, consumer.seq(), added);
                 return Future.succeededFuture();
             }
             consumers.change(address, consumer.seq(), added);
             long version = controlKeys.set(access, BusKeys.CONSUMERS + address, consumers.value(address));
-            return (added ? registrations : announcements).of(version);
+            return (added ? registrations : announcements).await(version);
         });
     }
 
-    /** Begins a task on the context of the node; completes on that of the caller. */
-    private <T extends @Nullable Object> Future<T> begin(Function<ClusterAccess, Future<T>> task) {
-        return node.withState(task).compose(begun -> begun);
+    /** Starts an asynchronous task on the context of the node. The result completes on the caller's context. */
+    private <T extends @Nullable Object> Future<T> runOnNode(Function<ClusterAccess, Future<T>> task) {
+        return node.withState(task).compose(started -> started);
     }
 
     // Vert.x removes a consumer before it notifies the manager, so messages in flight would be lost. This runs earlier.
     private Future<Void> drain() {
-        return begin(access -> consumers.isEmpty() || members.present().size() < 2
+        return runOnNode(access -> consumers.isEmpty() || members.present().size() < 2
                 ? Future.<Void>succeededFuture()
                 : announce(access, BusKeys.CLOSING, "", closing).compose(known -> vertx.timer(DRAIN_MILLIS)));
     }
 
     /** Hands over the map entries, leaves gracefully, and ends the event loop. It stops even if the handover fails. */
     Future<Void> leave() {
-        return begin(access -> LeaveBarrier.await(context, node, maps, monitor))
+        return runOnNode(access -> LeaveBarrier.await(context, node, maps, monitor))
                 .eventually(node::close)
                 .eventually(loop::close);
     }

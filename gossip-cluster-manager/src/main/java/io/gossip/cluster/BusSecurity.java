@@ -19,7 +19,6 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -28,11 +27,12 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /**
- * Puts the connections of Vert.x's clustered event bus under the secret of the node.
+ * Protects the connections of Vert.x's clustered event bus with TLS that is derived from the node's shared secret.
  *
- * <p>Vert.x has no place for that: the bus makes its client before a cluster manager is asked anything, and passes its options
- * through JSON, which leaves only certificates that never change. So this class reaches into three private fields
- * of the bus. Where it cannot, the start fails: nobody shall take an open bus for a closed one.
+ * <p>Vert.x has no extension point for this. The bus creates its client before it calls the cluster manager, and it
+ * copies its options through JSON, which allows only static certificates and so no key rotation. This class therefore
+ * uses three private fields of the bus. If it cannot access them, the start fails, so that an unprotected bus is never
+ * mistaken for a protected one.
  */
 final class BusSecurity {
     private static final Logger LOG = Loggers.of(GossipClusterManager.class);
@@ -41,7 +41,7 @@ final class BusSecurity {
     private final Vertx vertx;
     private final EventBus bus;
     private final ConnectionSecurity security;
-    private volatile boolean isServerOpen;
+    private volatile boolean isServerUnprotected;
 
     private BusSecurity(Vertx vertx, ConnectionSecurity security) {
         this.vertx = vertx;
@@ -49,66 +49,69 @@ final class BusSecurity {
         this.security = security;
     }
 
-    /** Protects a bus that has not started yet, if the node has a secret. */
+    /** Protects a bus that has not started yet, if the node has a shared secret. */
     static BusSecurity of(Vertx vertx, GossipNode node) {
-        BusSecurity made = new BusSecurity(vertx, node.connectionSecurity());
+        BusSecurity tls = new BusSecurity(vertx, node.connectionSecurity());
         if (node.options().getSecretFile() != null && vertx.isClustered()) {
-            made.protect(node.options().getPlain());
+            tls.protect(node.options().getPlain());
         }
-        return made;
+        return tls;
     }
 
     private void protect(PlainDatagrams plain) {
         EventBusOptions options = (EventBusOptions) read("options");
         if (options.isSsl()) {
-            tellOfOwnTls(options);
+            logApplicationTls(options);
             return;
         }
         if (plain != PlainDatagrams.REFUSE) {
             LOG.log(
                     Level.WARNING,
-                    "the event bus is open to strangers: it takes plain connections until plain is 'refuse'");
+                    "The event bus accepts unauthenticated connections, because the setting 'plain' allows plaintext."
+                            + " Set it to 'refuse' once all members have the secret");
         }
-        isServerOpen = true;
-        write("client", guarded((NetClient) read("client")));
+        isServerUnprotected = true;
+        write("client", withTls((NetClient) read("client")));
         write("options", new EventBusOptions(options) {
-            // The one thing that the bus always asks for between making its server and listening.
+            // This is the only method that the bus always calls between creating its server and listening.
             @Override
             public int getPort() {
-                guardServer();
+                protectServer();
                 return super.getPort();
             }
         });
     }
 
-    /** When the bus listens; throws if it does so unprotected. */
+    /** Throws if the bus should be protected but is not. Call it once the bus is listening. */
     void verify() {
-        if (isServerOpen) {
-            throw unreachable(new IllegalStateException("it listens already"));
+        if (isServerUnprotected) {
+            throw cannotProtect(new IllegalStateException("The event bus started to listen before TLS was installed"));
         }
     }
 
-    private static void tellOfOwnTls(EventBusOptions options) {
+    private static void logApplicationTls(EventBusOptions options) {
         if (options.getClientAuth() == ClientAuth.REQUIRED) {
-            LOG.log(Level.INFO, "the event bus has TLS by its EventBusOptions, not by the secret");
+            LOG.log(
+                    Level.INFO,
+                    "The event bus uses the TLS settings of its EventBusOptions instead of the shared secret");
         } else {
             LOG.log(
                     Level.WARNING,
-                    "the event bus is open to strangers: its EventBusOptions have TLS without clientAuth REQUIRED;"
-                            + " set that, or leave ssl off to have the secret close it");
+                    "The event bus accepts unauthenticated connections, because its EventBusOptions enable TLS without"
+                            + " client authentication. Set clientAuth to REQUIRED, or disable ssl to use the shared secret");
         }
     }
 
-    private void guardServer() {
-        if (isServerOpen && read("server") instanceof NetServer server) {
+    private void protectServer() {
+        if (isServerUnprotected && read("server") instanceof NetServer server) {
             Handler<NetSocket> reader = server.connectHandler();
             server.connectHandler(socket -> reader.handle(security.incoming(socket)));
-            isServerOpen = false;
+            isServerUnprotected = false;
         }
     }
 
-    // A proxy, for the interface has other methods in each version of Vert.x.
-    private Object guarded(NetClient client) {
+    // A proxy, because the interface differs between versions of Vert.x.
+    private Object withTls(NetClient client) {
         InvocationHandler calls = (proxy, method, arguments) -> {
             try {
                 Object result = method.invoke(client, arguments);
@@ -124,7 +127,7 @@ final class BusSecurity {
 
     private Future<NetSocket> secured(NetSocket socket) {
         return TlsHandshake.perform(security, socket).otherwise(failure -> {
-            if (!(failure instanceof SSLException)) { // the node has logged those
+            if (!(failure instanceof SSLException)) { // the node has already logged those
                 warn("The TLS handshake of the event bus with " + socket.remoteAddress() + " failed: "
                         + ErrorText.oneLine(failure));
             }
@@ -138,30 +141,24 @@ final class BusSecurity {
 
     private Object read(String name) {
         try {
-            return field(name).get(bus);
-        } catch (ReflectiveOperationException | InaccessibleObjectException refused) {
-            throw unreachable(refused);
+            return PrivateFields.find(bus, name).get(bus);
+        } catch (ReflectiveOperationException | InaccessibleObjectException inaccessible) {
+            throw cannotProtect(inaccessible);
         }
     }
 
     private void write(String name, Object value) {
         try {
-            field(name).set(bus, value);
-        } catch (ReflectiveOperationException | IllegalArgumentException refused) {
-            throw unreachable(refused);
+            PrivateFields.find(bus, name).set(bus, value);
+        } catch (ReflectiveOperationException | IllegalArgumentException inaccessible) {
+            throw cannotProtect(inaccessible);
         }
     }
 
-    private Field field(String name) throws NoSuchFieldException {
-        Field field = bus.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
-    }
-
-    private static IllegalStateException unreachable(Exception cause) {
+    private static IllegalStateException cannotProtect(Exception cause) {
         return new IllegalStateException(
-                "the secret cannot close the event bus: that takes Vert.x 5.0 to 5.2, and on the module path"
-                        + " --add-opens io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster",
+                "Cannot protect the event bus with the shared secret. Use Vert.x 5.0 to 5.2 and, on the module path, add "
+                        + PrivateFields.ADD_OPENS,
                 cause);
     }
 }

@@ -55,8 +55,8 @@ final class ClusterMonitor implements ClusterManagerMonitor {
         return status;
     }
 
-    /** Ends the status "joining". From now on, {@link #refresh} asks the source. */
-    void follow(Supplier<ClusterManagerStatus> statusSource) {
+    /** Ends the status "joining". From now on, {@link #refresh} reads the status from the given source. */
+    void useSource(Supplier<ClusterManagerStatus> statusSource) {
         source = () -> logged(statusSource.get());
         refresh();
     }

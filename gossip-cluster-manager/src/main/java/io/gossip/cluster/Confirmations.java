@@ -13,16 +13,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Waits until other members confirm a version of this member's gossip state, and tracks those that did not in time.
+ * Waits until other members acknowledge a version of this member's gossip state, and tracks those that did not do so in
+ * time.
  *
- * <p>The engine examines every open wait in each step, so there are few. A member that knows a version knows all earlier
- * ones, so the writes that are made meanwhile share the next wait.
+ * <p>The engine examines every open wait in each step, so their number is limited. A member that has a version also has
+ * all earlier ones, so the writes that are made while the limit is reached share the next wait.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class Confirmations {
-    /** More than one, so that a write seldom has to wait for the end of another one's wait. */
-    private static final int MAX_OPEN = 8;
+    /** More than one, so that a write rarely has to queue behind another write's wait. */
+    private static final int MAX_OPEN_WAITS = 8;
 
     private final BiFunction<Long, Set<NodeIdentity>, Future<Set<NodeIdentity>>> awaitKnown;
     private final Supplier<Set<NodeIdentity>> readers;
@@ -30,13 +31,14 @@ final class Confirmations {
     private final List<Promise<Void>> waiting = new ArrayList<>();
     private final Set<NodeIdentity> unconfirmed = new HashSet<>();
     private long greatestVersion;
-    private int open;
+    private int openWaits;
     private boolean isFollowingUp;
 
     /**
-     * Creates an instance.
+     * Creates a tracker.
      *
-     * @param awaitKnown waits for a version and a non-empty set of members; returns those that did not confirm in time
+     * @param awaitKnown waits for a version and a non-empty set of members; returns those that did not acknowledge it
+     *     in time
      * @param readers the members to wait for
      * @param onTimeout receives the members that missed a deadline, before the writes complete
      */
@@ -49,35 +51,38 @@ final class Confirmations {
         this.onTimeout = onTimeout;
     }
 
-    /** {@return completes when the readers have confirmed this version or were reported to the timeout handler} */
-    Future<Void> of(long version) {
+    /**
+     * {@return a future that completes when every reader has acknowledged a version or was reported to the timeout
+     * handler}
+     */
+    Future<Void> await(long version) {
         Promise<Void> known = Promise.promise();
         waiting.add(known);
         greatestVersion = Math.max(greatestVersion, version);
-        beginWait();
+        startWait();
         return known.future();
     }
 
-    /** {@return the live members that missed a deadline and have not confirmed since; not to be modified} */
+    /** {@return the live members that missed a deadline and have not caught up since; not to be modified} */
     Set<NodeIdentity> unconfirmed() {
         return unconfirmed;
     }
 
-    private void beginWait() {
-        if (waiting.isEmpty() || open == MAX_OPEN) {
+    private void startWait() {
+        if (waiting.isEmpty() || openWaits == MAX_OPEN_WAITS) {
             return;
         }
         List<Promise<Void>> sharing = List.copyOf(waiting);
         waiting.clear();
-        open++;
-        await(readers.get()).onSuccess(this::timedOut).<Void>mapEmpty().onComplete(outcome -> {
-            open--;
-            beginWait();
+        openWaits++;
+        awaitMembers(readers.get()).onSuccess(this::timedOut).<Void>mapEmpty().onComplete(outcome -> {
+            openWaits--;
+            startWait();
             sharing.forEach(known -> known.handle(outcome));
         });
     }
 
-    private Future<Set<NodeIdentity>> await(Set<NodeIdentity> members) {
+    private Future<Set<NodeIdentity>> awaitMembers(Set<NodeIdentity> members) {
         return members.isEmpty() ? Future.succeededFuture(Set.of()) : awaitKnown.apply(greatestVersion, members);
     }
 
@@ -95,7 +100,7 @@ final class Confirmations {
         }
         isFollowingUp = true;
         Set<NodeIdentity> asked = Set.copyOf(unconfirmed);
-        await(asked).onSuccess(late -> {
+        awaitMembers(asked).onSuccess(late -> {
             isFollowingUp = false;
             unconfirmed.removeIf(member -> asked.contains(member) && !late.contains(member));
             followUp();

@@ -23,7 +23,7 @@ final class ControlKeys {
 
     private final GossipNode node;
     private final Context context;
-    /** At most one value per key that the member wants to have, oldest first. */
+    /** The latest rejected value of each key, oldest first. */
     private final Map<String, String> rejected = new LinkedHashMap<>();
 
     private boolean isRetryScheduled;
@@ -44,12 +44,12 @@ final class ControlKeys {
             long version = access.setReserved(key, value).version();
             rejected.remove(key);
             return version;
-        } catch (RefusedWriteException refused) {
-            if (refused.reason() == RefusedWriteException.Reason.STATE_FULL) {
+        } catch (RefusedWriteException rejection) {
+            if (rejection.reason() == RefusedWriteException.Reason.STATE_FULL) {
                 value.ifPresent(wanted -> rejected.put(key, wanted));
                 scheduleRetry();
             }
-            throw refused;
+            throw rejection;
         }
     }
 

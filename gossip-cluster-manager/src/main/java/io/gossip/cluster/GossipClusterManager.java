@@ -36,69 +36,79 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clusters Vert.x by gossip: who is on the event bus, who listens to which address, and shared maps. There is no server to
- * run and no data grid to load. Besides the TCP port of the bus, it uses one UDP port for gossip and one TCP peer port.
+ * A Vert.x {@link ClusterManager} that uses gossip for membership and event bus registrations, and replicates shared
+ * maps between the members. It needs no external server or data grid. In addition to the TCP port of the event bus, it
+ * uses one UDP port for gossip and one TCP peer port.
  *
  * <pre>{@code
  * GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions().addSeedNode("shop-members:7280"));
  * Vertx.builder().withClusterManager(manager).buildClustered().onSuccess(vertx -> …);
  * }</pre>
  *
- * <p>Maps are eventually consistent: every member has a copy of every entry, and the last write wins. A write that exceeds {@link
- * GossipNodeOptions#setMaxMapBytes} fails with {@link MapFullException}. The join fails rather than leave the member with only some of
- * the entries, and {@link ClusterHealthCheck} reports degraded states.
+ * <p>By default, maps are eventually consistent: every member has a copy of every entry, and the last write wins. A
+ * write that exceeds {@link GossipNodeOptions#setMaxMapBytes} fails with {@link MapFullException}. The join fails
+ * rather than leave the member with only some of the entries, and {@link ClusterHealthCheck} reports degraded states.
  *
- * <p>What needs members that agree with one another
- * is there with the module {@code gossip-consistent} and {@link GossipNodeOptions#setExpectedMembers}: locks, counters, and maps that
- * compare before they set. Else it fails with a sentence that says so. High availability ({@code setHAEnabled}) is not offered.
+ * <p>Locks, counters and conditional map operations, such as {@code putIfAbsent}, need consensus. To enable them, add
+ * the module {@code gossip-consistent} and set {@link GossipNodeOptions#setExpectedMembers}. All maps except those in
+ * {@link #setEventualMaps} are then linearizable. Otherwise these operations fail with
+ * {@link UnsupportedOperationException}. Vert.x high availability ({@code setHAEnabled}) is not supported.
  *
- * <p><b>Threads:</b> thread-safe, as {@link ClusterManager} asks for. The node has an event loop of its own, so a blocked verticle does not
- * stop its heartbeats or cost it its locks. Futures complete on the caller's context, or on a shared one if the caller has none. A
- * {@link NodeListener} runs on the context that set it, or on a worker thread if it was set without one.
+ * <p><b>Threads:</b> thread-safe, as {@link ClusterManager} requires. The node has a dedicated event loop, so a blocked
+ * verticle neither stops its heartbeats nor makes it lose its locks. Futures complete on the caller's context, or on a
+ * shared one if the caller has none. A {@link NodeListener} runs on the context that set it, or on a worker thread if
+ * it was set without one.
  */
 public class GossipClusterManager implements ClusterManager {
     private static final Logger LOG = Loggers.of(GossipClusterManager.class);
-    private static final String NOT_JOINED = "the cluster manager has not joined a cluster, or has left it";
 
     private final Supplier<GossipNodeOptions> options;
     private final ListenerDispatcher listeners;
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable BusMembers members;
-    private volatile @Nullable BusNode bus;
+    private volatile @Nullable BusNode managerNode;
     private volatile @Nullable KeyedMember keyed;
-    private volatile @Nullable BusSecurity security;
+    private volatile @Nullable BusSecurity tls;
     private volatile @Nullable NodeInfo info;
-    private volatile @Nullable AgreedData agreed;
+    private volatile @Nullable AgreedData consistent;
     private volatile boolean lacksConsistentModule;
     private volatile Set<String> eventualMaps = Set.of(MapKinds.WEB_SESSIONS);
 
     /**
-     * A cluster manager with the settings that its process has: {@code -Dgossip.seed=…} or {@code GOSSIP_SEED} and so on, or a
-     * file of them that {@code -Dgossip.config} or {@code GOSSIP_CONFIG} names, see {@link GossipNodeOptions#ofProcess}.
-     * Without any, it joins the other such managers on this machine's loopback. They are read when it joins, which fails if no node can have them:
-     * Vert.x makes one of each manager on the class path, whether it uses it or not.
+     * Creates a cluster manager that is configured by its process: by system properties such as {@code -Dgossip.seed},
+     * environment variables such as {@code GOSSIP_SEED}, or the file that {@code -Dgossip.config} or
+     * {@code GOSSIP_CONFIG} names. See {@link GossipNodeOptions#ofProcess}. Without any settings, it joins the other
+     * unconfigured cluster managers on this machine's loopback interface.
+     *
+     * <p>The settings are read at the join, which fails if they are invalid. They are not read here, because Vert.x
+     * instantiates every cluster manager on the class path, even those that it does not use.
+     *
+     * @throws IllegalStateException if the version of Vert.x is older than 5
      */
     public GossipClusterManager() {
-        VertxVersion.require(); // Vert.x 4 calls nothing else before it fails
+        VertxVersion.require(); // Vert.x 4 calls no other method before it fails
         listeners = new ListenerDispatcher();
-        options = () -> forBus(GossipNodeOptions.ofProcess());
+        options = () -> withManagerDefaults(GossipNodeOptions.ofProcess());
     }
 
     /**
-     * A cluster manager.
+     * Creates a cluster manager with the given options.
      *
-     * @param options how its node takes part; copied. For a cluster of several machines, give it a seed. Unless set
-     *     otherwise, a young member's heartbeats are expected every two gossip intervals instead of every 5 s: the bus must
-     *     not send to a dead one for long
+     * <p>If the options have the default initial interval of 5 s, two gossip intervals are used instead, where that is
+     * shorter. The failure of a member that has only just joined is then detected sooner, so the bus stops sending to
+     * it.
+     *
+     * @param options the options of the gossip node, which are copied. A cluster of several machines needs a seed node
+     * @throws IllegalStateException if the version of Vert.x is older than 5
      */
     public GossipClusterManager(GossipNodeOptions options) {
         VertxVersion.require();
         listeners = new ListenerDispatcher();
-        GossipNodeOptions own = forBus(options);
+        GossipNodeOptions own = withManagerDefaults(options);
         this.options = () -> own;
     }
 
-    private static GossipNodeOptions forBus(GossipNodeOptions options) {
+    private static GossipNodeOptions withManagerDefaults(GossipNodeOptions options) {
         GossipNodeOptions own = new GossipNodeOptions(options);
         return options.getInitialIntervalMillis() == GossipNodeOptions.DEFAULT_INITIAL_INTERVAL_MILLIS
                 ? own.setInitialIntervalMillis(Math.min(
@@ -122,14 +132,15 @@ public class GossipClusterManager implements ClusterManager {
     }
 
     /**
-     * The gossip node behind the cluster, for whoever wants to use it as well, such as {@code new GossipVerticle(options,
-     * manager.node())}: one process is one member. It is ended with the Vert.x that it clusters. Its handlers run on the context
-     * that set them. A function passed to {@link GossipNode#withState} runs on the node's own event loop and must not block.
+     * Returns the gossip node of this cluster manager. Pass it to other components, as in {@code new
+     * GossipVerticle(options, manager.node())}, so that one process is one member. The node is closed with the
+     * clustered Vert.x instance. Its handlers run on the context that set them. A function passed to
+     * {@link GossipNode#withState} runs on the node's own event loop and must not block.
      *
-     * @return the node; null before the cluster was joined and after it was left
+     * @return the node; null before the join and after the manager has left the cluster
      */
     public @Nullable GossipNode node() {
-        BusNode running = bus;
+        BusNode running = managerNode;
         return running == null ? null : running.node();
     }
 
@@ -148,18 +159,18 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void join(Completable<Void> promise) {
-        Vertx owner = Objects.requireNonNull(vertx, "init first");
+        Vertx owner = Objects.requireNonNull(vertx, "Call init before join");
         KeyedMember keyedMember = new KeyedMember(owner.getOrCreateContext(), this);
         keyed = keyedMember;
-        owner.executeBlocking(options::get) // which may read a file
-                .compose(own -> BusNode.start(owner, own, book -> {
-                    listeners.listenTo(book);
-                    book.keyedRoutes(keyedMember.routes());
-                    members = book;
+        owner.executeBlocking(options::get) // it may read a file
+                .compose(own -> BusNode.start(owner, own, registry -> {
+                    listeners.listenTo(registry);
+                    registry.keyedRoutes(keyedMember.routes());
+                    members = registry;
                 }))
                 .compose(joined -> {
-                    bus = joined;
-                    security = BusSecurity.of(owner, joined.node());
+                    managerNode = joined;
+                    tls = BusSecurity.of(owner, joined.node());
                     return joined.listEventualMaps(eventualMaps)
                             .compose(listed -> joined.join())
                             .compose(ready -> joinGroup(joined));
@@ -175,7 +186,7 @@ public class GossipClusterManager implements ClusterManager {
         }
         try {
             return GroupData.join(node).compose(data -> {
-                agreed = data;
+                consistent = data;
                 // Members without consistent data stop serving these maps before this member begins.
                 return joined.announce(MapKinds.CONSISTENT_KEY, "");
             });
@@ -192,12 +203,12 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void leave(Completable<Void> promise) {
-        BusNode left = bus;
-        AgreedData data = agreed;
-        bus = null;
-        agreed = null;
+        BusNode leaving = managerNode;
+        AgreedData data = consistent;
+        managerNode = null;
+        consistent = null;
         (data == null ? Future.<Void>succeededFuture() : data.leave())
-                .transform(handedOver -> (left == null ? Future.<Void>succeededFuture() : left.leave())
+                .transform(handedOver -> (leaving == null ? Future.<Void>succeededFuture() : leaving.leave())
                         .compose(stopped -> Future.<Void>future(result -> result.handle(handedOver))))
                 .andThen(done -> listeners.release())
                 .onComplete(promise);
@@ -205,18 +216,18 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public boolean isActive() {
-        return bus != null;
+        return managerNode != null;
     }
 
     @Override
     public String getNodeId() {
-        return book().ownNodeId();
+        return registry().ownNodeId();
     }
 
     @Override
     public List<String> getNodes() {
-        BusMembers book = members;
-        return book == null ? List.of() : book.present();
+        BusMembers registry = members;
+        return registry == null ? List.of() : registry.present();
     }
 
     @Override
@@ -231,7 +242,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void setNodeInfo(NodeInfo own, Completable<Void> promise) {
-        Objects.requireNonNull(security, "join first").verify();
+        Objects.requireNonNull(tls, ManagerLookup.NOT_JOINED).verify();
         whileJoined(running -> announce(running, BusAddress.reachable(own, running.node())), promise);
     }
 
@@ -253,8 +264,10 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void getNodeInfo(String nodeId, Completable<NodeInfo> promise) {
-        Supplier<NodeInfo> lookUp = () -> book().info(nodeId)
-                .orElseThrow(() -> new IllegalArgumentException("no member " + nodeId + " is on the event bus"));
+        Supplier<NodeInfo> lookUp = () -> registry()
+                .info(nodeId)
+                .orElseThrow(() -> new IllegalArgumentException("Cannot find the event bus address of member " + nodeId
+                        + ": it is not in the cluster, or has not finished joining"));
         whileJoined(running -> running.onContext(lookUp), promise);
     }
 
@@ -265,9 +278,9 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void removeRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
-        BusNode running = bus;
+        BusNode running = managerNode;
         if (running == null) {
-            promise.succeed(); // all have gone with the member
+            promise.succeed(); // the registrations ended when the member left
         } else {
             afterUpdates(running, running.register(address, registration, false))
                     .onComplete(promise);
@@ -276,7 +289,10 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
-        whileJoined(running -> afterUpdates(running, running.onContext(() -> book().registrations(address))), promise);
+        whileJoined(
+                running ->
+                        afterUpdates(running, running.onContext(() -> registry().registrations(address))),
+                promise);
     }
 
     private <T> Future<T> afterUpdates(BusNode running, Future<T> result) {
@@ -299,34 +315,40 @@ public class GossipClusterManager implements ClusterManager {
         if (eventualMaps.contains(name)) {
             return Future.succeededFuture(eventual);
         }
-        MapKinds kinds = running.mapKinds();
+        MapKinds conflicts = running.mapConflicts();
         CallbackDispatcher callbacks = NodeInternals.of(running.node()).callbacks();
-        AgreedData data = agreed;
+        AgreedData data = consistent;
         if (data != null) {
             return Future.succeededFuture(
-                    new GuardedMap<>(data.map(name), () -> kinds.conflictOfConsistentMap(name), callbacks));
+                    new GuardedMap<>(data.map(name), () -> conflicts.conflictOfConsistentMap(name), callbacks));
         }
         if (running.node().options().getExpectedMembers() == null) {
             return Future.succeededFuture(
-                    new GuardedMap<>(eventual, () -> kinds.conflictOfUnlistedMap(name), callbacks));
+                    new GuardedMap<>(eventual, () -> conflicts.conflictOfUnlistedMap(name), callbacks));
         }
         return Future.failedFuture(
-                lacksConsistentModule ? Refusals.missingModule(name) : new IllegalStateException(NOT_JOINED));
+                lacksConsistentModule
+                        ? Refusals.missingModule(name)
+                        : new IllegalStateException(ManagerLookup.NOT_JOINED));
     }
 
-    /** Vert.x asks for one when high availability is enabled, and for nothing else. */
+    /**
+     * Always throws. Vert.x needs a synchronous map only for high availability, which is not supported.
+     *
+     * @throws UnsupportedOperationException always
+     */
     @Override
     public <K, V> Map<K, V> getSyncMap(String name) {
         throw new UnsupportedOperationException(
-                "high availability (setHAEnabled) is not offered. To run a verticle on one member with failover,"
+                "High availability (setHAEnabled) is not supported. To run a verticle on one member with failover,"
                         + " deploy it in an io.gossip.consistent.ClusterSingleton, see docs/guides/singletons.md");
     }
 
     @Override
     public void getLockWithTimeout(String name, long timeoutMillis, Completable<Lock> promise) {
-        AgreedData data = agreed;
+        AgreedData data = consistent;
         if (data == null) {
-            promise.fail(Refusals.of("a lock"));
+            promise.fail(Refusals.notEnabled("a lock"));
         } else {
             data.lock(name, timeoutMillis).onComplete(promise);
         }
@@ -334,9 +356,9 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void getCounter(String name, Completable<Counter> promise) {
-        AgreedData data = agreed;
+        AgreedData data = consistent;
         if (data == null) {
-            promise.fail(Refusals.of("a counter"));
+            promise.fail(Refusals.notEnabled("a counter"));
         } else {
             promise.succeed(data.counter(name));
         }
@@ -353,23 +375,23 @@ public class GossipClusterManager implements ClusterManager {
     }
 
     private <T> void whileJoined(Function<BusNode, Future<T>> task, Completable<T> promise) {
-        BusNode running = bus;
+        BusNode running = managerNode;
         if (running == null) {
-            promise.fail(new IllegalStateException(NOT_JOINED));
+            promise.fail(new IllegalStateException(ManagerLookup.NOT_JOINED));
         } else {
             task.apply(running).onComplete(promise);
         }
     }
 
     private BusNode joined() {
-        BusNode running = bus;
+        BusNode running = managerNode;
         if (running == null) {
-            throw new IllegalStateException(NOT_JOINED);
+            throw new IllegalStateException(ManagerLookup.NOT_JOINED);
         }
         return running;
     }
 
-    private BusMembers book() {
-        return Objects.requireNonNull(members, "join first");
+    private BusMembers registry() {
+        return Objects.requireNonNull(members, ManagerLookup.NOT_JOINED);
     }
 }

@@ -9,7 +9,7 @@ import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import java.time.Duration;
 
-/** The only class that needs {@code gossip-consistent}; without it, it cannot be loaded. */
+/** The adapter to {@code gossip-consistent}. It is the only class that cannot be loaded without that module. */
 record GroupData(ConsistentData data) implements AgreedData {
     static Future<AgreedData> join(GossipNode node) {
         return ConsistentData.join(node).map(GroupData::new);

@@ -26,10 +26,12 @@ import java.util.Set;
  * Holds a joining member back until it has the event bus registrations and the map entries of the other members.
  *
  * <p>It has a member's registrations when that member's {@link Welcome} names it. It has the entries when it has
- * synchronized over TCP, or when the member has published them through the gossip fallback. A member that knows it lacks
- * either fails to join. A member that finds nobody, or fewer members than the others see, joins and reports that.
+ * synchronized over TCP, or when the member has published them through the gossip fallback. A member that knows that it
+ * lacks either fails to join. A member that finds no other member, or fewer than the others see, joins and reports
+ * that.
  *
- * <p>Timeouts count the replica's running time, so a pause of this process is not mistaken for the silence of others.
+ * <p>Timeouts count the replica's running time, so a pause of this process is not mistaken for a failure of other
+ * members.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -38,10 +40,12 @@ final class JoinBarrier {
     private static final int POLLS_BETWEEN_PROBES = 10;
     private static final int MAX_PROBED_SEEDS = 8;
 
-    /** The wait for a silent seed node while others answer: it may be starting just now, and know more members. */
+    /**
+     * The wait for a seed node that has not responded although others have. It may be starting, and know more members.
+     */
     private static final long SEED_TIMEOUT_MILLIS = 200;
 
-    /** The wait for a member of the bus, when only members without a cluster manager answer. */
+    /** The wait for a member of the bus, when only members without a cluster manager respond. */
     private static final long BUS_TIMEOUT_MILLIS = 1_000;
 
     /** The wait for members that have not been heard from at all. */
@@ -50,8 +54,8 @@ final class JoinBarrier {
     /** The wait for a live member's data, without progress. It outlasts the detection of a failed member. */
     private static final long STALL_TIMEOUT_MILLIS = 30_000;
 
-    /** The wait for a member whose keys keep changing although its welcome never comes. */
-    private static final long WELCOME_TIMEOUT_MILLIS = 300_000;
+    /** The wait for a member whose keys keep changing although it never acknowledges the join. */
+    private static final long ACKNOWLEDGEMENT_TIMEOUT_MILLIS = 300_000;
 
     /** After this time, the members that only others had seen have either appeared or been declared dead. */
     private static final long INCOMPLETE_MILLIS = 60_000;
@@ -117,7 +121,7 @@ final class JoinBarrier {
         boolean hasNewEntries = maps.fallback().takeProgress();
         boolean hasNewKeys = members.takeProgress() || hasNewEntries;
         lastArrivalMillis = present > maxPresent ? now : lastArrivalMillis;
-        if (present > maxPresent || (hasNewKeys && now - startMillis < WELCOME_TIMEOUT_MILLIS)) {
+        if (present > maxPresent || (hasNewKeys && now - startMillis < ACKNOWLEDGEMENT_TIMEOUT_MILLIS)) {
             lastProgressMillis = now;
         }
         maxPresent = Math.max(present, maxPresent);
@@ -130,7 +134,8 @@ final class JoinBarrier {
             return true;
         }
         if (maps.fallback().isActive() && access.stats().incompleteMembers() > 0) {
-            // Control keys overtake rejected data, so a welcome does not show that the entries before it have arrived.
+            // Control keys overtake rejected data, so an acknowledgement does not show that earlier entries have
+            // arrived.
             throw failure("the map entries of the gossip fallback do not fit into the gossip state."
                     + " Raise max-state-bytes, or the heap, of this member");
         }
@@ -140,7 +145,10 @@ final class JoinBarrier {
                 && knowsAllMembers(now - lastArrivalMillis);
     }
 
-    /** A gossip round asks only one seed node, so of four members that start together, two pairs could each finish. */
+    /**
+     * A gossip round contacts only one seed node. Without these probes, four members that start together could finish
+     * as two pairs.
+     */
     private boolean probeSilentSeeds(ClusterAccess access, List<NodeIdentity> live) {
         Set<GossipAddress> silent = new LinkedHashSet<>(access.seedAddresses());
         live.forEach(member -> silent.remove(member.gossipAddress()));
@@ -167,9 +175,12 @@ final class JoinBarrier {
         return true;
     }
 
-    /** Members that verify signatures never welcome one without a key. It can still send, so it starts, but is down. */
+    /**
+     * Members that verify signatures never acknowledge one without an identity key. It can still send, so it starts,
+     * but is down.
+     */
     private boolean isIgnoredAsUnsigned(ClusterAccess access) {
-        List<NodeIdentity> missing = members.notWelcoming();
+        List<NodeIdentity> missing = members.missingAcknowledgements();
         boolean allSign = missing.stream()
                 .allMatch(member -> Arrays.stream(SignatureForm.values())
                         .anyMatch(
@@ -178,12 +189,12 @@ final class JoinBarrier {
             return false;
         }
         ignoredBy.addAll(missing);
-        monitor.timedOut(Operation.JOIN, () -> "Joined without a welcome from " + MemberNames.of(missing));
+        monitor.timedOut(Operation.JOIN, () -> "Joined without an acknowledgement from " + MemberNames.of(missing));
         return true;
     }
 
     private boolean hasRegistrations(long stalledMillis) {
-        List<NodeIdentity> missing = members.notWelcoming();
+        List<NodeIdentity> missing = members.missingAcknowledgements();
         if (!missing.isEmpty() && stalledMillis > STALL_TIMEOUT_MILLIS) {
             throw failure("the event bus registrations of " + MemberNames.of(missing) + " did not arrive, and nothing"
                     + " changed for " + STALL_TIMEOUT_MILLIS / 1_000 + " s. Run 'gossip doctor' to check whether large"
@@ -216,7 +227,7 @@ final class JoinBarrier {
             } else if (hasFullCopy) {
                 monitor.timedOut(
                         Operation.JOIN,
-                        () -> "Joined with the map entries of other members, because " + name + " did not answer at "
+                        () -> "Joined with the map entries of other members, because " + name + " did not respond at "
                                 + MapProblems.peerPort(peer));
             } else {
                 throw failure("the map entries of " + name + " did not arrive, and nothing changed for "
@@ -229,7 +240,10 @@ final class JoinBarrier {
         return true;
     }
 
-    /** The members may only be cut off. If they are gone for good, the next start is offered nothing and succeeds. */
+    /**
+     * The members may only be partitioned away. If they have really ended, no entries are offered at the next start,
+     * which succeeds.
+     */
     private void requireOfferedEntries() {
         if (maps.replica().lacksOfferedEntries()) {
             throw failure("the members that have the map entries went away before this member had received them all."
@@ -238,7 +252,7 @@ final class JoinBarrier {
     }
 
     private boolean knowsAllMembers(long stalledMillis) {
-        int seenByOthers = members.largestWelcome();
+        int seenByOthers = members.largestReportedSize();
         int present = members.present().size();
         if (seenByOthers <= present) {
             return true;
@@ -274,7 +288,7 @@ final class JoinBarrier {
         if (isAlone) {
             return Optional.of(new Problem(
                     Kind.ALONE,
-                    "No other cluster manager has answered. This is normal for the first member; otherwise check the"
+                    "No other cluster manager has responded. This is normal for the first member; otherwise check the"
                             + " seed nodes and the UDP port, because this member has none of the cluster's data"));
         }
         return expectedMembers == 0

@@ -83,8 +83,9 @@ public final class KeyedBus {
     }
 
     /**
-     * Returns a keyed bus on which no key has an owner while too few members have a consumer. This keeps the first member of
-     * a deployment from owning all keys. It also applies when the cluster shrinks, so leave room for rolling updates.
+     * Returns a keyed bus on which no key has an owner while too few members have a consumer. This keeps the first
+     * member of a deployment from owning all keys. It also applies when the cluster shrinks, so allow for rolling
+     * updates.
      *
      * @param minMembers at least 1, which is the default; use the same value on all members
      * @return a new instance; this one and its consumers are unchanged

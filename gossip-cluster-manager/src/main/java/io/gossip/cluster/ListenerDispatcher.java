@@ -143,8 +143,9 @@ final class ListenerDispatcher implements NodeListener, RegistrationListener {
         if (bound == null) {
             return;
         }
-        Context context = bound.context() == null ? Objects.requireNonNull(worker, "init first") : bound.context();
-        // Through the routing thread, so that the bus has the member's routes when the listener hears of it.
+        Context context =
+                bound.context() == null ? Objects.requireNonNull(worker, "Call init before join") : bound.context();
+        // Through the routing thread, so that the bus has the member's routes when the listener is notified.
         routing.execute(() -> deliver(context, "NodeListener", () -> {
             if (added) {
                 bound.listener().nodeAdded(nodeId);

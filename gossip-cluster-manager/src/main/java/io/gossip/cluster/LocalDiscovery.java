@@ -33,7 +33,7 @@ final class LocalDiscovery {
     private final Context context;
     private final GossipNode node;
     private List<GossipAddress> silent;
-    private boolean hasAnswer;
+    private boolean hasResponse;
     private int probes;
 
     LocalDiscovery(Context context, GossipNode node) {
@@ -51,7 +51,7 @@ final class LocalDiscovery {
 
     /** {@return whether another port of the range is in use} */
     boolean hasNeighbours() {
-        return hasAnswer || hasSilentPorts();
+        return hasResponse || hasSilentPorts();
     }
 
     /** {@return whether a port is in use at which no live member is known} */
@@ -61,10 +61,10 @@ final class LocalDiscovery {
 
     /** Stops probing the ports of live members. */
     void observe(List<NodeIdentity> live) {
-        List<GossipAddress> answering =
+        List<GossipAddress> responding =
                 live.stream().map(NodeIdentity::gossipAddress).toList();
-        hasAnswer |= silent.stream().anyMatch(answering::contains);
-        silent = silent.stream().filter(port -> !answering.contains(port)).toList();
+        hasResponse |= silent.stream().anyMatch(responding::contains);
+        silent = silent.stream().filter(port -> !responding.contains(port)).toList();
     }
 
     private Future<Void> probe() {
@@ -90,7 +90,7 @@ final class LocalDiscovery {
                 });
     }
 
-    /** A starting member that meets this short bind just takes the next port. */
+    /** A starting member that collides with this brief bind takes the next port. */
     private static boolean isInUse(GossipAddress address) {
         try {
             new DatagramSocket(address.port(), InetAddress.getByAddress(address.ip())).close();

@@ -19,8 +19,8 @@ final class ManagerLookup {
      */
     static GossipClusterManager of(Vertx vertx, Class<?> user) {
         ClusterManager manager = ((VertxInternal) vertx).clusterManager();
-        if (manager instanceof GossipClusterManager ours) {
-            return ours;
+        if (manager instanceof GossipClusterManager gossip) {
+            return gossip;
         }
         String found = manager == null
                 ? "is not clustered"

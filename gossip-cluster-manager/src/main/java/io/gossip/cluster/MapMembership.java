@@ -56,7 +56,7 @@ final class MapMembership {
         return others.computeIfAbsent(identity, absent -> new MapMember(identity, nowMillis));
     }
 
-    /** {@return whether the event may have changed who takes part, or how} */
+    /** {@return whether the event may have changed which members replicate the maps, or how} */
     private boolean apply(ClusterEvent event, MapMember member, long nowMillis) {
         if (event instanceof ClusterEvent.KeysChanged keys) {
             return keysChanged(member, keys);

@@ -179,7 +179,7 @@ final class MapOperations {
 
     private Future<Void> publish(Entry entry, ClusterAccess access) {
         try {
-            return fallbackWrites.of(maps.fallback()
+            return fallbackWrites.await(maps.fallback()
                     .publish(
                             entry,
                             (key, value) -> maps.published(

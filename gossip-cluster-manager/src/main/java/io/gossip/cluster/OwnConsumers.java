@@ -9,10 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The sequence numbers of some consumers of this member, by address. Confined. */
+/** The sequence numbers of this member's event bus consumers, by address. Not thread-safe. */
 final class OwnConsumers {
-    /** Of more than these only the count is told, which is all that the bus uses: scattered numbers would outgrow a datagram. */
-    private static final int MOST_TOLD = 256;
+    /**
+     * Above this limit, only the count is announced, which is all that the bus uses. A list of scattered numbers could
+     * exceed a datagram.
+     */
+    private static final int MAX_LISTED_CONSUMERS = 256;
 
     private final Map<String, Set<Long>> byAddress = new HashMap<>();
 
@@ -28,7 +31,7 @@ final class OwnConsumers {
         }
     }
 
-    /** {@return in ascending order; not to be changed} */
+    /** {@return the sequence numbers for an address in ascending order; not to be modified} */
     Set<Long> of(String address) {
         return byAddress.getOrDefault(address, Set.of());
     }
@@ -37,13 +40,15 @@ final class OwnConsumers {
         return byAddress.isEmpty();
     }
 
-    /** {@return the value of the key for an address; empty if nobody listens} */
+    /** {@return the value of the gossip key for an address; empty if the address has no consumer} */
     Optional<String> value(String address) {
         Set<Long> numbers = of(address);
         if (numbers.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
-                numbers.size() > MOST_TOLD ? "1-" + numbers.size() : BusKeys.writeNumbers(List.copyOf(numbers)));
+                numbers.size() > MAX_LISTED_CONSUMERS
+                        ? "1-" + numbers.size()
+                        : BusKeys.writeNumbers(List.copyOf(numbers)));
     }
 }

@@ -3,15 +3,16 @@ package io.gossip.cluster;
 
 import io.vertx.core.Future;
 
-/** What gossip alone cannot promise, with what to add. */
+/** Creates the errors for operations that need consistent data where it is not available. */
 final class Refusals {
-    private static final String REMEDY = " put gossip-consistent on the class path,"
-            + " and set expectedMembers to how many members the first start has";
+    private static final String REMEDY = " add the dependency io.gossip:gossip-consistent, and set expectedMembers"
+            + " (expected-members) to the number of members at the first start of the cluster";
 
     private Refusals() {}
 
-    static UnsupportedOperationException of(String what) {
-        return new UnsupportedOperationException(what + " needs members that agree:" + REMEDY);
+    static UnsupportedOperationException notEnabled(String feature) {
+        return new UnsupportedOperationException(
+                "Cannot use " + feature + ": consistent data is not enabled. To enable it," + REMEDY);
     }
 
     static UnsupportedOperationException missingModule(String map) {
@@ -20,9 +21,10 @@ final class Refusals {
                 + " io.gossip:gossip-consistent, or list the map in setEventualMaps on all members");
     }
 
-    static <T> Future<T> comparing(String method) {
+    static <T> Future<T> conditionalOperation(String method) {
         return Future.failedFuture(new UnsupportedOperationException(
-                "AsyncMap." + method + " needs members that agree, and this map is eventual: if consistent data is on,"
-                        + " leave the map out of setEventualMaps; else" + REMEDY));
+                "Cannot use AsyncMap." + method + ": this map is eventually consistent, and conditional operations need"
+                        + " a consistent map. If consistent data is enabled, remove the map from setEventualMaps. Otherwise,"
+                        + REMEDY));
     }
 }

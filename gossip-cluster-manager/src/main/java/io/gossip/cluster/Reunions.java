@@ -11,43 +11,51 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Decides when the connection to a member is stale. TCP doubles its pause with each try that fails, so a connection that has lived
- * through a cut stays silent for up to as long again, while gossip says that the member is back.
+ * Decides when the event bus connection to a member is stale and must be replaced.
  *
- * <p>Replies take the connection of the other side, which may not have noticed the cut. So who sees a member come back tells it.
+ * <p>TCP doubles its retransmission timeout after each failure. A connection that has survived a network partition can
+ * therefore stay silent for as long again, although gossip already reports the member as live.
+ *
+ * <p>Replies use the other member's connection, and that member may not have noticed the partition. A member that sees
+ * another one return therefore writes a key that asks it to reconnect too.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class Reunions {
     private final String ownKey;
-    private final Consumer<String> renew;
+    private final Consumer<String> reconnect;
     private final BiConsumer<String, Optional<String>> write;
-    private final Map<NodeIdentity, Integer> deaths = new HashMap<>();
+    private final Map<NodeIdentity, Integer> failureCounts = new HashMap<>();
 
-    /** {@code renew} takes the name of a member on the bus, {@code write} a reserved key with its value, or none to delete it. */
-    Reunions(NodeIdentity self, Consumer<String> renew, BiConsumer<String, Optional<String>> write) {
+    /**
+     * Creates a detector.
+     *
+     * @param reconnect replaces the connection to the member with the given Vert.x node id
+     * @param write sets a reserved key, or deletes it for an empty value
+     */
+    Reunions(NodeIdentity self, Consumer<String> reconnect, BiConsumer<String, Optional<String>> write) {
         this.ownKey = key(self);
-        this.renew = renew;
+        this.reconnect = reconnect;
         this.write = write;
     }
 
-    private static String key(NodeIdentity missed) {
-        return BusKeys.MISSED + BusKeys.nodeId(missed);
+    private static String key(NodeIdentity member) {
+        return BusKeys.RECONNECT_PREFIX + BusKeys.nodeId(member);
     }
 
     void changed(ClusterEvent event) {
         NodeIdentity member = event.identity();
         if (event instanceof ClusterEvent.MemberDead) {
-            deaths.merge(member, 1, Integer::sum);
-            renew.accept(BusKeys.nodeId(member)); // its requests may be back before its heartbeats are
-        } else if (event instanceof ClusterEvent.MemberAlive && deaths.containsKey(member)) {
-            renew.accept(BusKeys.nodeId(member));
-            write.accept(key(member), Optional.of(String.valueOf(deaths.get(member))));
-        } else if (event instanceof ClusterEvent.MemberRemoved && deaths.remove(member) != null) {
+            failureCounts.merge(member, 1, Integer::sum);
+            reconnect.accept(BusKeys.nodeId(member)); // its requests may arrive again before its heartbeats do
+        } else if (event instanceof ClusterEvent.MemberAlive && failureCounts.containsKey(member)) {
+            reconnect.accept(BusKeys.nodeId(member));
+            write.accept(key(member), Optional.of(String.valueOf(failureCounts.get(member))));
+        } else if (event instanceof ClusterEvent.MemberRemoved && failureCounts.remove(member) != null) {
             write.accept(key(member), Optional.empty());
         } else if (event instanceof ClusterEvent.KeysChanged keys
                 && keys.changes().stream().anyMatch(change -> change.key().equals(ownKey))) {
-            renew.accept(BusKeys.nodeId(member));
+            reconnect.accept(BusKeys.nodeId(member));
         }
     }
 }

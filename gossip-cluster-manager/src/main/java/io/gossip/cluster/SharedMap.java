@@ -67,36 +67,36 @@ final class SharedMap<K, V> extends EncodedMap<K, V, byte[]> {
 
     @Override
     public Future<V> putIfAbsent(K key, V value) {
-        return Refusals.comparing("putIfAbsent");
+        return Refusals.conditionalOperation("putIfAbsent");
     }
 
     @Override
     public Future<V> putIfAbsent(K key, V value, long ttlMillis) {
-        return Refusals.comparing("putIfAbsent");
+        return Refusals.conditionalOperation("putIfAbsent");
     }
 
     @Override
     public Future<Boolean> removeIfPresent(K key, V value) {
-        return Refusals.comparing("removeIfPresent");
+        return Refusals.conditionalOperation("removeIfPresent");
     }
 
     @Override
     public Future<V> replace(K key, V value) {
-        return Refusals.comparing("replace");
+        return Refusals.conditionalOperation("replace");
     }
 
     @Override
     public Future<V> replace(K key, V value, long ttlMillis) {
-        return Refusals.comparing("replace");
+        return Refusals.conditionalOperation("replace");
     }
 
     @Override
     public Future<Boolean> replaceIfPresent(K key, V former, V value) {
-        return Refusals.comparing("replaceIfPresent");
+        return Refusals.conditionalOperation("replaceIfPresent");
     }
 
     @Override
     public Future<Boolean> replaceIfPresent(K key, V former, V value, long ttlMillis) {
-        return Refusals.comparing("replaceIfPresent");
+        return Refusals.conditionalOperation("replaceIfPresent");
     }
 }

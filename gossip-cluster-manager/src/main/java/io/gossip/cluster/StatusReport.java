@@ -20,10 +20,10 @@ import java.util.function.Supplier;
  * Collects the status of a cluster manager that has joined. Confined to the context of the node.
  *
  * @param maps the replicated maps
- * @param monitor has the counters
- * @param checks each reports one further problem
- * @param registrations the waits for event bus registrations
- * @param fallbackWrites the waits for map writes through gossip keys
+ * @param monitor the source of the counters
+ * @param checks further checks, each of which can report one problem
+ * @param registrations the trackers of event bus registrations
+ * @param fallbackWrites the tracker of map writes through gossip keys
  */
 record StatusReport(
         ReplicatedMaps maps,

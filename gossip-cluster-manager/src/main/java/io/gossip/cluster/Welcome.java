@@ -4,13 +4,16 @@ package io.gossip.cluster;
 import java.util.List;
 
 /**
- * What a member writes when it sees others join. Its keys arrive in the order of their versions, so a newcomer that finds itself
- * named has all consumers and entries that the member had, however many, and is waited for by its later writes.
+ * The value that a member publishes when it sees other members join.
  *
- * @param members how many the writer sees on the bus, itself and the newcomers included
- * @param newcomers hashes of their names, which keep it short when hundreds start together
+ * <p>A member's keys arrive in version order. A joining member that finds itself named here therefore has all consumers
+ * and entries that the writer had published, however many there are. It also knows that the writer's later writes wait
+ * for it.
+ *
+ * @param members the number of members that the writer sees on the bus, including itself and the joining members
+ * @param joiningHashes hashes of the joining members' node ids, which keep the value short when hundreds start together
  */
-record Welcome(int members, List<String> newcomers) {
+record Welcome(int members, List<String> joiningHashes) {
     static final Welcome NONE = new Welcome(0, List.of());
 
     static Welcome of(int members, List<String> nodeIds) {
@@ -21,19 +24,19 @@ record Welcome(int members, List<String> newcomers) {
         return Integer.toHexString(nodeId.hashCode());
     }
 
-    boolean names(String nodeId) {
-        return newcomers.contains(hash(nodeId));
+    boolean includes(String nodeId) {
+        return joiningHashes.contains(hash(nodeId));
     }
 
     String write() {
-        return members + " " + String.join(" ", newcomers);
+        return members + " " + String.join(" ", joiningHashes);
     }
 
-    /** {@return {@link #NONE} if the text is none} */
+    /** {@return the parsed value; {@link #NONE} if the text is malformed} */
     static Welcome read(String text) {
-        List<String> words = List.of(text.split(" ", -1));
-        return words.get(0).matches("[0-9]{1,9}")
-                ? new Welcome(Integer.parseInt(words.get(0)), words.subList(1, words.size()))
+        List<String> fields = List.of(text.split(" ", -1));
+        return fields.get(0).matches("[0-9]{1,9}")
+                ? new Welcome(Integer.parseInt(fields.get(0)), fields.subList(1, fields.size()))
                 : NONE;
     }
 }

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Vert.x's cluster manager on gossip: who is on the clustered event bus, who listens to which address, and maps that all
- * members share. What a member has to say about these stands in reserved keys of its own; nobody writes for another one.
+ * A Vert.x cluster manager based on gossip, with the clustered event bus, shared maps, routing by key, a health check
+ * and meters. Start with {@link io.gossip.cluster.GossipClusterManager}.
+ *
+ * <p>Each member publishes its event bus address and its consumers in reserved keys of its own. No member writes on
+ * behalf of another.
  */
 @NullMarked
 package io.gossip.cluster;

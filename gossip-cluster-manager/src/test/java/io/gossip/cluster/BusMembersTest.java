@@ -18,20 +18,20 @@ class BusMembersTest implements NodeListener {
     private final NodeIdentity other = new NodeIdentity("b", 1, GossipAddress.parse("127.0.0.1:2"));
     private final BusMembers members = new BusMembers(new NodeIdentity("a", 1, GossipAddress.parse("127.0.0.1:1")));
     private final KeyChange joining = new KeyChange(BusKeys.NODE, "{}", 2, KeyChange.Kind.SET);
-    private final List<String> told = new ArrayList<>();
+    private final List<String> notifications = new ArrayList<>();
 
     @Override
     public void nodeAdded(String nodeId) {
-        told.add("added");
+        notifications.add("added");
     }
 
     @Override
     public void nodeLeft(String nodeId) {
-        told.add("left");
+        notifications.add("left");
     }
 
     @BeforeEach
-    void meet() {
+    void addOtherMember() {
         members.nodeListener(this);
         members.changed(List.of(new ClusterEvent.MemberAlive(other)));
         keys(false, 2, 0, joining);
@@ -43,20 +43,20 @@ class BusMembersTest implements NodeListener {
     }
 
     @Test
-    void aMemberIsAwayWhileItsSignerIsNotTrusted() {
+    void aMemberIsAbsentWhileItsSignerIsNotTrusted() {
         keys(true, 2, 0);
         assertThat(members.present()).isEmpty();
 
         keys(true, 2, 0, joining);
-        assertThat(told).containsExactly("added", "left", "added");
+        assertThat(notifications).containsExactly("added", "left", "added");
     }
 
     @Test
-    void aMemberStaysWhileItsKeysComeAnewInParts() {
+    void aMemberStaysPresentWhileItsKeysArriveAgainInParts() {
         keys(true, 0, 8);
         keys(true, 1, 9, new KeyChange("colour", "green", 1, KeyChange.Kind.SET));
         keys(false, 9, 9, joining);
 
-        assertThat(told).containsExactly("added");
+        assertThat(notifications).containsExactly("added");
     }
 }

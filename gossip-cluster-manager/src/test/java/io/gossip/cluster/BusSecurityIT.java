@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The clustered event bus of members that have a secret. */
+/** The clustered event bus of members that have a shared secret. */
 @Timeout(300)
 class BusSecurityIT {
     private static final String OLD = "0123456789abcdef0123456789abcdef";
@@ -65,13 +65,13 @@ class BusSecurityIT {
                     .equals(SharedSecret.of(secret).name());
         }
 
-        Future<?> ask(Member other, long timeoutMillis) {
+        Future<?> request(Member other, long timeoutMillis) {
             return vertx.eventBus()
                     .request(other.manager.getNodeId(), "?", new DeliveryOptions().setSendTimeout(timeoutMillis));
         }
 
-        void untilAnsweredBy(Member other) {
-            while (!ask(other, 1_000).map(true).otherwise(false).await()) {
+        void awaitReplyFrom(Member other) {
+            while (!request(other, 1_000).map(true).otherwise(false).await()) {
                 vertx.timer(10).await();
             }
         }
@@ -90,31 +90,31 @@ class BusSecurityIT {
     }
 
     @Test
-    void theSecretAloneClosesTheBusAndARotationLosesNoMessage() throws IOException {
+    void theSecretAloneProtectsTheBusAndARotationLosesNoMessage() throws IOException {
         Member one = start(PlainDatagrams.REFUSE, new EventBusOptions());
         Member two = start(PlainDatagrams.REFUSE, new EventBusOptions().setHost("127.0.0.1"));
-        one.untilAnsweredBy(two);
-        assertRefusesPlain(one);
-        assertRefusesPlain(two);
+        one.awaitReplyFrom(two);
+        assertRejectsPlaintext(one);
+        assertRejectsPlaintext(two);
 
         Files.writeString(directory.resolve("secrets"), NEW);
         while (!one.hasOnly(NEW) || !two.hasOnly(NEW)) {
-            one.ask(two, 60_000).await();
+            one.request(two, 60_000).await();
         }
 
-        one.ask(two, 60_000).await();
-        start(PlainDatagrams.REFUSE, new EventBusOptions()).untilAnsweredBy(one);
-        assertThat(logged).noneMatch(line -> line.contains("open to strangers"));
+        one.request(two, 60_000).await();
+        start(PlainDatagrams.REFUSE, new EventBusOptions()).awaitReplyFrom(one);
+        assertThat(logged).noneMatch(line -> line.contains("accepts unauthenticated connections"));
     }
 
     @Test
-    void aRunningBusIsClosedStepByStep() throws IOException {
+    void enablesEncryptionOnARunningBusStepByStep() throws IOException {
         Member without = start(null, new EventBusOptions());
         Member one = start(PlainDatagrams.SEND, new EventBusOptions());
         Member two = start(PlainDatagrams.SEND, new EventBusOptions());
-        without.untilAnsweredBy(one);
-        one.untilAnsweredBy(two);
-        assertThat(logged).anyMatch(line -> line.contains("open to strangers: it takes plain connections"));
+        without.awaitReplyFrom(one);
+        one.awaitReplyFrom(two);
+        assertThat(logged).anyMatch(line -> line.contains("unauthenticated connections, because the setting 'plain'"));
         members.remove(without);
         without.vertx.close().await();
 
@@ -123,15 +123,15 @@ class BusSecurityIT {
                 member.node()
                         .reconfigure(member.node().options().setPlain(plain))
                         .await();
-                one.untilAnsweredBy(two);
+                one.awaitReplyFrom(two);
             }
         }
 
-        assertRefusesPlain(one);
+        assertRejectsPlaintext(one);
     }
 
     @Test
-    void membersAgreeUnderTheSecret() {
+    void consistentDataWorksWithASharedSecret() {
         expectedMembers = 1;
         for (long count = 1; count <= 2; count++) {
             Vertx vertx = start(PlainDatagrams.REFUSE, new EventBusOptions()).vertx;
@@ -145,15 +145,15 @@ class BusSecurityIT {
     }
 
     @Test
-    void ownTlsStaysAndTheStartSaysIfItLetsStrangersIn() {
+    void keepsTheApplicationsTlsAndWarnsIfItDoesNotAuthenticateClients() {
         EventBusOptions own = new EventBusOptions()
                 .setSsl(true)
                 .setKeyCertOptions(Cert.SERVER_JKS.get())
                 .setTrustOptions(Trust.SERVER_JKS.get());
 
-        start(PlainDatagrams.REFUSE, own).untilAnsweredBy(start(PlainDatagrams.REFUSE, own));
+        start(PlainDatagrams.REFUSE, own).awaitReplyFrom(start(PlainDatagrams.REFUSE, own));
 
-        assertThat(logged).anyMatch(line -> line.contains("open to strangers: its EventBusOptions"));
+        assertThat(logged).anyMatch(line -> line.contains("unauthenticated connections, because its EventBusOptions"));
     }
 
     @Test
@@ -186,7 +186,7 @@ class BusSecurityIT {
             Logger.getLogger("").removeHandler(handler);
         }
 
-        // The other member has the TLS of Vert.x, which logs for itself.
+        // The other member uses the TLS of Vert.x, which writes its own log lines.
         assertThat(lines)
                 .filteredOn(line -> !line.getLoggerName().endsWith("NetServerImpl"))
                 .extracting(line ->
@@ -197,8 +197,8 @@ class BusSecurityIT {
                 .endsWith(" null");
     }
 
-    // An open bus would wait for the rest of the message.
-    private static void assertRefusesPlain(Member member) throws IOException {
+    // An unprotected bus would wait for the rest of the message.
+    private static void assertRejectsPlaintext(Member member) throws IOException {
         try (Socket socket = new Socket(
                 Objects.requireNonNull(member.manager.getNodeInfo()).host(),
                 Objects.requireNonNull(member.manager.getNodeInfo()).port())) {

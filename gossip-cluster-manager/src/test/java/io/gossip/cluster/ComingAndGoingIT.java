@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a member knows when it has joined, and what the others do while it closes. */
+/** The data that a member has when it has joined, and the routing of messages while it closes. */
 @Timeout(120)
 class ComingAndGoingIT {
     private final Managers managers = new Managers();
@@ -56,7 +56,7 @@ class ComingAndGoingIT {
     }
 
     @Test
-    void aNewcomerHasAllOfAStateOfManyDatagrams() {
+    void aNewMemberHasAllRegistrationsAndEntriesWhenItHasJoined() {
         Vertx first = start();
         AsyncMap<Integer, String> map =
                 first.sharedData().<Integer, String>getAsyncMap("m").await();
@@ -66,18 +66,15 @@ class ComingAndGoingIT {
                 .await();
         listen(first, "last").await();
 
-        Vertx newcomer = start();
+        Vertx joined = start();
 
-        assertThat(consumers(newcomer, "last").await()).hasSize(1);
-        assertThat(newcomer.sharedData()
-                        .getAsyncMap("m")
-                        .compose(AsyncMap::size)
-                        .await())
+        assertThat(consumers(joined, "last").await()).hasSize(1);
+        assertThat(joined.sharedData().getAsyncMap("m").compose(AsyncMap::size).await())
                 .isEqualTo(20_000);
     }
 
     @Test
-    void anAddressHasMoreConsumersThanADatagramCouldName() {
+    void anAddressCanHaveMoreConsumersThanADatagramCanList() {
         Vertx first = start();
         ClusterManager manager = manager(first);
         Future.all(IntStream.range(0, 20_000)
@@ -90,7 +87,7 @@ class ComingAndGoingIT {
     }
 
     @Test
-    void aClosingMemberGetsOnlyWhatNobodyElseTakes() {
+    void aClosingMemberReceivesOnlyMessagesWithoutAnotherConsumer() {
         Vertx staying = start();
         Vertx closing = start();
         Future.all(listen(staying, "both"), listen(closing, "both"), listen(closing, "own"))
@@ -109,7 +106,7 @@ class ComingAndGoingIT {
         Future<Void> closed = closing.close();
         try {
             stopping.future().await();
-            listen(closing, "later").await(); // who knows this knows all before it
+            listen(closing, "later").await(); // a member that has this key also has all earlier ones
             assertThat(consumers(staying, "both").await())
                     .extracting(RegistrationInfo::nodeId)
                     .containsExactly(manager(staying).getNodeId());
@@ -121,7 +118,7 @@ class ComingAndGoingIT {
     }
 
     @Test
-    void aManagerThatHasLeftFailsWhatItIsAskedAndLetsConsumersGo() {
+    void aManagerThatHasLeftRejectsRegistrationsButAllowsUnregistering() {
         Vertx vertx = start();
         var consumer = vertx.eventBus().consumer("a", message -> {});
         consumer.completion().await();
@@ -138,19 +135,19 @@ class ComingAndGoingIT {
                 .contains("has left");
     }
 
-    /** Fails when a new Vert.x keeps its connections elsewhere. */
+    /** Fails if a new version of Vert.x stores its connections in another field. */
     @Test
-    void theBusConnectsAnewAndClosesTheOldConnection() {
+    void theBusReconnectsAndClosesTheOldConnection() {
         Vertx vertx = start();
         Promise<Void> oldClosed = Promise.promise();
-        Promise<Void> connectedAnew = Promise.promise();
+        Promise<Void> reconnected = Promise.promise();
         AtomicInteger connections = new AtomicInteger();
         var server = vertx.createNetServer()
                 .connectHandler(socket -> {
                     socket.closeHandler(oldClosed::tryComplete);
-                    socket.handler(ping -> socket.write("pong")); // or the bus gives up by itself
+                    socket.handler(ping -> socket.write("pong")); // otherwise the bus closes the connection by itself
                     if (connections.incrementAndGet() == 2) {
-                        connectedAnew.complete();
+                        reconnected.complete();
                     }
                 })
                 .listen(0, "127.0.0.1")
@@ -162,10 +159,10 @@ class ComingAndGoingIT {
         listen(other, "a").await();
         vertx.eventBus().sender("a").write("before").await();
 
-        new BusConnections(vertx).renew(manager(other).getNodeId());
+        new BusConnections(vertx).reconnect(manager(other).getNodeId());
         vertx.eventBus().send("a", "after");
 
-        Future.all(connectedAnew.future(), oldClosed.future()).await();
+        Future.all(reconnected.future(), oldClosed.future()).await();
         assertThat(connections).hasValue(2);
         server.close().await();
     }

@@ -211,21 +211,21 @@ class DedicatedEventLoopIT {
     }
 
     @Test
-    void welcomesNewMembersAlthoughTheNodeListenerThrows() throws Exception {
+    void acknowledgesNewMembersAlthoughTheNodeListenerThrows() throws Exception {
         Member first = start(options());
         CompletableFuture<String> added = new CompletableFuture<>();
         first.manager().nodeListener(onAdded(id -> {
             added.complete(id);
             throw new IllegalStateException("a bug of the application");
         }));
-        // Without a bus it publishes no address, which would be a second occasion to welcome it.
+        // Without a bus it publishes no address, which would trigger a second acknowledgement.
         Member second = joinWithoutBus(new GossipClusterManager(seededBy(first)));
 
         assertThat(added.get(60, SECONDS)).isEqualTo(second.manager().getNodeId());
-        boolean isWelcomed = await(second.node()
-                .withState(access -> access.getVersioned(first.node().self(), BusKeys.WELCOME)
+        boolean isAcknowledged = await(second.node()
+                .withState(access -> access.getVersioned(first.node().self(), BusKeys.JOIN_ACKNOWLEDGEMENT)
                         .isPresent()));
-        assertThat(isWelcomed).isTrue();
+        assertThat(isAcknowledged).isTrue();
     }
 
     @Test

@@ -4,12 +4,12 @@ package io.gossip.cluster;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsyncMapTest;
 
-/** The official suite for shared maps, with all that compares before it sets. */
+/** The official suite for shared maps, run against consistent maps, including the conditional operations. */
 public class GossipAgreedMapIT extends ClusteredAsyncMapTest {
     private final Managers managers = new Managers();
 
     @Override
     protected ClusterManager getClusterManager() {
-        return managers.nextThatAgrees(2);
+        return managers.nextWithConsistentData(2);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the official suite does not ask for. */
+/** The behaviour of the cluster manager that the official suites do not cover. */
 class GossipClusterManagerIT {
     private final List<Vertx> running = new ArrayList<>();
 
@@ -51,7 +51,7 @@ class GossipClusterManagerIT {
     }
 
     @Test
-    void entriesSurviveThatEachMemberIsRestartedInTurn() {
+    void entriesSurviveARollingRestart() {
         int[] ports = {Managers.freePort(), Managers.freePort(), Managers.freePort()};
         List<Vertx> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
@@ -78,7 +78,7 @@ class GossipClusterManagerIT {
         }
     }
 
-    /** As a value of a class that the next release of an application no longer has. */
+    /** Stands for a value whose class the next release of an application no longer has. */
     private static final class Unreadable implements Serializable {
         private static final long serialVersionUID = 1;
 
@@ -105,23 +105,23 @@ class GossipClusterManagerIT {
     }
 
     @Test
-    void saysWhatGossipCannotPromise() {
+    void rejectsLocksAndConditionalWritesWithoutConsistentData() {
         int port = Managers.freePort();
         Vertx vertx = start("n", port, port);
 
         assertThat(vertx.sharedData().getLock("l").toCompletionStage().toCompletableFuture())
                 .failsWithin(10, TimeUnit.SECONDS)
                 .withThrowableThat()
-                .withMessageContaining("a lock needs members that agree");
+                .withMessageContaining("Cannot use a lock: consistent data is not enabled");
         AsyncMap<String, String> map = await(vertx.sharedData().getAsyncMap("m"));
         assertThat(map.putIfAbsent("a", "b").toCompletionStage().toCompletableFuture())
                 .failsWithin(10, TimeUnit.SECONDS)
                 .withThrowableThat()
-                .withMessageContaining("AsyncMap.putIfAbsent needs members that agree");
+                .withMessageContaining("Cannot use AsyncMap.putIfAbsent: this map is eventually consistent");
     }
 
     @Test
-    void refusesHighAvailabilityAtTheStart() {
+    void rejectsHighAvailabilityAtTheStart() {
         int port = Managers.freePort();
         GossipNodeOptions options = new GossipNodeOptions().setListenAddress("127.0.0.1:" + port);
 
@@ -129,9 +129,9 @@ class GossipClusterManagerIT {
                         .with(new VertxOptions().setHAEnabled(true))
                         .withClusterManager(new GossipClusterManager(options))
                         .buildClustered()))
-                .hasStackTraceContaining("high availability (setHAEnabled) is not offered")
+                .hasStackTraceContaining("High availability (setHAEnabled) is not supported")
                 .hasStackTraceContaining("ClusterSingleton");
-        start("n", port, port); // nothing is left behind
+        start("n", port, port); // the failed start has released the port
     }
 
     @Test

@@ -10,6 +10,6 @@ public class GossipCounterIT extends ClusteredSharedCounterTest {
 
     @Override
     protected ClusterManager getClusterManager() {
-        return managers.nextThatAgrees(2);
+        return managers.nextWithConsistentData(2);
     }
 }

@@ -5,7 +5,7 @@ import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.FaultToleranceTest;
 import java.util.List;
 
-/** The official suite's processes that are killed; they find the cluster manager by themselves. */
+/** The official fault tolerance suite, which kills processes. They find the cluster manager as a service provider. */
 public class GossipFaultToleranceIT extends FaultToleranceTest {
     private final String address = "127.0.0.1:" + Managers.freePort();
 

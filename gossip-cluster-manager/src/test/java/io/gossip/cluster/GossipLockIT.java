@@ -5,16 +5,16 @@ import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsynchronousLockTest;
 import org.junit.Test;
 
-/** The official suite for locks, with the two tests that it leaves to real cluster managers. */
+/** The official suite for locks, including the two tests that it disables for its fake cluster manager. */
 public class GossipLockIT extends ClusteredAsynchronousLockTest {
     private final Managers managers = new Managers();
 
     @Override
     protected ClusterManager getClusterManager() {
-        return managers.nextThatAgrees(3);
+        return managers.nextWithConsistentData(3);
     }
 
-    /** Gives a waiter 10 ms, which is enough when the classes are loaded and compiled. */
+    /** Warms up first. The test gives a waiter only 10 ms, which is enough once the classes are loaded and compiled. */
     @Override
     @Test
     public void testReleaseTwice() throws Exception {

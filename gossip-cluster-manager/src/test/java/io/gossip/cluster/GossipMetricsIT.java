@@ -4,7 +4,10 @@ package io.gossip.cluster;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.metrics.MetricsTest;
 
-/** The official suite for metrics, those of the clustered bus among them. It needs fixed ports, so only {@code -Pkills} runs it. */
+/**
+ * The official suite for metrics, including those of the clustered bus. It needs fixed ports, so only {@code -Pkills}
+ * runs it.
+ */
 public class GossipMetricsIT extends MetricsTest {
     private final Managers managers = new Managers();
 

@@ -4,7 +4,7 @@ package io.gossip.cluster;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.NodeInfoTest;
 
-/** The official suite for what members tell of themselves. */
+/** The official suite for the addresses and metadata that members announce. */
 public class GossipNodeInfoIT extends NodeInfoTest {
     private final Managers managers = new Managers();
 

@@ -10,7 +10,7 @@ import org.junit.runners.BlockJUnit4ClassRunner;
 import org.junit.runners.model.FrameworkMethod;
 import org.junit.runners.model.InitializationError;
 
-/** The official suite for shared maps, but for what compares before it sets. */
+/** The official suite for shared maps, run against eventually consistent maps, without the conditional operations. */
 @RunWith(GossipSharedMapIT.LastWriterWins.class)
 public class GossipSharedMapIT extends ClusteredAsyncMapTest {
     private final Managers managers = new Managers();
@@ -20,15 +20,15 @@ public class GossipSharedMapIT extends ClusteredAsyncMapTest {
         return managers.next();
     }
 
-    /** Leaves out tests whose names say that they compare. */
+    /** A runner that skips the tests of conditional operations, which it recognizes by name. */
     public static final class LastWriterWins extends BlockJUnit4ClassRunner {
-        private static final Pattern COMPARES = Pattern.compile("(?i).*(ifabsent|replace|ifpresent).*");
+        private static final Pattern CONDITIONAL = Pattern.compile("(?i).*(ifabsent|replace|ifpresent).*");
 
         /**
-         * For JUnit.
+         * Creates the runner; JUnit calls this constructor.
          *
-         * @param tests the class
-         * @throws InitializationError if it is none with tests
+         * @param tests the test class
+         * @throws InitializationError if it is not a valid test class
          */
         public LastWriterWins(Class<?> tests) throws InitializationError {
             super(tests);
@@ -37,7 +37,7 @@ public class GossipSharedMapIT extends ClusteredAsyncMapTest {
         @Override
         protected List<FrameworkMethod> computeTestMethods() {
             return super.computeTestMethods().stream()
-                    .filter(test -> !COMPARES.matcher(test.getName()).matches())
+                    .filter(test -> !CONDITIONAL.matcher(test.getName()).matches())
                     .toList();
         }
     }

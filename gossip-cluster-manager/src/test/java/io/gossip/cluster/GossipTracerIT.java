@@ -4,7 +4,7 @@ package io.gossip.cluster;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.tracing.ClusteredEventBusTracerTest;
 
-/** The official suite for what tracers are told of messages between members. */
+/** The official suite for the tracer callbacks of messages between members. */
 public class GossipTracerIT extends ClusteredEventBusTracerTest {
     private final Managers managers = new Managers();
 

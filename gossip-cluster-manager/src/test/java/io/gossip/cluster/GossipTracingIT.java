@@ -8,13 +8,14 @@ import io.vertx.tests.eventbus.WrappedClusterManager;
 import io.vertx.tests.tracing.ClusteredEventBusTracingTest;
 import java.util.List;
 
-/** The official suite for traces that go from member to member. */
+/** The official suite for the propagation of traces between members. */
 public class GossipTracingIT extends ClusteredEventBusTracingTest {
     private final Managers managers = new Managers();
 
     @Override
     protected ClusterManager getClusterManager() {
-        // The suite sends without waiting for its consumer to be registered, which only a cluster in one heap allows.
+        // The suite sends before its consumer's registration has completed, which works only with an in-memory cluster
+        // manager.
         return new WrappedClusterManager(managers.next()) {
             @Override
             public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {

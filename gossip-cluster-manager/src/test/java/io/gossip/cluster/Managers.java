@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Cluster managers of one test: each has those made before it as seed nodes. <b>Threads:</b> thread-safe. */
+/** Creates the cluster managers of one test. Each has the earlier ones as its seed nodes. It is thread-safe. */
 final class Managers {
     // Tests run side by side, and a member of another test may get the port of one that has stopped.
     private final String clusterId = UUID.randomUUID().toString();
@@ -25,8 +25,8 @@ final class Managers {
         return new GossipClusterManager(nextOptions());
     }
 
-    /** With consistent data, for a test that starts so many members. */
-    ClusterManager nextThatAgrees(int members) {
+    /** Creates a manager with consistent data, for a test that starts the given number of members. */
+    ClusterManager nextWithConsistentData(int members) {
         return new GossipClusterManager(nextOptions().setExpectedMembers(members));
     }
 

@@ -213,7 +213,7 @@ class ReplicatedMapsIT {
     }
 
     @Test
-    void everyTimeoutCausedByAFrozenMemberLeavesATrace() {
+    void reportsEveryTimeoutThatAFrozenMemberCauses() {
         Member writer = start(options());
         Member frozen = start(options());
         AsyncMap<String, Object> map = writer.map();

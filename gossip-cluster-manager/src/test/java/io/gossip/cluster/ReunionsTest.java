@@ -17,34 +17,35 @@ import org.junit.jupiter.api.Test;
 class ReunionsTest {
     private final NodeIdentity one = new NodeIdentity("a", 1, GossipAddress.parse("127.0.0.1:1"));
     private final NodeIdentity two = new NodeIdentity("b", 1, GossipAddress.parse("127.0.0.1:2"));
-    private final List<String> renewed = new ArrayList<>();
+    private final List<String> reconnected = new ArrayList<>();
     private final Map<String, Optional<String>> written = new HashMap<>();
-    private final Reunions atOne = new Reunions(one, renewed::add, written::put);
+    private final Reunions atOne = new Reunions(one, reconnected::add, written::put);
 
     @Test
-    void leavesTheConnectionToWhoComesAndGoesInGoodOrder() {
+    void keepsTheConnectionWhenAMemberJoinsAndLeavesGracefully() {
         atOne.changed(new ClusterEvent.MemberAlive(two));
         atOne.changed(new ClusterEvent.MemberLeft(two));
 
-        assertThat(renewed).isEmpty();
+        assertThat(reconnected).isEmpty();
         assertThat(written).isEmpty();
     }
 
     @Test
-    void bothConnectAnewThoughOnlyOneNoticedTheCut() {
+    void bothMembersReconnectAlthoughOnlyOneNoticedThePartition() {
         atOne.changed(new ClusterEvent.MemberDead(two));
-        renewed.clear();
+        reconnected.clear();
         atOne.changed(new ClusterEvent.MemberAlive(two));
 
-        List<KeyChange> told = new ArrayList<>();
-        written.forEach((key, value) -> told.add(new KeyChange(key, value.orElseThrow(), 1, KeyChange.Kind.SET)));
-        new Reunions(two, renewed::add, written::put).changed(new ClusterEvent.KeysChanged(one, false, 1, 0, told));
+        List<KeyChange> changes = new ArrayList<>();
+        written.forEach((key, value) -> changes.add(new KeyChange(key, value.orElseThrow(), 1, KeyChange.Kind.SET)));
+        new Reunions(two, reconnected::add, written::put)
+                .changed(new ClusterEvent.KeysChanged(one, false, 1, 0, changes));
 
-        assertThat(renewed).containsExactly("b@1", "a@1");
+        assertThat(reconnected).containsExactly("b@1", "a@1");
     }
 
     @Test
-    void keepsNoKeyAboutAMemberThatIsRemoved() {
+    void deletesItsKeyWhenTheMemberIsRemoved() {
         atOne.changed(new ClusterEvent.MemberDead(two));
         atOne.changed(new ClusterEvent.MemberAlive(two));
         atOne.changed(new ClusterEvent.MemberRemoved(two));

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Members that start together, each with all of them as seed nodes. */
+/** Members that start simultaneously, each with all of them as seed nodes. */
 class SameMomentIT {
     private static final int MEMBERS = 3;
     private static final int ROUNDS = Integer.getInteger("gossip.startRounds", 5);
 
     @Test
-    void knowOneAnothersConsumersWhenTheLastIsReady() throws Exception {
+    void allMembersKnowAllConsumersWhenTheLastIsReady() throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
             List<String> addresses = new ArrayList<>();
             while (addresses.size() < MEMBERS) {
@@ -29,22 +29,22 @@ class SameMomentIT {
                             .toList())
                     .map(all -> all.<Vertx>list()));
 
-            List<Future<String>> answers = new ArrayList<>();
+            List<Future<String>> replies = new ArrayList<>();
             for (Vertx from : ready) {
                 for (String to : addresses) {
-                    answers.add(from.eventBus().<String>request(to, "").map(Message::body));
+                    replies.add(from.eventBus().<String>request(to, "").map(Message::body));
                 }
             }
-            assertThat(answers)
+            assertThat(replies)
                     .as("round %s", round)
-                    .allSatisfy(answer -> assertThat(await(answer)).isEqualTo("here"));
+                    .allSatisfy(reply -> assertThat(await(reply)).isEqualTo("here"));
             for (Vertx vertx : ready) {
                 await(vertx.close());
             }
         }
     }
 
-    /** A member that listens at its own gossip address on the bus too. */
+    /** Starts a member with a consumer whose event bus address is the member's gossip address. */
     private static Future<Vertx> start(String address, List<String> seedNodes) {
         GossipNodeOptions options =
                 new GossipNodeOptions().setListenAddress(address).setSeedNodes(seedNodes);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The cluster manager stands on believed state. */
+/** With signed state, the cluster manager uses only the consumers and entries of trusted signers. */
 @Timeout(600)
 final class SignedBusIT {
     private final List<Vertx> running = new ArrayList<>();
@@ -47,7 +47,7 @@ final class SignedBusIT {
     }
 
     @Test
-    void consumersAndEntriesCountOnlyIfTheyAreSigned(@TempDir Path directory) throws IOException {
+    void ignoresTheConsumersAndEntriesOfUnsignedMembers(@TempDir Path directory) throws IOException {
         Path key = directory.resolve("identity.pem");
         IdentityKeyFile.create(key);
         List<String> signers = List.of(

@@ -30,7 +30,7 @@ final class FaultInjector {
     private static final int MEAN_INTERVAL_MILLIS = Scale.of("faultIntervalMillis", 2_000, 4_000);
     private static final int MAX_FAULT_MILLIS = 13_000;
 
-    /** For this long after its end, the leader may still take a member for alive and promote it. */
+    /** For this long after a member has ended, the leader may still consider it live and promote it. */
     private static final double PROMOTION_SECONDS = 2;
 
     enum Kind {

@@ -135,7 +135,7 @@ final class Member {
         return pauses;
     }
 
-    /** Returns the CPU time of the process, or the last reading if it has ended. */
+    /** Returns the CPU time of the process, or the last known value if it has ended. */
     Duration cpuTime() {
         process.info().totalCpuDuration().ifPresent(reading -> cpuTime = reading);
         return cpuTime;

@@ -13,14 +13,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A {@link BusProcess}, seen from its test. What it says on stderr is in {@code target/bus-processes.log}. */
+/**
+ * The test's handle for a {@link BusProcess}. The standard error of the process goes to
+ * {@code target/bus-processes.log}.
+ */
 final class BusMember {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
     private static final String END = "has ended";
 
     private final Process process;
     private final PrintStream commands;
-    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> responses = new LinkedBlockingQueue<>();
     private final String name;
     private final int httpPort;
 
@@ -30,7 +33,7 @@ final class BusMember {
         Thread reader = new Thread(() -> read(process.inputReader(StandardCharsets.UTF_8)), "bus member");
         reader.setDaemon(true);
         reader.start();
-        String[] ready = nextAnswer().split(" ", -1);
+        String[] ready = nextResponse().split(" ", -1);
         name = ready[1];
         httpPort = Integer.parseInt(ready[2]);
     }
@@ -62,27 +65,27 @@ final class BusMember {
     private void read(BufferedReader from) {
         try (from) {
             for (String line = from.readLine(); line != null; line = from.readLine()) {
-                answers.add(line);
+                responses.add(line);
             }
         } catch (IOException e) {
-            answers.add(e.toString());
+            responses.add(e.toString());
         }
-        answers.add(END);
+        responses.add(END);
     }
 
-    private String nextAnswer() {
+    private String nextResponse() {
         try {
-            String answer = answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-            if (answer == null || answer.equals(END)) {
-                throw new AssertionError("a member " + (answer == null ? "is silent" : END));
+            String response = responses.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            if (response == null || response.equals(END)) {
+                throw new AssertionError("a member " + (response == null ? "did not respond" : END));
             }
-            return answer;
+            return response;
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
     }
 
-    /** {@return its name, another one in each run} */
+    /** {@return the member's name, which differs after each restart} */
     String name() {
         return name;
     }
@@ -91,19 +94,19 @@ final class BusMember {
         return httpPort;
     }
 
-    /** {@return who answered so many requests of this member, and how many each} */
+    /** Makes the member send requests, and returns how many of them each member replied to. */
     String ask(int requests) {
         commands.println("ask " + requests);
-        return nextAnswer();
+        return nextResponse();
     }
 
-    /** {@return the longest silence that its failure detector bears of another member} */
-    Duration patience() {
-        commands.println("patience");
-        return Duration.ofMillis(Long.parseLong(nextAnswer()));
+    /** {@return the longest detection timeout that the member's failure detector has for another member} */
+    Duration detectionTimeout() {
+        commands.println("detection-timeout");
+        return Duration.ofMillis(Long.parseLong(nextResponse()));
     }
 
-    /** Has it leave in good order; returns when the process has ended. */
+    /** Makes the member leave gracefully, and waits until the process has ended. */
     void leave() {
         commands.println("leave");
         awaitEnd();
@@ -116,7 +119,7 @@ final class BusMember {
 
     private void awaitEnd() {
         try {
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError(name + " does not end");
             }
         } catch (InterruptedException e) {
@@ -128,7 +131,7 @@ final class BusMember {
         signal("STOP");
     }
 
-    void thaw() {
+    void resume() {
         signal("CONT");
     }
 

@@ -26,16 +26,18 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One member: answers at the address {@value #WORK}, keeps sending requests to {@value #LOAD}, and has a page that remembers in the
- * web session what it was told. It does what it reads line by line: {@code ask N} sends requests and says who answered how
- * often, {@code patience} says after how many ms of silence it takes any other for dead,
- * {@code leave} ends it in good order. It ends by itself when its test does.
+ * The application in a member's process. It replies to requests at {@value #WORK}, continuously sends requests to
+ * {@value #LOAD}, and serves a page that stores a value in the web session. It halts when the test's process ends.
+ *
+ * <p>It executes one command per line of its standard input. {@code ask N} sends N requests and prints how many each
+ * member replied to. {@code detection-timeout} prints the longest detection timeout for another member in milliseconds.
+ * {@code leave} leaves the cluster gracefully and exits.
  */
 public final class BusProcess {
     private static final String WORK = "work";
     private static final String LOAD = "load";
     private static final String NOBODY = "nobody";
-    private static final long LOAD_PAUSE_MILLIS = 10;
+    private static final long LOAD_INTERVAL_MILLIS = 10;
     private static final DeliveryOptions SHORT = new DeliveryOptions().setSendTimeout(500);
 
     private final Vertx vertx;
@@ -49,10 +51,10 @@ public final class BusProcess {
     }
 
     /**
-     * Runs a member until it is told to leave.
+     * Runs a member until it receives the command to leave.
      *
-     * @param args its node id, where it listens, where the others find it, and seed nodes
-     * @throws IOException if nothing can be read
+     * @param args the node id, the listen address, the advertised address, and the seed nodes
+     * @throws IOException if the standard input cannot be read
      */
     public static void main(String[] args) throws IOException {
         GossipNodeOptions options = new GossipNodeOptions()
@@ -69,10 +71,10 @@ public final class BusProcess {
                 Objects.requireNonNull(manager.node()),
                 args[0] + "/" + ProcessHandle.current().pid());
         System.out.println("ready " + member.name + " " + member.serve().await());
-        member.obey(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+        member.executeCommands(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
     }
 
-    /** Takes part, and gives the port of its page. */
+    /** Registers the consumers, starts the load and the HTTP server, and returns the HTTP port. */
     private Future<Integer> serve() {
         EventBus bus = vertx.eventBus();
         Router router = Router.router(vertx);
@@ -83,34 +85,34 @@ public final class BusProcess {
         });
         router.get("/")
                 .handler(request -> request.end(String.valueOf(request.session().<Object>get("user"))));
-        return bus.consumer(WORK, this::answer)
+        return bus.consumer(WORK, this::reply)
                 .completion()
-                .compose(registered -> bus.consumer(LOAD, this::answer).completion())
+                .compose(registered -> bus.consumer(LOAD, this::reply).completion())
                 .compose(registered ->
                         vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
-                .onSuccess(server -> vertx.setPeriodic(LOAD_PAUSE_MILLIS, timer -> bus.request(LOAD, "", SHORT)))
+                .onSuccess(server -> vertx.setPeriodic(LOAD_INTERVAL_MILLIS, timer -> bus.request(LOAD, "", SHORT)))
                 .map(HttpServer::actualPort);
     }
 
-    private void answer(Message<Object> request) {
+    private void reply(Message<Object> request) {
         request.reply(name);
     }
 
-    private void obey(BufferedReader commands) throws IOException {
+    private void executeCommands(BufferedReader commands) throws IOException {
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
             if (line.equals("leave")) {
                 vertx.close().await();
                 System.exit(0);
             }
             System.out.println(
-                    line.equals("patience")
-                            ? patienceMillis()
+                    line.equals("detection-timeout")
+                            ? detectionTimeoutMillis()
                             : ask(Integer.parseInt(line.substring("ask ".length()))));
         }
-        Runtime.getRuntime().halt(1); // whoever started it is gone
+        Runtime.getRuntime().halt(1); // the test's process has ended
     }
 
-    private long patienceMillis() {
+    private long detectionTimeoutMillis() {
         return node.withState(ClusterAccess::vitals).await().stream()
                 .filter(other -> other.state() == MemberState.LIVE)
                 .mapToLong(other -> TimeUnit.NANOSECONDS.toMillis(
@@ -119,16 +121,16 @@ public final class BusProcess {
                 .orElse(0);
     }
 
-    // Ends with the first request that is lost: more time-outs would count as time until a death is seen.
+    // Stops at the first lost request, because further timeouts would add to the measured detection time.
     private Map<String, Integer> ask(int requests) {
         Map<String, Integer> shares = new TreeMap<>();
         for (int i = 0; i < requests && !shares.containsKey(NOBODY); i++) {
-            String who = vertx.eventBus()
+            String responder = vertx.eventBus()
                     .<String>request(WORK, "", SHORT)
                     .map(Message::body)
                     .otherwise(NOBODY)
                     .await();
-            shares.merge(who, 1, Integer::sum);
+            shares.merge(responder, 1, Integer::sum);
         }
         return shares;
     }

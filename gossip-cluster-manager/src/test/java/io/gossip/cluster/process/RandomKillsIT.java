@@ -20,19 +20,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Four members under load, of which one or two are killed, frozen, restarted or cut off in each round. After that, and after they are
- * back, no request of anybody goes to a member that is not there, and each one that is there gets its share.
+ * Four members under load, of which one or two are killed, frozen, restarted or partitioned in each round. After the
+ * fault, and again after its repair, no request may go to an absent member, and each present member must get its share.
  */
 class RandomKillsIT {
     private static final List<String> NODE_IDS = List.of("a", "b", "c", "d");
     private static final int SHARE = 3;
     private static final int ROUNDS = Integer.getInteger("gossip.killRounds", 4);
 
-    /** Who hears nobody suspects itself first, and takes up to so many detection timeouts. */
-    private static final int SELF_DOUBT = 4;
+    /** A member that receives no gossip suspects its own network, and takes up to this many detection timeouts. */
+    private static final int LOCAL_HEALTH_FACTOR = 4;
 
-    /** For a busy machine, beyond the time that the failure detector may take. */
-    private static final Duration LEEWAY = Duration.ofSeconds(Integer.getInteger("gossip.killSeconds", 60));
+    /** The margin for a busy machine, in addition to the time that the failure detector may take. */
+    private static final Duration MARGIN = Duration.ofSeconds(Integer.getInteger("gossip.killSeconds", 60));
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
@@ -40,7 +40,7 @@ class RandomKillsIT {
         KILL,
         FREEZE,
         RESTART,
-        CUT
+        PARTITION
     }
 
     private final Map<String, BusMember> members = new ConcurrentHashMap<>();
@@ -51,13 +51,13 @@ class RandomKillsIT {
     }
 
     @AfterEach
-    void endAll() throws IOException {
+    void stopAll() throws IOException {
         members.values().forEach(BusMember::kill);
         relay.close();
     }
 
     @Test
-    void noMessageGoesToWhoIsNotThere() {
+    void routesRequestsOnlyToPresentMembers() {
         long randomSeed = Long.getLong("gossip.randomSeed", new Random().nextLong());
         System.out.println("random seed " + randomSeed);
         Random random = new Random(randomSeed);
@@ -72,17 +72,17 @@ class RandomKillsIT {
             }
             Collections.shuffle(nodeIds, random);
             int victims = 1 + random.nextInt(2);
-            suffer(
+            injectAndRepair(
                     faults.get(round % faults.size()),
                     nodeIds.subList(0, victims),
                     nodeIds.subList(victims, nodeIds.size()));
         }
     }
 
-    private void suffer(Fault fault, List<String> victims, List<String> others) {
-        Duration patience = Collections.max(
-                members.values().stream().map(BusMember::patience).toList());
-        Duration detection = patience.multipliedBy(SELF_DOUBT);
+    private void injectAndRepair(Fault fault, List<String> victims, List<String> others) {
+        Duration detectionTimeout = Collections.max(
+                members.values().stream().map(BusMember::detectionTimeout).toList());
+        Duration detection = detectionTimeout.multipliedBy(LOCAL_HEALTH_FACTOR);
         Duration took = switch (fault) {
             case KILL, RESTART -> {
                 victims.stream().map(this::member).forEach(fault == Fault.KILL ? BusMember::kill : BusMember::leave);
@@ -93,11 +93,11 @@ class RandomKillsIT {
             case FREEZE -> {
                 victims.forEach(victim -> member(victim).freeze());
                 Duration seen = awaitShares(others, detection);
-                victims.forEach(victim -> member(victim).thaw());
+                victims.forEach(victim -> member(victim).resume());
                 yield seen;
             }
-            case CUT -> {
-                relay.cutOff(Set.copyOf(victims));
+            case PARTITION -> {
+                relay.partition(Set.copyOf(victims));
                 Duration seen = awaitShares(others, detection);
                 Duration seenByVictims = awaitShares(victims, detection.minus(seen));
                 relay.heal();
@@ -109,7 +109,7 @@ class RandomKillsIT {
                 fault,
                 victims.size(),
                 took.toMillis(),
-                patience.toMillis(),
+                detectionTimeout.toMillis(),
                 awaitShares(NODE_IDS, Duration.ZERO).toMillis());
     }
 
@@ -121,7 +121,7 @@ class RandomKillsIT {
         nodeIds.parallelStream().forEach(nodeId -> members.put(nodeId, BusMember.start(nodeId, relay)));
     }
 
-    /** Waits until the requests of each of these reach all of them in equal shares, and nobody else. */
+    /** Waits until the requests of each given member reach exactly the given members, in equal shares. */
     private Duration awaitShares(List<String> nodeIds, Duration detection) {
         long begin = System.nanoTime();
         Map<String, Integer> shares = new TreeMap<>();
@@ -129,13 +129,13 @@ class RandomKillsIT {
         Set<String> waiting = new HashSet<>(nodeIds);
         while (!waiting.isEmpty()) {
             for (String nodeId : List.copyOf(waiting)) {
-                String answered = member(nodeId).ask(SHARE * nodeIds.size());
-                if (answered.equals(shares.toString())) {
+                String responders = member(nodeId).ask(SHARE * nodeIds.size());
+                if (responders.equals(shares.toString())) {
                     waiting.remove(nodeId);
                 } else {
                     assertThat(Duration.ofNanos(System.nanoTime() - begin))
-                            .as("time until requests of %s, answered by %s, reach %s", nodeId, answered, shares)
-                            .isLessThan(detection.plus(LEEWAY));
+                            .as("time until requests of %s, answered by %s, reach %s", nodeId, responders, shares)
+                            .isLessThan(detection.plus(MARGIN));
                     LockSupport.parkNanos(PAUSE.toNanos());
                 }
             }

@@ -17,17 +17,17 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A network for gossip between members of the loopback that can be cut: each is known to the others by a port of the relay, which
- * hands on what arrives there as if it came from the sender's own. The event bus is not cut, so that an answer across a cut shows
- * a consumer that should have been forgotten.
+ * A UDP relay on the loopback interface that can partition the gossip traffic between members. Each member advertises a
+ * port of the relay, which forwards a datagram as if it came from the sender's advertised port. The event bus is not
+ * partitioned, so a reply from the other side reveals a consumer that should have been removed.
  */
 final class Relay implements AutoCloseable {
-    /** The relay's port of a member, and where that listens itself. */
+    /** The relay's channel for a member, and the address on which the member itself listens. */
     private record Port(DatagramChannel channel, InetSocketAddress member) {}
 
     private final Selector selector;
     private final Map<String, Port> ports = new TreeMap<>();
-    private final Set<String> island = ConcurrentHashMap.newKeySet();
+    private final Set<String> isolated = ConcurrentHashMap.newKeySet();
 
     Relay(List<String> nodeIds) throws IOException {
         selector = Selector.open();
@@ -39,9 +39,9 @@ final class Relay implements AutoCloseable {
             }
             channel.register(selector, SelectionKey.OP_READ, nodeId);
         }
-        Thread carrier = new Thread(this::carry, "relay");
-        carrier.setDaemon(true);
-        carrier.start();
+        Thread forwarder = new Thread(this::forward, "relay");
+        forwarder.setDaemon(true);
+        forwarder.start();
     }
 
     private static DatagramChannel bind() throws IOException {
@@ -52,56 +52,56 @@ final class Relay implements AutoCloseable {
         return Objects.requireNonNull(ports.get(nodeId));
     }
 
-    /** {@return where a member has to listen} */
+    /** {@return the address on which a member must listen} */
     String listenAddress(String nodeId) {
         return "127.0.0.1:" + port(nodeId).member().getPort();
     }
 
-    /** {@return where the others find a member} */
+    /** {@return the address that a member must advertise} */
     String address(String nodeId) {
         return "127.0.0.1:" + port(nodeId).channel().socket().getLocalPort();
     }
 
-    /** {@return where all members are found} */
+    /** {@return the advertised addresses of all members} */
     List<String> addresses() {
         return ports.keySet().stream().map(this::address).toList();
     }
 
-    /** Lets nothing pass between these and the others. */
-    void cutOff(Set<String> nodeIds) {
-        island.addAll(nodeIds);
+    /** Drops all datagrams between these members and the others. */
+    void partition(Set<String> nodeIds) {
+        isolated.addAll(nodeIds);
     }
 
     void heal() {
-        island.clear();
+        isolated.clear();
     }
 
-    private void carry() {
+    private void forward() {
         ByteBuffer datagram = ByteBuffer.allocate(65_535);
         while (selector.isOpen()) {
             try {
-                selector.select(key -> carry(key, datagram));
+                selector.select(key -> forward(key, datagram));
             } catch (IOException | RuntimeException closed) {
-                // A member that is not there refuses what comes; the loop ends with the selector.
+                // Sending to a stopped member can fail. The loop ends when the selector is closed.
             }
         }
     }
 
-    private void carry(SelectionKey key, ByteBuffer datagram) {
+    private void forward(SelectionKey key, ByteBuffer datagram) {
         String target = (String) key.attachment();
         try {
             datagram.clear();
             SocketAddress source = ((DatagramChannel) key.channel()).receive(datagram);
             for (Map.Entry<String, Port> sender : ports.entrySet()) {
                 if (sender.getValue().member().equals(source)
-                        && island.contains(sender.getKey()) == island.contains(target)) {
+                        && isolated.contains(sender.getKey()) == isolated.contains(target)) {
                     sender.getValue()
                             .channel()
                             .send(datagram.flip(), port(target).member());
                 }
             }
-        } catch (IOException refused) {
-            // As above.
+        } catch (IOException undeliverable) {
+            // The target has stopped, so the datagram is lost.
         }
     }
 

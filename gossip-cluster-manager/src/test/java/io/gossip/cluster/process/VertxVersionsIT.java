@@ -83,7 +83,7 @@ class VertxVersionsIT {
                             .get(SslHandler.class))
                     .isNotNull();
 
-            relay.cutOff(Set.of("b"));
+            relay.partition(Set.of("b"));
             until(() -> a.manager.getNodes().size() == 1 && b.manager.getNodes().size() == 1);
             a.map().put("key", "written during the partition").await();
             relay.heal();
@@ -94,7 +94,7 @@ class VertxVersionsIT {
                     .channelHandlerContext()
                     .channel()
                     .isOpen());
-            assertThat(logged).noneMatch(line -> line.contains("cannot renew"));
+            assertThat(logged).noneMatch(line -> line.contains("Cannot replace stale"));
             close(); // through the relay
             members.clear();
         }

@@ -34,7 +34,7 @@ class WebSessionsIT {
     }
 
     @AfterEach
-    void endAll() throws IOException {
+    void stopAll() throws IOException {
         members.forEach(BusMember::kill);
         relay.close();
         vertx.close().await();
@@ -49,18 +49,18 @@ class WebSessionsIT {
 
     private static <T> List<T> all(IntFunction<Future<T>> request) throws Exception {
         return Future.all(IntStream.range(0, SESSIONS).mapToObj(request).toList())
-                .map(answers -> answers.<T>list())
+                .map(responses -> responses.<T>list())
                 .await(120, TimeUnit.SECONDS);
     }
 
-    /** What each session knows, asked of another member for each offset. */
+    /** Reads the user of each session. The offset selects another member than the one that created the session. */
     private List<String> users(List<String> cookies, int offset) throws Exception {
         return all(i ->
                 get(i + offset, "/", cookies.get(i), response -> response.body().map(Buffer::toString)));
     }
 
     @Test
-    void noneIsLostWhenEachMemberIsRestartedInTurn() throws Exception {
+    void sessionsSurviveARollingRestart() throws Exception {
         for (String nodeId : NODE_IDS) {
             members.add(BusMember.start(nodeId, relay));
         }

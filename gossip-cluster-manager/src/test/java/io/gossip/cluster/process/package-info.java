@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Members of the event bus in processes of their own, which can be killed, frozen, cut off and started again. */
+/** Tests of event bus members in separate processes, which can be killed, frozen, partitioned and restarted. */
 @NullMarked
 package io.gossip.cluster.process;
 

@@ -115,7 +115,7 @@ final class Cluster implements AutoCloseable {
         ready.forEach(member -> assertAllReach(member.name()));
     }
 
-    /** Prints a measured figure. */
+    /** Prints a measurement. */
     void report(String line) {
         System.out.println("--- " + name + ": " + line);
     }

@@ -10,28 +10,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The reserved keys of members on the event bus, and how their values are written. */
+/** The reserved keys that a member of the clustered event bus publishes, and the format of their values. */
 public final class BusKeys {
-    /** Where the bus reaches a member, as JSON; {@code {}} from its join until that is known. */
+    /** The event bus address of a member, as JSON. The value is {@code {}} from the join until the address is known. */
     public static final String NODE = ReservedKeys.BUS;
 
-    /** Before an address: the sequence numbers of its consumers here. */
+    /** The prefix of one key per event bus address. The value lists the sequence numbers of the member's consumers. */
     public static final String CONSUMERS = NODE + "/";
 
-    /** Whom a member has seen join: how many are on the bus, then a word for each newcomer. */
-    public static final String WELCOME = NODE + "-welcome";
+    /**
+     * The acknowledgement of joining members: the number of members on the bus, then a hash for each joining member.
+     */
+    public static final String JOIN_ACKNOWLEDGEMENT = NODE + "-welcome";
 
-    /** Before the name of another member: how often that one came back after it was taken for dead. */
-    public static final String MISSED = NODE + "-missed/";
+    /**
+     * The prefix of one key per member that became live again after it was declared dead. The value counts how often
+     * that happened. A change asks that member to replace its event bus connection.
+     */
+    public static final String RECONNECT_PREFIX = NODE + "-missed/";
 
-    /** There when a member's Vert.x is closing: messages should go to others. */
+    /** Present while a member's Vert.x instance is closing, so that senders prefer the consumers of other members. */
     public static final String CLOSING = NODE + "-closing";
 
     private static final int MAX_CONSUMERS = 1_000_000;
 
     private BusKeys() {}
 
-    /** {@return the name of a member on the bus: a restart is another member, so nothing stale is ever revived} */
+    /**
+     * Returns the Vert.x node id of a member. It includes the generation, so a restarted member never inherits stale
+     * registrations.
+     */
     public static String nodeId(NodeIdentity member) {
         return member.nodeId() + "@" + Long.toUnsignedString(member.generation());
     }
@@ -41,7 +49,7 @@ public final class BusKeys {
         return (info.metadata() == null ? json : json.put("metadata", info.metadata())).encode();
     }
 
-    /** {@return where the bus reaches the member; empty if it does not say, or not so that it can be read} */
+    /** {@return the event bus address in a value of {@link #NODE}; empty if it is missing or malformed} */
     public static Optional<NodeInfo> readNode(String value) {
         try {
             JsonObject json = new JsonObject(value);
@@ -50,12 +58,15 @@ public final class BusKeys {
             return host == null || port == null
                     ? Optional.empty()
                     : Optional.of(new NodeInfo(host, port, json.getJsonObject("metadata")));
-        } catch (DecodeException | ClassCastException strange) {
+        } catch (DecodeException | ClassCastException malformed) {
             return Optional.empty();
         }
     }
 
-    /** {@return the numbers in ascending order, runs of them as {@code first-last}: a thousand consumers take few bytes} */
+    /**
+     * Formats ascending numbers. Consecutive numbers are written as {@code first-last}, so a thousand consumers take
+     * only a few bytes.
+     */
     public static String writeNumbers(List<Long> ascending) {
         StringBuilder text = new StringBuilder();
         for (int first = 0; first < ascending.size(); ) {
@@ -72,7 +83,7 @@ public final class BusKeys {
         return text.toString();
     }
 
-    /** {@return the numbers; none if the text is strange, or stands for more than any member can have} */
+    /** {@return the numbers in a text; none if it is malformed or lists more consumers than a member can have} */
     public static List<Long> readNumbers(String text) {
         List<Long> numbers = new ArrayList<>();
         for (Run run : runs(text)) {
@@ -83,7 +94,7 @@ public final class BusKeys {
         return List.copyOf(numbers);
     }
 
-    /** {@return how many numbers {@link #readNumbers} would read} */
+    /** {@return how many numbers {@link #readNumbers} would return, without creating them} */
     public static int countNumbers(String text) {
         return runs(text).stream().mapToInt(Run::length).sum();
     }
@@ -109,7 +120,7 @@ public final class BusKeys {
                 count += (int) (last - first + 1);
             }
             return runs;
-        } catch (NumberFormatException strange) {
+        } catch (NumberFormatException malformed) {
             return List.of();
         }
     }

@@ -7,19 +7,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a member says of its part in consistent data, under {@link ReservedKeys#GROUP}.
+ * The value of {@link ReservedKeys#GROUP}, in which a member announces its Raft group and its role there.
  *
- * @param port the TCP port at which others reach it
- * @param text its group, and behind a space what it does there; empty for none yet
+ * @param port the member's peer port
+ * @param text the name of the group, followed by a space and the role if the member is a voter; empty if it has no
+ *     group yet
  */
 public record RaftGroupKey(int port, String text) {
-    /** Behind the group, for one that votes. */
+    /** The suffix of the text for a voter that is not the leader. */
     public static final String VOTER = " voter";
 
-    /** Behind the group, for one that leads. */
+    /** The suffix of the text for the leader. */
     public static final String LEADER = " leader";
 
-    private static final int MOST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
     private static final Pattern VALUE = Pattern.compile("([1-9][0-9]{0,4}) ([0-9a-z-]{0,40}(?: [a-z]{1,20})?)");
 
     /** {@return the value of the key} */
@@ -27,21 +28,21 @@ public record RaftGroupKey(int port, String text) {
         return port + " " + text;
     }
 
-    /** {@return what a value says; empty if it is strange} */
+    /** {@return the parsed value; empty if it is malformed} */
     public static Optional<RaftGroupKey> read(String value) {
-        Matcher words = VALUE.matcher(value);
-        return words.matches()
-                ? Optional.of(new RaftGroupKey(Integer.parseInt(words.group(1)), words.group(2)))
-                        .filter(said -> said.port <= MOST_PORT)
+        Matcher matcher = VALUE.matcher(value);
+        return matcher.matches()
+                ? Optional.of(new RaftGroupKey(Integer.parseInt(matcher.group(1)), matcher.group(2)))
+                        .filter(key -> key.port <= MAX_PORT)
                 : Optional.empty();
     }
 
-    /** {@return the name of its group; empty for none yet} */
+    /** {@return the name of the member's group; empty if it has none yet} */
     public String group() {
         return groupOf(text);
     }
 
-    /** {@return the group in a text} */
+    /** {@return the name of the group in a {@link #text}} */
     public static String groupOf(String text) {
         int space = text.indexOf(' ');
         return space < 0 ? text : text.substring(0, space);

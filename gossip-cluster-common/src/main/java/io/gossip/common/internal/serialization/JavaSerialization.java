@@ -97,7 +97,10 @@ final class JavaSerialization {
         }
     }
 
-    /** The classes that a write has met. The writing thread's class loader need not know them; only that of a reader must. */
+    /**
+     * The classes that a write has encountered. The writing thread's class loader need not know them; only a reader's
+     * must.
+     */
     private static final class KnownClasses {
         private final Map<String, Class<?>> byName = new HashMap<>();
         private final Map<List<String>, Class<?>> proxiesByInterfaces = new HashMap<>();

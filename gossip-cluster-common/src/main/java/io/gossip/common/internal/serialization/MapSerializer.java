@@ -74,7 +74,7 @@ public final class MapSerializer {
         return object instanceof String text && Utf8.isWellFormed(text) ? "s" + text : toText(encode(object, false));
     }
 
-    /** Tells whether a text form is of a kind in which equal objects can serialize differently. */
+    /** Returns whether a text form is of a kind in which equal objects can serialize differently. */
     public static boolean hasUnstableForm(String text) {
         return !text.isEmpty() && (text.charAt(0) == SERIALIZABLE || text.charAt(0) == CLUSTER_SERIALIZABLE);
     }

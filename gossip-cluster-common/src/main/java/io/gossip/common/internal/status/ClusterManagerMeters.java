@@ -37,7 +37,7 @@ public final class ClusterManagerMeters implements AutoCloseable {
     private static final String UP = "gossip.manager.up";
     private static final MapUsage EMPTY = new MapUsage("", 0, 0);
 
-    /** Shared by all instances, so that looking for another instance's meters and registering ours is one step. */
+    /** Shared by all instances, so that checking for another instance's meters and registering one's own is atomic. */
     private static final Object REGISTRATION = new Object();
 
     private final MeterRegistry registry;

@@ -41,12 +41,12 @@ class BusKeysTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "1-", "3-1", "1-99999999999", "1,,2", "1-999999,1-999999"})
-    void takesStrangeTextForNoConsumers(String text) {
+    void readsNoConsumersFromMalformedText(String text) {
         assertThat(BusKeys.readNumbers(text)).isEmpty();
     }
 
     @Test
-    void readsWhereTheBusReachesAMember() {
+    void readsTheEventBusAddressOfAMember() {
         NodeInfo info = new NodeInfo("10.0.0.7", 7290, new JsonObject().put("zone", "a"));
 
         assertThat(BusKeys.readNode(BusKeys.write(info))).contains(info);

@@ -20,7 +20,7 @@ class RaftGroupKeyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "7280", "0 0-abc", "65536 0-abc", "99999 ", "7280 0-ABC", "7280 0-abc voter leader"})
-    void isEmptyForAStrangeValue(String value) {
+    void rejectsAMalformedValue(String value) {
         assertThat(RaftGroupKey.read(value)).isEmpty();
     }
 }

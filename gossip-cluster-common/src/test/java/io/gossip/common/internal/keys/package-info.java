@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests. */
+/** Tests of the reserved keys. */
 @NullMarked
 package io.gossip.common.internal.keys;
 

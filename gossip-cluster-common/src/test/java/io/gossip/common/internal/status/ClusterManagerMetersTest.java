@@ -38,7 +38,7 @@ class ClusterManagerMetersTest {
     }
 
     @Test
-    void showsEveryFigureOfTheStatus() {
+    void exportsEveryValueOfTheStatus() {
         meters.update(status(List.of(), List.of(new MapUsage("sessions", 3, 650))));
 
         assertThat(value("gossip.map.entries", "map", "sessions")).isEqualTo(3);

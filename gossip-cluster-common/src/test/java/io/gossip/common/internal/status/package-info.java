@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests. */
+/** Tests of the status and its meters. */
 @NullMarked
 package io.gossip.common.internal.status;
 

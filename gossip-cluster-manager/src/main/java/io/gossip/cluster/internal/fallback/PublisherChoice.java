@@ -34,12 +34,15 @@ record PublisherChoice(NodeIdentity self, Collection<MapMember> others, List<Nod
         NodeIdentity former = gone.identity();
         Comparator<NodeIdentity> ring = Comparator.comparing((NodeIdentity member) -> member.compareTo(former) < 0)
                 .thenComparing(Comparator.naturalOrder());
-        Stream<NodeIdentity> heirs =
+        Stream<NodeIdentity> candidates =
                 others.stream().filter(member -> canInherit(member, gone)).map(MapMember::identity);
-        return heirs.allMatch(heir -> ring.compare(self, heir) < 0);
+        return candidates.allMatch(candidate -> ring.compare(self, candidate) < 0);
     }
 
-    /** A member that came later may not have the entries, and a restarted one is not sent the keys of its earlier run. */
+    /**
+     * A member that joined later may not have the entries, and a restarted one is not sent the keys of its earlier
+     * generation.
+     */
     private static boolean canInherit(MapMember member, MapMember gone) {
         return member.isPresent()
                 && member.changedAtMillis() <= gone.changedAtMillis()

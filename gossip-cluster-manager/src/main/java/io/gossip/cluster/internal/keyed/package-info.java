@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The routing tables of keyed buses, and the graceful shutdown of their consumers. Not API. */
+/** The routing tables of keyed buses, and the graceful shutdown of their consumers. */
 @NullMarked
 package io.gossip.cluster.internal.keyed;
 

@@ -81,7 +81,8 @@ final class Link {
 
     /** Handles any message; {@code lastSequence} is that of this member's latest write. */
     void received(Message message, long lastSequence, long nowMillis, long wallMillis) {
-        ProtocolViolation.unless((hello == null) == (message instanceof Message.Hello), "it must say hello once");
+        ProtocolViolation.unless(
+                (hello == null) == (message instanceof Message.Hello), "it must send Hello first, and only once");
         if (message instanceof Message.Writes writes) {
             mergeWrites(writes.entries());
         } else if (message instanceof Message.Ack ack) {
@@ -93,7 +94,7 @@ final class Link {
             peerAheadMillis = Math.max(0, heartbeat.wallMillis() - wallMillis);
             peerBehindMillis = heartbeat.receiverAheadMillis();
         } else if (message instanceof Message.Hello first) {
-            greeted(first);
+            helloReceived(first);
         } else if (message instanceof Message.SyncRequest request) {
             connection.send(Sync.plan(store, request));
         } else if (message instanceof Message.Fetch fetch) {
@@ -114,7 +115,7 @@ final class Link {
         }
     }
 
-    private void greeted(Message.Hello first) {
+    private void helloReceived(Message.Hello first) {
         hello = first;
         isPeerReady = first.isReady();
         if (!first.hasHistory()) {
@@ -155,7 +156,7 @@ final class Link {
     private void advanceSync(Message message, long nowMillis) {
         Sync running = sync;
         if (running == null) {
-            throw new ProtocolViolation("it answered a request that was not made");
+            throw new ProtocolViolation("it sent a response without a request");
         }
         syncProgressMillis = nowMillis;
         transferMillis = nowMillis;
@@ -212,7 +213,7 @@ final class Link {
         isSyncRequested = true;
     }
 
-    boolean isGreeted() {
+    boolean hasReceivedHello() {
         return hello != null;
     }
 

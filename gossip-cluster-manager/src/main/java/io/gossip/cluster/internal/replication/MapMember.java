@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The part that another member takes in the maps, according to its gossip keys. Also defines the format of those keys. */
+/**
+ * Another member's role in map replication, according to its gossip keys. This class also defines the format of those
+ * keys.
+ */
 public final class MapMember {
     /** The protocol version, the peer port (0 for none) and, with signed state, a public key for the connections. */
     public static final String ENDPOINT_KEY = BusKeys.NODE + "-maps";

@@ -66,7 +66,7 @@ final class Peer {
 
     void detach(long nowMillis) {
         // A connection that the peer closed at once does not count as having reached it.
-        if (link != null && link.isGreeted()) {
+        if (link != null && link.hasReceivedHello()) {
             disconnectedAtMillis = nowMillis;
             retryMillis = FIRST_RETRY_MILLIS;
         }
@@ -75,7 +75,7 @@ final class Peer {
 
     /** {@return for how long there has been no connection; 0 if there is one} */
     long disconnectedForMillis(long nowMillis) {
-        return link != null && link.isGreeted() ? 0 : nowMillis - disconnectedAtMillis;
+        return link != null && link.hasReceivedHello() ? 0 : nowMillis - disconnectedAtMillis;
     }
 
     /** {@return whether writes wait for this peer} */
@@ -97,7 +97,7 @@ final class Peer {
         return sequence <= confirmedSequence || (link != null && link.hasDelivered(sequence));
     }
 
-    /** Takes note of an acknowledgement, or of the end of the peer's synchronization. */
+    /** Records an acknowledgement, or the end of the peer's synchronization. */
     void madeProgress(Link current, boolean hasJustSynced, long nowMillis) {
         if (current.isPeerSynced()) {
             confirmedSequence = current.queue().ackedSequence();

@@ -16,11 +16,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's part in replicating the maps: it forwards its writes to every peer, and repairs the rest by anti-entropy.
+ * One member's replica of the maps. It forwards its writes to every peer, and repairs the rest by anti-entropy.
  *
- * <p>Each pair of members shares one connection, which either of them may open. A working connection outranks the
- * failure detector: a peer that gossip declares dead keeps receiving writes until its connection ends as well. The
- * design follows Pekko's Distributed Data; {@code docs/reference/protocol.md} describes the protocol.
+ * <p>Each pair of members shares one connection, which either of them may open. A working connection takes precedence
+ * over the failure detector: a peer that gossip declares dead keeps receiving writes until its connection ends as well.
+ * The design follows Pekko's Distributed Data; {@code docs/reference/protocol.md} describes the protocol.
  *
  * <p>Deadlines count only time in which this member was running, so its own pause is not blamed on its peers.
  *
@@ -418,7 +418,7 @@ public final class Replica {
             if (!peer.wasAwaited()) {
                 return linkIs(peer, Link::isPeerReady) || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
             }
-            boolean isJoining = linkIs(peer, link -> link.isGreeted() && !link.isPeerReady());
+            boolean isJoining = linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
             return !peer.isAwaited() || (!isJoining && peer.confirmedSequence() < pending.completedSequence());
         });
     }

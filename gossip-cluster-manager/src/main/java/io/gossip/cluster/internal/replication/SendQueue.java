@@ -106,7 +106,8 @@ final class SendQueue {
 
     /** Frees the window of acknowledged batches. */
     void acknowledge(int batches) {
-        ProtocolViolation.unless(batches > 0 && batches <= inFlight.size(), "it acknowledged what was not sent");
+        ProtocolViolation.unless(
+                batches > 0 && batches <= inFlight.size(), "it acknowledged batches that were not sent");
         for (int i = 0; i < batches; i++) {
             Batch batch = inFlight.remove();
             inFlightBytes -= batch.bytes();

@@ -102,7 +102,7 @@ final class Sync {
     }
 
     void received(Message.FetchDone done) {
-        ProtocolViolation.unless(!fetches.isEmpty(), "it answered a request that was not made");
+        ProtocolViolation.unless(!fetches.isEmpty(), "it sent a response without a request");
         BitSet buckets = fetches.remove();
         if (done.unknown().length > 0) {
             buckets.stream().forEach(bucket -> purgeRemoved(bucket, done.unknown()));

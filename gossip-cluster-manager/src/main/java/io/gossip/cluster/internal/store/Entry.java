@@ -48,7 +48,7 @@ public record Entry(
         return (int) (crc.getValue() >>> 1);
     }
 
-    /** {@return the next reading of a hybrid logical clock} */
+    /** {@return the next value of a hybrid logical clock} */
     public static long nextTimestamp(long previous, long wallMillis) {
         return Math.max(wallMillis << COUNTER_BITS, previous + 1);
     }

@@ -117,7 +117,7 @@ public final class EntryStore {
         return valueBytesOf(entry) - valueBytesOf(get(entry.key()));
     }
 
-    /** Stores an entry unless the store knows better. Merging is commutative and idempotent. */
+    /** Stores an entry unless it is obsolete or does not fit. Merging is commutative and idempotent. */
     public Merge merge(Entry entry) {
         Entry current = get(entry.key());
         if (current == null ? seen.covers(entry) : !entry.supersedes(current)) {

@@ -201,7 +201,7 @@ class GossipFallbackTest implements Environment, GossipState {
     }
 
     @Test
-    void leavesNothingToTheNextRunOfTheWriter() {
+    void doesNotChooseTheRestartedWriterAsItsSuccessor() {
         MapMember writer = old("a");
         listed(identity("a", 2, 9)).setLive(true, now);
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");

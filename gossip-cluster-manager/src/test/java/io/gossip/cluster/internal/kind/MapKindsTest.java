@@ -22,14 +22,14 @@ class MapKindsTest {
     private static final NodeIdentity SELF = identity("self", 1, 1);
     private static final NodeIdentity OTHER = identity("other", 1, 2);
 
-    private final MapKinds kinds = new MapKinds(SELF);
+    private final MapKinds conflicts = new MapKinds(SELF);
 
     private static NodeIdentity identity(String nodeId, long generation, int port) {
         return new NodeIdentity(nodeId, generation, GossipAddress.parse("127.0.0.1:" + port));
     }
 
-    private void happen(ClusterEvent... events) {
-        kinds.changed(List.of(events));
+    private void apply(ClusterEvent... events) {
+        conflicts.changed(List.of(events));
     }
 
     private static ClusterEvent keysOfOther(String... keys) {
@@ -40,56 +40,56 @@ class MapKindsTest {
     }
 
     private void otherJoinsWith(String... keys) {
-        happen(new ClusterEvent.MemberAlive(OTHER), keysOfOther(keys));
+        apply(new ClusterEvent.MemberAlive(OTHER), keysOfOther(keys));
     }
 
     @Test
     void aMemberOfTheLastReleaseIsRecognizedByItsGroupKey() {
         otherJoinsWith(BusKeys.NODE, ReservedKeys.GROUP);
 
-        assertThat(kinds.conflictOfUnlistedMap("orders")).isPresent();
-        assertThat(kinds.conflictOfUnlistedMap(WEB_SESSIONS)).isEmpty();
-        assertThat(kinds.conflictOfConsistentMap(WEB_SESSIONS)).isEmpty();
+        assertThat(conflicts.conflictOfUnlistedMap("orders")).isPresent();
+        assertThat(conflicts.conflictOfUnlistedMap(WEB_SESSIONS)).isEmpty();
+        assertThat(conflicts.conflictOfConsistentMap(WEB_SESSIONS)).isEmpty();
     }
 
     @Test
     void aMemberWithAnEmptyListClaimsTheWebSessionsToo() {
         otherJoinsWith(BusKeys.NODE, CONSISTENT_KEY);
 
-        assertThat(kinds.conflictOfUnlistedMap(WEB_SESSIONS)).isPresent();
+        assertThat(conflicts.conflictOfUnlistedMap(WEB_SESSIONS)).isPresent();
     }
 
     @Test
     void aNodeWithoutAClusterManagerClaimsNothing() {
         otherJoinsWith(ReservedKeys.GROUP);
 
-        assertThat(kinds.conflictOfUnlistedMap("orders")).isEmpty();
+        assertThat(conflicts.conflictOfUnlistedMap("orders")).isEmpty();
     }
 
     @Test
     void aMemberThatWasNeverSeenLiveClaimsNothing() {
-        happen(new ClusterEvent.MemberJoined(OTHER), keysOfOther(BusKeys.NODE, CONSISTENT_KEY));
+        apply(new ClusterEvent.MemberJoined(OTHER), keysOfOther(BusKeys.NODE, CONSISTENT_KEY));
 
-        assertThat(kinds.conflictOfUnlistedMap("orders")).isEmpty();
+        assertThat(conflicts.conflictOfUnlistedMap("orders")).isEmpty();
     }
 
     @Test
     void aSilentMemberKeepsItsConsistentMapsEvenIfItsKeysAreEvicted() {
         otherJoinsWith(BusKeys.NODE, CONSISTENT_KEY);
 
-        happen(new ClusterEvent.MemberDead(OTHER), new ClusterEvent.KeysChanged(OTHER, true, 0, 0, List.of()));
+        apply(new ClusterEvent.MemberDead(OTHER), new ClusterEvent.KeysChanged(OTHER, true, 0, 0, List.of()));
 
-        assertThat(kinds.conflictOfUnlistedMap("orders").orElseThrow()).contains("gossip remove");
+        assertThat(conflicts.conflictOfUnlistedMap("orders").orElseThrow()).contains("gossip remove");
     }
 
     @Test
     void aSilentMemberDoesNotBlockConsistentMaps() {
         otherJoinsWith(EVENTUAL_KEY_PREFIX + "cache", BusKeys.NODE);
-        assertThat(kinds.conflictOfConsistentMap("cache")).isPresent();
+        assertThat(conflicts.conflictOfConsistentMap("cache")).isPresent();
 
-        happen(new ClusterEvent.MemberDead(OTHER));
+        apply(new ClusterEvent.MemberDead(OTHER));
 
-        assertThat(kinds.conflictOfConsistentMap("cache")).isEmpty();
+        assertThat(conflicts.conflictOfConsistentMap("cache")).isEmpty();
     }
 
     static Stream<ClusterEvent> ends() {
@@ -107,11 +107,11 @@ class MapKindsTest {
     @MethodSource("ends")
     void aConflictEndsWhenTheSilentMemberIsKnownToBeOut(ClusterEvent end) {
         otherJoinsWith(BusKeys.NODE, CONSISTENT_KEY);
-        happen(new ClusterEvent.MemberDead(OTHER), new ClusterEvent.MemberAlive(identity("unrelated", 2, 4)));
-        assertThat(kinds.conflictOfUnlistedMap("orders")).isPresent();
+        apply(new ClusterEvent.MemberDead(OTHER), new ClusterEvent.MemberAlive(identity("unrelated", 2, 4)));
+        assertThat(conflicts.conflictOfUnlistedMap("orders")).isPresent();
 
-        happen(end);
+        apply(end);
 
-        assertThat(kinds.conflictOfUnlistedMap("orders")).isEmpty();
+        assertThat(conflicts.conflictOfUnlistedMap("orders")).isEmpty();
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Single situations in virtual time. */
+/** Individual replication scenarios in virtual time. */
 @SuppressWarnings("FutureReturnValueIgnored") // these writes are checked by what the members hold
 class ReplicaTest {
     private static final String KILOBYTE = "x".repeat(1_000);
