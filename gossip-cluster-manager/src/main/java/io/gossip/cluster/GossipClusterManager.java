@@ -1,9 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.cluster.internal.keyed.KeyedMember;
-import io.gossip.cluster.internal.kind.GuardedMap;
-import io.gossip.cluster.internal.kind.MapKinds;
+import io.gossip.cluster.internal.consistent.ConsistentBackend;
+import io.gossip.cluster.internal.consistent.ConsistentDataErrors;
+import io.gossip.cluster.internal.consistent.RaftBackend;
+import io.gossip.cluster.internal.eventbus.EventBusRegistry;
+import io.gossip.cluster.internal.eventbus.ListenerDispatcher;
+import io.gossip.cluster.internal.keyed.KeyedBusState;
+import io.gossip.cluster.internal.lifecycle.ClusterManagerNode;
+import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
+import io.gossip.cluster.internal.maps.conflict.ConflictCheckingMap;
+import io.gossip.cluster.internal.maps.conflict.MapConflictDetector;
+import io.gossip.cluster.internal.vertx.EventBusAddress;
+import io.gossip.cluster.internal.vertx.EventBusTls;
 import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
@@ -65,14 +74,14 @@ public class GossipClusterManager implements ClusterManager {
     private final Supplier<GossipNodeOptions> options;
     private final ListenerDispatcher listeners;
     private volatile @Nullable Vertx vertx;
-    private volatile @Nullable BusMembers members;
-    private volatile @Nullable BusNode managerNode;
-    private volatile @Nullable KeyedMember keyed;
-    private volatile @Nullable BusSecurity tls;
+    private volatile @Nullable EventBusRegistry members;
+    private volatile @Nullable ClusterManagerNode managerNode;
+    private volatile @Nullable KeyedBusState keyed;
+    private volatile @Nullable EventBusTls tls;
     private volatile @Nullable NodeInfo info;
-    private volatile @Nullable AgreedData consistent;
+    private volatile @Nullable ConsistentBackend consistent;
     private volatile boolean lacksConsistentModule;
-    private volatile Set<String> eventualMaps = Set.of(MapKinds.WEB_SESSIONS);
+    private volatile Set<String> eventualMaps = Set.of(MapConflictDetector.WEB_SESSIONS);
 
     /**
      * Creates a cluster manager that is configured by its process: by system properties such as {@code -Dgossip.seed},
@@ -140,13 +149,13 @@ public class GossipClusterManager implements ClusterManager {
      * @return the node; null before the join and after the manager has left the cluster
      */
     public @Nullable GossipNode node() {
-        BusNode running = managerNode;
+        ClusterManagerNode running = managerNode;
         return running == null ? null : running.node();
     }
 
     /** {@return the state of this member's keyed buses; null unless its event bus runs} */
     @Nullable
-    KeyedMember keyedMember() {
+    KeyedBusState keyedMember() {
         return isActive() && info != null ? keyed : null;
     }
 
@@ -160,17 +169,17 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public void join(Completable<Void> promise) {
         Vertx owner = Objects.requireNonNull(vertx, "Call init before join");
-        KeyedMember keyedMember = new KeyedMember(owner.getOrCreateContext(), this);
+        KeyedBusState keyedMember = new KeyedBusState(owner.getOrCreateContext(), this);
         keyed = keyedMember;
         owner.executeBlocking(options::get) // it may read a file
-                .compose(own -> BusNode.start(owner, own, registry -> {
+                .compose(own -> ClusterManagerNode.start(owner, own, registry -> {
                     listeners.listenTo(registry);
                     registry.keyedRoutes(keyedMember.routes());
                     members = registry;
                 }))
                 .compose(joined -> {
                     managerNode = joined;
-                    tls = BusSecurity.of(owner, joined.node());
+                    tls = EventBusTls.of(owner, joined.node());
                     return joined.listEventualMaps(eventualMaps)
                             .compose(listed -> joined.join())
                             .compose(ready -> joinGroup(joined));
@@ -179,16 +188,16 @@ public class GossipClusterManager implements ClusterManager {
                 .onComplete(promise);
     }
 
-    private Future<Void> joinGroup(BusNode joined) {
+    private Future<Void> joinGroup(ClusterManagerNode joined) {
         GossipNode node = joined.node();
         if (node.options().getExpectedMembers() == null) {
             return Future.succeededFuture();
         }
         try {
-            return GroupData.join(node).compose(data -> {
+            return RaftBackend.join(node).compose(data -> {
                 consistent = data;
                 // Members without consistent data stop serving these maps before this member begins.
-                return joined.announce(MapKinds.CONSISTENT_KEY, "");
+                return joined.announce(MapConflictDetector.CONSISTENT_KEY, "");
             });
         } catch (NoClassDefFoundError missing) {
             lacksConsistentModule = true;
@@ -203,8 +212,8 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void leave(Completable<Void> promise) {
-        BusNode leaving = managerNode;
-        AgreedData data = consistent;
+        ClusterManagerNode leaving = managerNode;
+        ConsistentBackend data = consistent;
         managerNode = null;
         consistent = null;
         (data == null ? Future.<Void>succeededFuture() : data.leave())
@@ -226,7 +235,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public List<String> getNodes() {
-        BusMembers registry = members;
+        EventBusRegistry registry = members;
         return registry == null ? List.of() : registry.present();
     }
 
@@ -243,15 +252,17 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public void setNodeInfo(NodeInfo own, Completable<Void> promise) {
         Objects.requireNonNull(tls, ManagerLookup.NOT_JOINED).verify();
-        whileJoined(running -> announce(running, BusAddress.reachable(own, running.node())), promise);
+        whileJoined(running -> announce(running, EventBusAddress.reachable(own, running.node())), promise);
     }
 
-    private Future<Void> announce(BusNode running, NodeInfo own) {
+    private Future<Void> announce(ClusterManagerNode running, NodeInfo own) {
         if (info == null) { // the last step of the start, and the first one that knows the port of the bus
             StartupAddresses report = NodeInternals.of(running.node())
                     .extension(StartupAddresses.class)
                     .orElseThrow();
-            LOG.log(Level.INFO, report.logLine(BusAddress.text(own), getNodes().size()));
+            LOG.log(
+                    Level.INFO,
+                    report.logLine(EventBusAddress.text(own), getNodes().size()));
         }
         info = own;
         return running.announce(BusKeys.NODE, BusKeys.write(own));
@@ -278,7 +289,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void removeRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
-        BusNode running = managerNode;
+        ClusterManagerNode running = managerNode;
         if (running == null) {
             promise.succeed(); // the registrations ended when the member left
         } else {
@@ -295,7 +306,7 @@ public class GossipClusterManager implements ClusterManager {
                 promise);
     }
 
-    private <T> Future<T> afterUpdates(BusNode running, Future<T> result) {
+    private <T> Future<T> afterUpdates(ClusterManagerNode running, Future<T> result) {
         return listeners.afterUpdates(
                 result, NodeInternals.of(running.node()).callbacks().promise());
     }
@@ -310,25 +321,25 @@ public class GossipClusterManager implements ClusterManager {
     }
 
     // A conflict fails the operations and not this call: it can end, and an application may need the map to start.
-    private <K, V> Future<AsyncMap<K, V>> map(BusNode running, String name) {
-        AsyncMap<K, V> eventual = new SharedMap<>(name, running.mapOperations());
+    private <K, V> Future<AsyncMap<K, V>> map(ClusterManagerNode running, String name) {
+        AsyncMap<K, V> eventual = new EventuallyConsistentMap<>(name, running.mapOperations());
         if (eventualMaps.contains(name)) {
             return Future.succeededFuture(eventual);
         }
-        MapKinds conflicts = running.mapConflicts();
+        MapConflictDetector conflicts = running.mapConflicts();
         CallbackDispatcher callbacks = NodeInternals.of(running.node()).callbacks();
-        AgreedData data = consistent;
+        ConsistentBackend data = consistent;
         if (data != null) {
-            return Future.succeededFuture(
-                    new GuardedMap<>(data.map(name), () -> conflicts.conflictOfConsistentMap(name), callbacks));
+            return Future.succeededFuture(new ConflictCheckingMap<>(
+                    data.map(name), () -> conflicts.conflictOfConsistentMap(name), callbacks));
         }
         if (running.node().options().getExpectedMembers() == null) {
             return Future.succeededFuture(
-                    new GuardedMap<>(eventual, () -> conflicts.conflictOfUnlistedMap(name), callbacks));
+                    new ConflictCheckingMap<>(eventual, () -> conflicts.conflictOfUnlistedMap(name), callbacks));
         }
         return Future.failedFuture(
                 lacksConsistentModule
-                        ? Refusals.missingModule(name)
+                        ? ConsistentDataErrors.missingModule(name)
                         : new IllegalStateException(ManagerLookup.NOT_JOINED));
     }
 
@@ -346,9 +357,9 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void getLockWithTimeout(String name, long timeoutMillis, Completable<Lock> promise) {
-        AgreedData data = consistent;
+        ConsistentBackend data = consistent;
         if (data == null) {
-            promise.fail(Refusals.notEnabled("a lock"));
+            promise.fail(ConsistentDataErrors.notEnabled("a lock"));
         } else {
             data.lock(name, timeoutMillis).onComplete(promise);
         }
@@ -356,9 +367,9 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void getCounter(String name, Completable<Counter> promise) {
-        AgreedData data = consistent;
+        ConsistentBackend data = consistent;
         if (data == null) {
-            promise.fail(Refusals.notEnabled("a counter"));
+            promise.fail(ConsistentDataErrors.notEnabled("a counter"));
         } else {
             promise.succeed(data.counter(name));
         }
@@ -374,8 +385,8 @@ public class GossipClusterManager implements ClusterManager {
         return joined().node().self().gossipAddress().host();
     }
 
-    private <T> void whileJoined(Function<BusNode, Future<T>> task, Completable<T> promise) {
-        BusNode running = managerNode;
+    private <T> void whileJoined(Function<ClusterManagerNode, Future<T>> task, Completable<T> promise) {
+        ClusterManagerNode running = managerNode;
         if (running == null) {
             promise.fail(new IllegalStateException(ManagerLookup.NOT_JOINED));
         } else {
@@ -383,15 +394,15 @@ public class GossipClusterManager implements ClusterManager {
         }
     }
 
-    private BusNode joined() {
-        BusNode running = managerNode;
+    private ClusterManagerNode joined() {
+        ClusterManagerNode running = managerNode;
         if (running == null) {
             throw new IllegalStateException(ManagerLookup.NOT_JOINED);
         }
         return running;
     }
 
-    private BusMembers registry() {
+    private EventBusRegistry registry() {
         return Objects.requireNonNull(members, ManagerLookup.NOT_JOINED);
     }
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.cluster.internal.keyed.KeyedMember;
+import io.gossip.cluster.internal.keyed.KeyedBusState;
 import io.gossip.cluster.internal.keyed.RoutingTable;
-import io.gossip.cluster.internal.keyed.Target;
+import io.gossip.cluster.internal.keyed.RoutingTarget;
 import io.gossip.core.identity.Utf8;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -41,12 +41,12 @@ public final class KeyedBus {
     private static final DeliveryOptions DEFAULT_OPTIONS = new DeliveryOptions();
 
     private final GossipClusterManager manager;
-    private final KeyedMember member;
+    private final KeyedBusState member;
     private final EventBus eventBus;
     private final String name;
     private final int minMembers;
 
-    private KeyedBus(GossipClusterManager manager, KeyedMember member, String name, int minMembers) {
+    private KeyedBus(GossipClusterManager manager, KeyedBusState member, String name, int minMembers) {
         this.manager = manager;
         this.member = member;
         this.eventBus = member.vertx().eventBus();
@@ -73,7 +73,7 @@ public final class KeyedBus {
             throw new IllegalArgumentException("The name of a keyed bus must be valid Unicode of at most "
                     + MAX_NAME_BYTES + " bytes in UTF-8, but is '" + Utf8.shortened(name, 40) + "'");
         }
-        KeyedMember member = manager.keyedMember();
+        KeyedBusState member = manager.keyedMember();
         if (member == null) {
             throw new IllegalStateException(
                     ManagerLookup.NOT_JOINED + ". Call KeyedBus.create after buildClustered() has succeeded");
@@ -126,7 +126,7 @@ public final class KeyedBus {
 
     /** {@return the node ID of the member that owns a key in this member's view; empty if too few members have a consumer} */
     public Optional<String> owner(String key) {
-        return Optional.ofNullable(target(key)).map(Target::nodeId);
+        return Optional.ofNullable(target(key)).map(RoutingTarget::nodeId);
     }
 
     /** Sends a request with the default options, as {@link #request(String, Object, DeliveryOptions)} does. */
@@ -175,21 +175,21 @@ public final class KeyedBus {
         return new DeliveryOptions(options).setHeaders(headers.set(KEY_HEADER, key));
     }
 
-    private @Nullable Target target(String key) {
+    private @Nullable RoutingTarget target(String key) {
         Objects.requireNonNull(key, "The key must not be null");
         RoutingTable table = member.routes().table(name);
         return table.members() < minMembers ? null : table.owner(key);
     }
 
     private <R> Future<R> route(String key, Function<String, Future<R>> deliver) {
-        Target target = target(key);
+        RoutingTarget target = target(key);
         while (target != null && !target.retain()) {
             target = target(key);
         }
         if (target == null) {
             return routeWithoutOwner(key, deliver);
         }
-        Target retained = target;
+        RoutingTarget retained = target;
         try {
             return deliver.apply(retained.address()).onComplete((result, failure) -> retained.release());
         } catch (RuntimeException rejected) { // for example, a body without a codec

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.cluster.internal.keyed.KeyedMember;
+import io.gossip.cluster.internal.keyed.KeyedBusState;
 import io.gossip.cluster.internal.keyed.KeyedRoutes;
-import io.gossip.cluster.internal.keyed.Target;
+import io.gossip.cluster.internal.keyed.RoutingTarget;
 import io.gossip.transport.internal.logging.Loggers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -34,9 +34,9 @@ public final class KeyedConsumer {
     private final Vertx vertx;
     private final Context context;
     private final ClusterManager manager;
-    private final KeyedMember member;
+    private final KeyedBusState member;
     private final String name;
-    private final Function<String, @Nullable Target> owner;
+    private final Function<String, @Nullable RoutingTarget> owner;
     private final Promise<Void> registered = Promise.promise();
     private final Promise<Void> stopRequested = Promise.promise();
     private final Promise<Void> stopped = Promise.promise();
@@ -47,7 +47,10 @@ public final class KeyedConsumer {
     private volatile @Nullable Runnable changeHandler;
 
     private KeyedConsumer(
-            ClusterManager manager, KeyedMember member, String name, Function<String, @Nullable Target> owner) {
+            ClusterManager manager,
+            KeyedBusState member,
+            String name,
+            Function<String, @Nullable RoutingTarget> owner) {
         this.vertx = member.vertx();
         this.context = vertx.getOrCreateContext();
         this.manager = manager;
@@ -58,9 +61,9 @@ public final class KeyedConsumer {
 
     static <T> KeyedConsumer register(
             ClusterManager manager,
-            KeyedMember member,
+            KeyedBusState member,
             String name,
-            Function<String, @Nullable Target> owner,
+            Function<String, @Nullable RoutingTarget> owner,
             Handler<Message<T>> handler) {
         KeyedConsumer consumer = new KeyedConsumer(manager, member, name, owner);
         consumer.start(handler);
@@ -69,7 +72,7 @@ public final class KeyedConsumer {
 
     // The consumer listens before it owns keys, and owns none before it stops listening.
     private <T> void start(Handler<Message<T>> handler) {
-        int number = member.add(name, new KeyedMember.LocalConsumer(registered.future(), this::ownershipChanged));
+        int number = member.add(name, new KeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
         String ownAddress = KeyedRoutes.consumerAddress(name, manager.getNodeId(), number);
         address = ownAddress;
         MessageConsumer<T> listener;
@@ -142,7 +145,7 @@ public final class KeyedConsumer {
      * too. A consumer owns nothing before it is registered, after it has begun to stop, or below the minimum number of members.
      */
     public boolean owns(String key) {
-        Target target = owner.apply(key);
+        RoutingTarget target = owner.apply(key);
         return target != null && target.address().equals(address);
     }
 

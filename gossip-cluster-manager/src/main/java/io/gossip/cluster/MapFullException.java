@@ -8,7 +8,12 @@ package io.gossip.cluster;
 public final class MapFullException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
-    MapFullException(String message) {
+    /**
+     * Creates the exception.
+     *
+     * @param message the limit that was reached, and how to raise it
+     */
+    public MapFullException(String message) {
         super(message);
     }
 }

@@ -52,7 +52,7 @@ class GossipClusterManagerIT {
 
     @Test
     void entriesSurviveARollingRestart() {
-        int[] ports = {Managers.freePort(), Managers.freePort(), Managers.freePort()};
+        int[] ports = {ClusterManagers.freePort(), ClusterManagers.freePort(), ClusterManagers.freePort()};
         List<Vertx> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             members.add(start("n" + i, ports[i], ports[0]));
@@ -93,7 +93,7 @@ class GossipClusterManagerIT {
 
     @Test
     void replacesAValueThatCannotBeRead() {
-        int port = Managers.freePort();
+        int port = ClusterManagers.freePort();
         AsyncMap<String, Object> map = await(start("n", port, port).sharedData().getAsyncMap("m"));
         Unreadable.isGone = false;
         await(map.put("a", new Unreadable()));
@@ -106,7 +106,7 @@ class GossipClusterManagerIT {
 
     @Test
     void rejectsLocksAndConditionalWritesWithoutConsistentData() {
-        int port = Managers.freePort();
+        int port = ClusterManagers.freePort();
         Vertx vertx = start("n", port, port);
 
         assertThat(vertx.sharedData().getLock("l").toCompletionStage().toCompletableFuture())
@@ -122,7 +122,7 @@ class GossipClusterManagerIT {
 
     @Test
     void rejectsHighAvailabilityAtTheStart() {
-        int port = Managers.freePort();
+        int port = ClusterManagers.freePort();
         GossipNodeOptions options = new GossipNodeOptions().setListenAddress("127.0.0.1:" + port);
 
         assertThatThrownBy(() -> await(Vertx.builder()

@@ -6,7 +6,7 @@ import io.vertx.tests.shareddata.ClusteredSharedCounterTest;
 
 /** The official suite for counters. */
 public class GossipCounterIT extends ClusteredSharedCounterTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

@@ -6,7 +6,7 @@ import io.vertx.tests.vertx.CreateVertxTest;
 
 /** The official suite for the start of Vert.x. */
 public class GossipCreationIT extends CreateVertxTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

@@ -6,7 +6,7 @@ import io.vertx.tests.eventbus.ClusteredEventBusTest;
 
 /** The official suite for the clustered event bus. */
 public class GossipEventBusIT extends ClusteredEventBusTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

@@ -6,7 +6,7 @@ import io.vertx.tests.eventbus.ClusteredEventBusWithSSLTest;
 
 /** The official suite for the clustered event bus, over TLS. */
 public class GossipEventBusTlsIT extends ClusteredEventBusWithSSLTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

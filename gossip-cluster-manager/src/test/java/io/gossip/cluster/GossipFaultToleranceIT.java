@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The official fault tolerance suite, which kills processes. They find the cluster manager as a service provider. */
 public class GossipFaultToleranceIT extends FaultToleranceTest {
-    private final String address = "127.0.0.1:" + Managers.freePort();
+    private final String address = "127.0.0.1:" + ClusterManagers.freePort();
 
     @Override
     protected ClusterManager getClusterManager() {

@@ -7,7 +7,7 @@ import org.junit.Test;
 
 /** The official suite for locks, including the two tests that it disables for its fake cluster manager. */
 public class GossipLockIT extends ClusteredAsynchronousLockTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

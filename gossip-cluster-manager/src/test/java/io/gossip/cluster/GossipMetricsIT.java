@@ -9,7 +9,7 @@ import io.vertx.tests.metrics.MetricsTest;
  * runs it.
  */
 public class GossipMetricsIT extends MetricsTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

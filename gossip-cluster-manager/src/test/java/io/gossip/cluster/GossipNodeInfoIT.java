@@ -6,7 +6,7 @@ import io.vertx.tests.eventbus.NodeInfoTest;
 
 /** The official suite for the addresses and metadata that members announce. */
 public class GossipNodeInfoIT extends NodeInfoTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

@@ -6,7 +6,7 @@ import io.vertx.tests.eventbus.ReplyFailureErrorTest;
 
 /** The official suite for failures that are sent as replies. */
 public class GossipReplyFailureIT extends ReplyFailureErrorTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

@@ -6,7 +6,7 @@ import io.vertx.ext.web.it.sstore.ClusteredSessionHandlerTest;
 
 /** The suite of vertx-web for clustered sessions. It needs the ports 8080 to 8083, so {@code .ci/sessions} runs it in a network namespace. */
 public class GossipSessionHandlerIT extends ClusteredSessionHandlerTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

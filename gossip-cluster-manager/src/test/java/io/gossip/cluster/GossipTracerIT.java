@@ -6,7 +6,7 @@ import io.vertx.tests.tracing.ClusteredEventBusTracerTest;
 
 /** The official suite for the tracer callbacks of messages between members. */
 public class GossipTracerIT extends ClusteredEventBusTracerTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** The official suite for the propagation of traces between members. */
 public class GossipTracingIT extends ClusteredEventBusTracingTest {
-    private final Managers managers = new Managers();
+    private final ClusterManagers managers = new ClusterManagers();
 
     @Override
     protected ClusterManager getClusterManager() {

@@ -53,14 +53,14 @@ final class SignedBusIT {
         List<String> signers = List.of(
                 TrustedSigner.of(IdentityKeyFile.read(key).key().getPublic()).publicKey());
         GossipNodeOptions signing = options().setIdentityKey(key.toString()).setTrustedSigners(signers);
-        String seedNode = "127.0.0.1:" + Managers.freePort();
+        String seedNode = "127.0.0.1:" + ClusterManagers.freePort();
         GossipClusterManager manager =
                 new GossipClusterManager(new GossipNodeOptions(signing).setListenAddress(seedNode));
         Vertx reader = start(manager);
         Vertx signed = start(new GossipClusterManager(signing.addSeedNode(seedNode)));
         GossipClusterManager ignored = new GossipClusterManager(options().addSeedNode(seedNode));
         Vertx unsigned = start(ignored);
-        assertThat(Managers.status(ignored).isUp()).isFalse();
+        assertThat(ClusterManagers.status(ignored).isUp()).isFalse();
 
         Map.of("signed", signed, "unsigned", unsigned).forEach((name, vertx) -> {
             vertx.eventBus()

@@ -17,19 +17,19 @@ final class BulkLoad {
     private static final int BLOCK_SIZE = 100;
     private static final int VALUE_BYTES = 1_000;
 
-    private final Cluster cluster;
+    private final ProcessCluster cluster;
     private final Duration thinkTime;
-    private final Clients clients = new Clients();
-    private final Queue<Block> idle = new ConcurrentLinkedQueue<>();
+    private final ClientThreads clients = new ClientThreads();
+    private final Queue<EntryRangeModel> idle = new ConcurrentLinkedQueue<>();
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicLong failedBlocks = new AtomicLong();
 
     /** Writes all entries once, and then starts a client at each running member. */
-    BulkLoad(Cluster cluster, int entries, Duration thinkTime) {
+    BulkLoad(ProcessCluster cluster, int entries, Duration thinkTime) {
         this.cluster = cluster;
         this.thinkTime = thinkTime;
         for (int first = 0; first < entries; first += BLOCK_SIZE) {
-            Block block = new Block(new Member.Keys(first, BLOCK_SIZE));
+            EntryRangeModel block = new EntryRangeModel(new MemberHandle.Keys(first, BLOCK_SIZE));
             Await.until(() -> assertThat(overwrite(cluster.running().get(0), block))
                     .as("the first write succeeds")
                     .isTrue());
@@ -38,9 +38,9 @@ final class BulkLoad {
         cluster.running().forEach(this::add);
     }
 
-    void add(Member member) {
+    void add(MemberHandle member) {
         clients.start(member, () -> {
-            Block block = idle.remove();
+            EntryRangeModel block = idle.remove();
             try {
                 boolean succeeded = check(member, block) && overwrite(member, block);
                 if (!succeeded && !member.isStopped()) {
@@ -49,7 +49,7 @@ final class BulkLoad {
             } finally {
                 idle.add(block);
             }
-            Time.pass(thinkTime);
+            Timing.pass(thinkTime);
         });
     }
 
@@ -63,8 +63,8 @@ final class BulkLoad {
     /** Stops the load, and checks every entry. The group must be working. */
     void stopAndCheck() {
         clients.stop();
-        Member reader = cluster.running().get(0);
-        for (Block block : idle) {
+        MemberHandle reader = cluster.running().get(0);
+        for (EntryRangeModel block : idle) {
             List<List<Integer>> read = new ArrayList<>();
             Await.until(() -> {
                 reader.readVersions(block.keys()).ifPresent(read::add);
@@ -76,17 +76,18 @@ final class BulkLoad {
                 + failedBlocks + " batches failed at running members");
     }
 
-    private static boolean check(Member member, Block block) {
+    private static boolean check(MemberHandle member, EntryRangeModel block) {
         Optional<List<Integer>> versions = member.readVersions(block.keys());
         versions.ifPresent(block::check);
         return versions.isPresent();
     }
 
-    private boolean overwrite(Member member, Block block) {
+    private boolean overwrite(MemberHandle member, EntryRangeModel block) {
         int version = block.beginWrite();
-        Member.Response response = Await.result(
+        MemberHandle.Response response = Await.result(
                 "writes at " + member, member.putBatch(block.keys(), BLOCK_SIZE, BLOCK_SIZE, VALUE_BYTES, version));
-        if (response.failure() != null || Batch.Result.decode(response.result()).succeeded() < BLOCK_SIZE) {
+        if (response.failure() != null
+                || OperationBatch.Result.decode(response.result()).succeeded() < BLOCK_SIZE) {
             return false;
         }
         block.acknowledge(version);

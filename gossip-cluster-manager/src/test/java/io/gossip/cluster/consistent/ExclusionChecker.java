@@ -27,12 +27,12 @@ final class ExclusionChecker {
      */
     record Verdict(List<String> violations, int frozen, int stalled) {}
 
-    private final List<Hold> holds;
+    private final List<LockHold> holds;
     private final List<Pause> pauses;
 
-    ExclusionChecker(Collection<Hold> holds, Collection<Pause> pauses) {
+    ExclusionChecker(Collection<LockHold> holds, Collection<Pause> pauses) {
         this.holds = holds.stream()
-                .sorted(Comparator.comparingLong(Hold::token).reversed())
+                .sorted(Comparator.comparingLong(LockHold::token).reversed())
                 .toList();
         this.pauses = pauses.stream()
                 .sorted(Comparator.comparingLong(Pause::beginNanos))
@@ -42,11 +42,11 @@ final class ExclusionChecker {
     Verdict check() {
         List<String> violations = new ArrayList<>();
         List<Pause> freezes = pauses.stream().filter(Pause::frozen).toList();
-        Map<String, Hold> firstSuccessors = new HashMap<>();
+        Map<String, LockHold> firstSuccessors = new HashMap<>();
         int frozen = 0;
         int stalled = 0;
-        for (Hold hold : holds) {
-            Hold successor = firstSuccessors.get(hold.lock());
+        for (LockHold hold : holds) {
+            LockHold successor = firstSuccessors.get(hold.lock());
             if (successor != null && successor.grantNanos() < hold.endNanos()) {
                 long staleNanos = Math.max(hold.grantNanos(), successor.grantNanos());
                 if (covers(freezes, hold, staleNanos)) {
@@ -68,7 +68,7 @@ final class ExclusionChecker {
     /** Returns the holds as a history. A lock becomes free at some time after its hold ended, or after its holder paused. */
     List<Operation> operations() {
         List<Operation> history = new ArrayList<>();
-        for (Hold hold : holds) {
+        for (LockHold hold : holds) {
             long freeNanos = pauses.stream()
                     .filter(pause ->
                             pause.member().equals(hold.member()) && pause.endNanos() + RESUME_NANOS > hold.callNanos())
@@ -83,7 +83,7 @@ final class ExclusionChecker {
     }
 
     /** Returns whether the holder was paused or resuming for the whole time from {@code beginNanos} to the end of its hold. */
-    private static boolean covers(List<Pause> pausesInOrder, Hold hold, long beginNanos) {
+    private static boolean covers(List<Pause> pausesInOrder, LockHold hold, long beginNanos) {
         long coveredNanos = beginNanos;
         for (Pause pause : pausesInOrder) {
             if (pause.member().equals(hold.member()) && pause.beginNanos() <= coveredNanos) {

@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 
 /** Member a holds the lock from second 1 to 10. */
 class ExclusionCheckerTest {
-    private static final Hold FIRST = hold("a", 7, 1, 10);
-    private static final Hold OVERLAPPING = hold("b", 8, 6, 7);
+    private static final LockHold FIRST = hold("a", 7, 1, 10);
+    private static final LockHold OVERLAPPING = hold("b", 8, 6, 7);
 
     @Test
     void acceptsHoldersInTurnAndHoldersOfDifferentLocks() {
-        Hold otherLock = new Hold("other", "c", 9, 0, nanos(2), nanos(20));
+        LockHold otherLock = new LockHold("other", "c", 9, 0, nanos(2), nanos(20));
 
         assertThat(new ExclusionChecker(List.of(FIRST, hold("b", 8, 11, 12), otherLock), List.of()).check())
                 .isEqualTo(new ExclusionChecker.Verdict(List.of(), 0, 0));
@@ -26,7 +26,7 @@ class ExclusionCheckerTest {
 
     @Test
     void findsAnOverlapBehindAHolderThatSawItsGrantLate() {
-        List<Hold> holds = List.of(FIRST, hold("b", 8, 20, 20.1), hold("c", 9, 6, 7));
+        List<LockHold> holds = List.of(FIRST, hold("b", 8, 20, 20.1), hold("c", 9, 6, 7));
 
         ExclusionChecker.Verdict verdict = new ExclusionChecker(holds, List.of(pause("b", 2, 20, true))).check();
 
@@ -73,8 +73,8 @@ class ExclusionCheckerTest {
         return new ExclusionChecker(List.of(FIRST, OVERLAPPING), List.of(pauses)).check();
     }
 
-    private static Hold hold(String member, long token, double grantSeconds, double endSeconds) {
-        return new Hold("lock", member, token, 0, nanos(grantSeconds), nanos(endSeconds));
+    private static LockHold hold(String member, long token, double grantSeconds, double endSeconds) {
+        return new LockHold("lock", member, token, 0, nanos(grantSeconds), nanos(endSeconds));
     }
 
     private static Pause pause(String member, double beginSeconds, double endSeconds, boolean frozen) {

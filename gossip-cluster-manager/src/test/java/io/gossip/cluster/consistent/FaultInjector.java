@@ -45,7 +45,7 @@ final class FaultInjector {
 
     private record Repair(long dueNanos, Runnable action) {}
 
-    private final Cluster cluster;
+    private final ProcessCluster cluster;
     private final Workload workload;
     private final SingletonHistory singleton;
     private final Random random;
@@ -55,7 +55,7 @@ final class FaultInjector {
     private final Deque<Integer> freeHosts = new ArrayDeque<>(HOSTS);
     private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
 
-    FaultInjector(Cluster cluster, Workload workload, SingletonHistory singleton, Random random) {
+    FaultInjector(ProcessCluster cluster, Workload workload, SingletonHistory singleton, Random random) {
         this.cluster = cluster;
         this.workload = workload;
         this.singleton = singleton;
@@ -84,10 +84,10 @@ final class FaultInjector {
     private void repairUntil(long endNanos) {
         while (!repairs.isEmpty() && repairs.element().dueNanos() < endNanos) {
             Repair repair = repairs.remove();
-            Time.pass(Duration.ofNanos(repair.dueNanos() - System.nanoTime()));
+            Timing.pass(Duration.ofNanos(repair.dueNanos() - System.nanoTime()));
             repair(repair);
         }
-        Time.pass(Duration.ofNanos(endNanos - System.nanoTime()));
+        Timing.pass(Duration.ofNanos(endNanos - System.nanoTime()));
     }
 
     private void repair(Repair repair) {
@@ -121,7 +121,7 @@ final class FaultInjector {
     }
 
     private boolean kill() {
-        List<Member> victims = expendable();
+        List<MemberHandle> victims = expendable();
         victims.forEach(victim -> {
             cluster.report("kill " + victim);
             victim.kill();
@@ -131,7 +131,7 @@ final class FaultInjector {
     }
 
     private boolean leave() {
-        Optional<Member> victim = startLeave();
+        Optional<MemberHandle> victim = startLeave();
         victim.ifPresent(this::restartLater);
         return victim.isPresent();
     }
@@ -142,13 +142,13 @@ final class FaultInjector {
             start(freeHosts.remove());
             return true;
         }
-        Optional<Member> victim = startLeave();
+        Optional<MemberHandle> victim = startLeave();
         victim.ifPresent(member -> freeHosts.add(member.host()));
         return victim.isPresent();
     }
 
-    private Optional<Member> startLeave() {
-        Optional<Member> victim =
+    private Optional<MemberHandle> startLeave() {
+        Optional<MemberHandle> victim =
                 expendable().stream().filter(member -> !member.isFrozen()).findFirst();
         victim.ifPresent(member -> {
             cluster.report("graceful leave of " + member);
@@ -158,7 +158,7 @@ final class FaultInjector {
     }
 
     /** Restarts a member at its address, or replaces it by one at another address. */
-    private void restartLater(Member victim) {
+    private void restartLater(MemberHandle victim) {
         boolean moves = random.nextBoolean();
         repairLater(0, () -> {
             if (moves) {
@@ -169,15 +169,15 @@ final class FaultInjector {
     }
 
     private void start(int host) {
-        cluster.all().stream().filter(member -> member.host() == host).forEach(Member::awaitEnd);
-        Member member = cluster.start(host);
+        cluster.all().stream().filter(member -> member.host() == host).forEach(MemberHandle::awaitEnd);
+        MemberHandle member = cluster.start(host);
         cluster.report("start " + member);
         workload.add(member);
         singleton.deploy(member);
     }
 
     private boolean freeze() {
-        Optional<Member> victim = target().filter(member -> !member.isFrozen());
+        Optional<MemberHandle> victim = target().filter(member -> !member.isFrozen());
         victim.ifPresent(member -> {
             cluster.report("freeze " + member);
             member.freeze();
@@ -191,8 +191,8 @@ final class FaultInjector {
 
     /** Separates a target and some random hosts from the others. Unused hosts take sides too, so members can start in a partition. */
     private boolean partition(Kind kind) {
-        Optional<Member> target = target();
-        List<Member> others = shuffled(cluster.running());
+        Optional<MemberHandle> target = target();
+        List<MemberHandle> others = shuffled(cluster.running());
         target.ifPresent(others::remove);
         if (target.isEmpty() || others.size() < 2) {
             return false;
@@ -220,8 +220,8 @@ final class FaultInjector {
     }
 
     /** Chooses the leader, the holder of the long lock or the singleton, or any member. */
-    private Optional<Member> target() {
-        Optional<Member> preferred = switch (random.nextInt(7)) {
+    private Optional<MemberHandle> target() {
+        Optional<MemberHandle> preferred = switch (random.nextInt(7)) {
             case 0, 1 -> leader();
             case 2, 3 -> workload.longLockHolder();
             case 4, 5 -> singleton.latest().map(SingletonHistory.Run::member);
@@ -239,18 +239,18 @@ final class FaultInjector {
      * leader's view. The result is then one voter, or up to two other members. A voter and another member would be too many,
      * because the other one may be a learner that is being promoted.
      */
-    private List<Member> expendable() {
+    private List<MemberHandle> expendable() {
         boolean settled = cluster.all().stream()
-                .filter(Member::isStopped)
-                .allMatch(member -> member.hasEnded() && Time.secondsSince(member.awaitEnd()) > PROMOTION_SECONDS);
-        Member leader = settled ? leader().orElse(null) : null;
+                .filter(MemberHandle::isStopped)
+                .allMatch(member -> member.hasEnded() && Timing.secondsSince(member.awaitEnd()) > PROMOTION_SECONDS);
+        MemberHandle leader = settled ? leader().orElse(null) : null;
         if (leader == null || leader.perform(Operation.Kind.ADD, "probe", 1, 0).failure() != null) {
             return List.of();
         }
-        Member.Status status = leader.status();
-        List<Member> ready =
-                shuffled(cluster.running().stream().filter(Member::isReady).toList());
-        List<Member> voters = ready.stream()
+        MemberHandle.Status status = leader.status();
+        List<MemberHandle> ready = shuffled(
+                cluster.running().stream().filter(MemberHandle::isReady).toList());
+        List<MemberHandle> voters = ready.stream()
                 .filter(member -> status.voters().contains(member.nodeId()))
                 .toList();
         if (!leader.nodeId().equals(status.leader())
@@ -258,7 +258,7 @@ final class FaultInjector {
                 || voters.size() < status.voters().size()) {
             return List.of();
         }
-        List<Member> others = ready.stream()
+        List<MemberHandle> others = ready.stream()
                 .filter(member -> !voters.contains(member))
                 .limit(2)
                 .toList();
@@ -270,11 +270,11 @@ final class FaultInjector {
         };
     }
 
-    private Optional<Member> leader() {
+    private Optional<MemberHandle> leader() {
         return cluster.running().stream()
                 .filter(member -> member.isReady() && !member.isFrozen())
                 .filter(member -> {
-                    Member.Status status = member.status();
+                    MemberHandle.Status status = member.status();
                     return status.trouble() == null && member.nodeId().equals(status.leader());
                 })
                 .findFirst();

@@ -16,7 +16,7 @@ class FaultsIT {
     @Test
     void staysLinearizableUnderOverlappingFaults() {
         long randomSeed = Long.getLong("gossip.randomSeed", new Random().nextLong());
-        try (Cluster cluster = new Cluster("faults", 5)) {
+        try (ProcessCluster cluster = new ProcessCluster("faults", 5)) {
             cluster.report("random seed " + randomSeed);
             String group = cluster.bootstrap().group();
             Workload workload = new Workload(cluster, randomSeed);

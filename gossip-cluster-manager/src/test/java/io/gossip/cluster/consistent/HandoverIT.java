@@ -13,16 +13,16 @@ class HandoverIT {
     /** As in a Deployment with {@code maxSurge: 1}, the oldest member leaves as soon as a new one is ready, voter or not. */
     @Test
     void losesNothingInARollingUpdateUnderHeavyLoad() {
-        try (Cluster cluster = new Cluster("handover", 3, Cluster.OPTIMIZING_COMPILER)) {
+        try (ProcessCluster cluster = new ProcessCluster("handover", 3, ProcessCluster.OPTIMIZING_COMPILER)) {
             String group = cluster.bootstrap().group();
             BulkLoad load = new BulkLoad(cluster, ENTRIES, Duration.ZERO);
             load.awaitWrites();
 
             for (int replacement = 0; replacement < REPLACEMENTS; replacement++) {
-                Member added = cluster.start(4 + replacement);
+                MemberHandle added = cluster.start(4 + replacement);
                 added.nodeId();
                 load.add(added);
-                Member oldest = cluster.running().get(0);
+                MemberHandle oldest = cluster.running().get(0);
                 long leaveNanos = System.nanoTime();
                 oldest.leave();
                 oldest.awaitEnd();

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Values of 100 kB in members with {@code -Xmx256m}. {@link Cluster} fails the test if a member runs out of memory. */
+/** Values of 100 kB in members with {@code -Xmx256m}. {@link ProcessCluster} fails the test if a member runs out of memory. */
 class HeapIT {
     private static final int OVERWRITES = Scale.of("overwrites", 4_000, 100_000);
     private static final int VALUE_BYTES = 100_000;
@@ -23,11 +23,11 @@ class HeapIT {
 
     @Test
     void keepsTheHeapFlatWhileOneKeyIsOverwritten() {
-        try (Cluster cluster = new Cluster("heap-overwrites", 3, Cluster.OPTIMIZING_COMPILER)) {
-            Member writer = cluster.bootstrap().followers().get(0);
+        try (ProcessCluster cluster = new ProcessCluster("heap-overwrites", 3, ProcessCluster.OPTIMIZING_COMPILER)) {
+            MemberHandle writer = cluster.bootstrap().followers().get(0);
             List<Long> heaps = new ArrayList<>();
             for (int sample = 0; sample < SAMPLES; sample++) {
-                Batch.Result result = put(writer, new Member.Keys(0, 1), OVERWRITES / SAMPLES);
+                OperationBatch.Result result = put(writer, new MemberHandle.Keys(0, 1), OVERWRITES / SAMPLES);
                 assertThat(result.failures()).as("failures in %s", result).isEmpty();
                 heaps.add(largestHeap(cluster));
             }
@@ -40,18 +40,18 @@ class HeapIT {
 
     @Test
     void rejectsGrowthAtTheLimit() {
-        try (Cluster cluster = new Cluster("heap-limit", 3, Cluster.OPTIMIZING_COMPILER)) {
-            Cluster.Roles roles = cluster.bootstrap();
-            Member writer = roles.followers().get(0);
+        try (ProcessCluster cluster = new ProcessCluster("heap-limit", 3, ProcessCluster.OPTIMIZING_COMPILER)) {
+            ProcessCluster.Roles roles = cluster.bootstrap();
+            MemberHandle writer = roles.followers().get(0);
 
-            Batch.Result growth = put(writer, new Member.Keys(0, MAX_ENTRIES), MAX_ENTRIES);
+            OperationBatch.Result growth = put(writer, new MemberHandle.Keys(0, MAX_ENTRIES), MAX_ENTRIES);
 
             cluster.report(growth + "; largest heap after GC: " + largestHeap(cluster) + " MiB");
-            assertThat(growth.failures()).as("failures in %s", growth).containsOnlyKeys(Failure.STATE_LIMIT);
+            assertThat(growth.failures()).as("failures in %s", growth).containsOnlyKeys(RemoteFailure.STATE_LIMIT);
             assertThat(writer.size()).isPositive().isEqualTo(growth.succeeded());
 
             // A full state must still fit through overwrites, snapshots and a transfer to a new voter.
-            Member.Keys existing = new Member.Keys(0, 10);
+            MemberHandle.Keys existing = new MemberHandle.Keys(0, 10);
             assertThat(put(writer, existing, MAX_ENTRIES).failures())
                     .as("failures of overwrites at the limit")
                     .isEmpty();
@@ -62,20 +62,20 @@ class HeapIT {
 
             assertThat(writer.awaitBatch(writer.removeBatch(existing)).failures())
                     .isEmpty();
-            assertThat(put(writer, new Member.Keys(MAX_ENTRIES, 5), 5).failures())
+            assertThat(put(writer, new MemberHandle.Keys(MAX_ENTRIES, 5), 5).failures())
                     .as("failures after removals")
                     .isEmpty();
             assertThat(writer.size()).isEqualTo(growth.succeeded() - 5);
         }
     }
 
-    private static Batch.Result put(Member writer, Member.Keys keys, int count) {
+    private static OperationBatch.Result put(MemberHandle writer, MemberHandle.Keys keys, int count) {
         return writer.awaitBatch(writer.putBatch(keys, count, CONCURRENCY, VALUE_BYTES, 1));
     }
 
-    private static long largestHeap(Cluster cluster) {
+    private static long largestHeap(ProcessCluster cluster) {
         return cluster.running().stream()
-                .mapToLong(Member::heapMibAfterGc)
+                .mapToLong(MemberHandle::heapMibAfterGc)
                 .max()
                 .orElseThrow();
     }

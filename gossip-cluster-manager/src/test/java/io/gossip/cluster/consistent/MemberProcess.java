@@ -85,7 +85,7 @@ public final class MemberProcess {
             context.runOnContext(now -> Future.succeededFuture(command)
                     .compose(this::execute)
                     .onSuccess(result -> print(id, "result", result))
-                    .onFailure(failure -> print(id, "failure", Failure.encode(failure))));
+                    .onFailure(failure -> print(id, "failure", RemoteFailure.encode(failure))));
         }
     }
 
@@ -187,7 +187,8 @@ public final class MemberProcess {
 
     private Future<JsonObject> batch(JsonObject command, IntFunction<Future<?>> operation) {
         Runnable progress = () -> print(command.getInteger("id"), "progress", new JsonObject());
-        return Batch.run(context, command.getInteger("count"), command.getInteger("concurrency"), operation, progress);
+        return OperationBatch.run(
+                context, command.getInteger("count"), command.getInteger("concurrency"), operation, progress);
     }
 
     private static String bulkKey(JsonObject command, int index) {

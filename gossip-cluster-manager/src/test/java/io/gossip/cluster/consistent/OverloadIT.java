@@ -17,16 +17,16 @@ class OverloadIT {
 
     @Test
     void appliesOrRejectsEachOperationOfABurst() {
-        try (Cluster cluster = new Cluster("overload", 3, Cluster.OPTIMIZING_COMPILER)) {
-            Cluster.Roles roles = cluster.bootstrap();
-            Member sender = roles.followers().get(0);
-            Member other = roles.followers().get(1);
+        try (ProcessCluster cluster = new ProcessCluster("overload", 3, ProcessCluster.OPTIMIZING_COMPILER)) {
+            ProcessCluster.Roles roles = cluster.bootstrap();
+            MemberHandle sender = roles.followers().get(0);
+            MemberHandle other = roles.followers().get(1);
 
-            Batch.Result puts = burst(
+            OperationBatch.Result puts = burst(
                     cluster,
                     "puts",
                     other,
-                    () -> sender.awaitBatch(sender.putBatch(new Member.Keys(0, BURST), BURST, BURST, 16, 1)));
+                    () -> sender.awaitBatch(sender.putBatch(new MemberHandle.Keys(0, BURST), BURST, BURST, 16, 1)));
             assertThat(other.size())
                     .as("entries, of which rejected puts add none")
                     .isEqualTo(puts.succeeded());
@@ -37,31 +37,32 @@ class OverloadIT {
 
     @Test
     void grantsTheLockToEachOfManyIdleWaiters() {
-        try (Cluster cluster = new Cluster("idle-waiters", 3)) {
-            Cluster.Roles roles = cluster.bootstrap();
-            Member holder = roles.followers().get(0);
-            Member waiter = roles.followers().get(1);
+        try (ProcessCluster cluster = new ProcessCluster("idle-waiters", 3)) {
+            ProcessCluster.Roles roles = cluster.bootstrap();
+            MemberHandle holder = roles.followers().get(0);
+            MemberHandle waiter = roles.followers().get(1);
             long token = holder.acquire("lock");
             reportIdleCpuTime(cluster, roles.leader(), waiter, "without waiters");
 
-            CompletableFuture<Member.Response> waiters = waiter.lockBatch("lock", WAITERS);
+            CompletableFuture<MemberHandle.Response> waiters = waiter.lockBatch("lock", WAITERS);
             Await.until(() -> waiter.call(Operation.Kind.ADD, "probe", 1)); // It queues behind the attempts.
             reportIdleCpuTime(cluster, roles.leader(), waiter, "with " + WAITERS + " waiters");
             assertThat(waiters).isNotDone();
 
             long releaseNanos = System.nanoTime();
             holder.release("lock", token);
-            assertThat(waiter.awaitBatch(waiters)).isEqualTo(new Batch.Result(WAITERS, Map.of(), Map.of()));
+            assertThat(waiter.awaitBatch(waiters)).isEqualTo(new OperationBatch.Result(WAITERS, Map.of(), Map.of()));
             cluster.reportTime("all waiters have had the lock", releaseNanos);
         }
     }
 
-    private static Batch.Result burst(Cluster cluster, String what, Member other, Supplier<Batch.Result> operations) {
+    private static OperationBatch.Result burst(
+            ProcessCluster cluster, String what, MemberHandle other, Supplier<OperationBatch.Result> operations) {
         long beginNanos = System.nanoTime();
-        Batch.Result result = operations.get();
+        OperationBatch.Result result = operations.get();
         long endNanos = System.nanoTime();
         cluster.reportTime(BURST + " concurrent " + what + ": " + result, beginNanos);
-        assertThat(result.failures().keySet()).as("failures in %s", result).isSubsetOf(Failure.OVERLOADED);
+        assertThat(result.failures().keySet()).as("failures in %s", result).isSubsetOf(RemoteFailure.OVERLOADED);
         assertThat(result.succeeded()).isPositive();
 
         other.call(Operation.Kind.PUT, "probe", 1);
@@ -70,11 +71,12 @@ class OverloadIT {
         return result;
     }
 
-    private static void reportIdleCpuTime(Cluster cluster, Member leader, Member waiter, String situation) {
-        Time.pass(CPU_WINDOW.dividedBy(2)); // for the JIT compiler to finish
+    private static void reportIdleCpuTime(
+            ProcessCluster cluster, MemberHandle leader, MemberHandle waiter, String situation) {
+        Timing.pass(CPU_WINDOW.dividedBy(2)); // for the JIT compiler to finish
         Duration leaderBefore = leader.cpuTime();
         Duration waiterBefore = waiter.cpuTime();
-        Time.pass(CPU_WINDOW);
+        Timing.pass(CPU_WINDOW);
         cluster.report("CPU time in " + CPU_WINDOW.toSeconds() + " s " + situation + ": "
                 + leader.cpuTime().minus(leaderBefore).toMillis() + " ms at the leader, "
                 + waiter.cpuTime().minus(waiterBefore).toMillis() + " ms at the waiting member");

@@ -19,7 +19,7 @@ class QuorumRecoveryIT {
 
     @Test
     void recoversByItselfIfAvailabilityIsPreferred() {
-        try (Cluster cluster = new Cluster("available", 5, "-Dgossip.quorum-recovery=available")) {
+        try (ProcessCluster cluster = new ProcessCluster("available", 5, "-Dgossip.quorum-recovery=available")) {
             long token = killQuorum(cluster, writeData(cluster));
             long killedNanos = System.nanoTime();
 
@@ -32,21 +32,21 @@ class QuorumRecoveryIT {
 
     @Test
     void failsSafelyAndNamesTheRemedyByDefault() {
-        try (Cluster cluster = new Cluster("safe", 5)) {
-            Cluster.Roles roles = writeData(cluster);
+        try (ProcessCluster cluster = new ProcessCluster("safe", 5)) {
+            ProcessCluster.Roles roles = writeData(cluster);
             long token = killQuorum(cluster, roles);
             long killedNanos = System.nanoTime();
-            List<Member> survivors = cluster.running();
+            List<MemberHandle> survivors = cluster.running();
             cluster.start(List.of(
                             roles.leader().host(), roles.followers().get(0).host()))
-                    .forEach(Member::nodeId);
+                    .forEach(MemberHandle::nodeId);
 
             do {
                 assertThat(failures(cluster.running()))
                         .as("failures without a quorum")
                         .doesNotContainNull();
-            } while (Time.secondsSince(killedNanos) < OBSERVED_SECONDS);
-            List<@Nullable Failure> failures = failures(survivors);
+            } while (Timing.secondsSince(killedNanos) < OBSERVED_SECONDS);
+            List<@Nullable RemoteFailure> failures = failures(survivors);
             cluster.report("operations fail with " + failures.get(0));
             assertThat(failures)
                     .extracting(String::valueOf)
@@ -58,35 +58,35 @@ class QuorumRecoveryIT {
         }
     }
 
-    private static Cluster.Roles writeData(Cluster cluster) {
+    private static ProcessCluster.Roles writeData(ProcessCluster cluster) {
         cluster.bootstrap().leader().call(Operation.Kind.PUT, "entry", 42);
         return cluster.awaitGroup();
     }
 
     /** Kills the leader, which holds the lock, and a follower. Returns the last token. */
-    private static long killQuorum(Cluster cluster, Cluster.Roles roles) {
+    private static long killQuorum(ProcessCluster cluster, ProcessCluster.Roles roles) {
         long token = roles.leader().acquire(LOCK);
         // Frozen first, so that the group cannot replace one voter before the other is killed.
-        List<Member> victims = List.of(roles.leader(), roles.followers().get(0));
-        victims.forEach(Member::freeze);
-        victims.forEach(Member::kill);
+        List<MemberHandle> victims = List.of(roles.leader(), roles.followers().get(0));
+        victims.forEach(MemberHandle::freeze);
+        victims.forEach(MemberHandle::kill);
         cluster.report("killed " + victims);
         return token;
     }
 
-    private static List<@Nullable Failure> failures(List<Member> members) {
-        List<CompletableFuture<Member.Response>> writes = members.stream()
+    private static List<@Nullable RemoteFailure> failures(List<MemberHandle> members) {
+        List<CompletableFuture<MemberHandle.Response>> writes = members.stream()
                 .map(member -> member.submit(Operation.Kind.ADD, "counter", 1, 0))
                 .toList();
-        Time.pass(Duration.ofMillis(200));
+        Timing.pass(Duration.ofMillis(200));
         return writes.stream()
                 .map(write -> Await.result("a write", write).failure())
                 .toList();
     }
 
-    private static void assertRecovered(Cluster cluster, long formerToken) {
+    private static void assertRecovered(ProcessCluster cluster, long formerToken) {
         long lastToken = formerToken;
-        for (Member member : cluster.running()) {
+        for (MemberHandle member : cluster.running()) {
             assertThat(member.call(Operation.Kind.GET, "entry", 0))
                     .as("the entry at %s", member)
                     .isEqualTo(42);

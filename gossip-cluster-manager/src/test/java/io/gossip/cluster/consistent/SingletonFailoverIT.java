@@ -23,14 +23,14 @@ class SingletonFailoverIT {
 
     @Test
     void failsOverAfterEachFault() {
-        try (Cluster cluster = new Cluster("singleton", 3)) {
+        try (ProcessCluster cluster = new ProcessCluster("singleton", 3)) {
             cluster.bootstrap();
             for (Fault fault : Fault.values()) {
                 for (String role : List.of("follower", "leader")) {
                     double[] seconds = new double[ROUNDS];
                     for (int round = 0; round < ROUNDS; round++) {
-                        Cluster.Roles roles = cluster.awaitGroup();
-                        Member holder = role.equals("leader")
+                        ProcessCluster.Roles roles = cluster.awaitGroup();
+                        MemberHandle holder = role.equals("leader")
                                 ? roles.leader()
                                 : roles.followers().get(0);
                         seconds[round] = failOver(cluster, holder, fault, fault + "-" + role + "-" + round);
@@ -51,16 +51,16 @@ class SingletonFailoverIT {
     }
 
     /** Returns the seconds from the fault, or from the end of a graceful {@code stop()}, to the next {@code start()}. */
-    private static double failOver(Cluster cluster, Member holder, Fault fault, String name) {
+    private static double failOver(ProcessCluster cluster, MemberHandle holder, Fault fault, String name) {
         SingletonHistory history = new SingletonHistory(cluster, name);
         history.deploy(holder);
         long token = history.awaitRunAfter(0).token();
-        List<Member> others = cluster.running().stream()
+        List<MemberHandle> others = cluster.running().stream()
                 .filter(member -> !member.equals(holder))
                 .toList();
         others.forEach(history::deploy);
         // They queue meanwhile, and the fault falls anywhere between two keep-alives.
-        Time.pass(Duration.ofMillis(2_000 + Math.floorMod(System.nanoTime(), 400)));
+        Timing.pass(Duration.ofMillis(2_000 + Math.floorMod(System.nanoTime(), 400)));
 
         switch (fault) {
             case GRACEFUL_STOP -> holder.leave();
@@ -70,7 +70,7 @@ class SingletonFailoverIT {
                 cluster.network()
                         .setPartitions(List.of(new Partition(
                                 List.of(holder.host()),
-                                others.stream().map(Member::host).toList(),
+                                others.stream().map(MemberHandle::host).toList(),
                                 false,
                                 false)));
         }

@@ -25,7 +25,7 @@ final class SingletonHistory {
 
     /** One instance. The times of {@code stop()} are null until they are reported. */
     record Run(
-            Member member,
+            MemberHandle member,
             long token,
             long startNanos,
             @Nullable Long stoppingNanos,
@@ -38,22 +38,22 @@ final class SingletonHistory {
         }
     }
 
-    private final Cluster cluster;
+    private final ProcessCluster cluster;
     private final String name;
     private final ConcurrentNavigableMap<Long, Run> runsByToken = new ConcurrentSkipListMap<>();
     private final List<Long> reusedTokens = new CopyOnWriteArrayList<>();
     private final List<Long> disturbances = new CopyOnWriteArrayList<>();
 
-    SingletonHistory(Cluster cluster, String name) {
+    SingletonHistory(ProcessCluster cluster, String name) {
         this.cluster = cluster;
         this.name = name;
     }
 
-    void deploy(Member member) {
+    void deploy(MemberHandle member) {
         member.deploySingleton(name, event -> add(member, event));
     }
 
-    private void add(Member member, JsonObject event) {
+    private void add(MemberHandle member, JsonObject event) {
         long token = event.getLong("token");
         long nanos = event.getLong("nanos");
         String kind = event.getString("event");
@@ -105,8 +105,8 @@ final class SingletonHistory {
                 pauses.add(new Pause(run.member().name(), run.stoppingNanos(), run.endNanos(), false));
             }
         }
-        List<Hold> holds = runs.stream()
-                .map(run -> new Hold(
+        List<LockHold> holds = runs.stream()
+                .map(run -> new LockHold(
                         name, run.member().name(), run.token(), run.startNanos(), run.startNanos(), run.endNanos()))
                 .toList();
         ExclusionChecker.Verdict verdict = new ExclusionChecker(holds, pauses).check();
@@ -152,7 +152,7 @@ final class SingletonHistory {
     }
 
     /** Returns whether an instance that is not frozen runs at some moment within the slack after a time. */
-    static boolean runsAt(long nanos, List<Hold> holds, List<Pause> pauses) {
+    static boolean runsAt(long nanos, List<LockHold> holds, List<Pause> pauses) {
         return holds.stream()
                 .filter(hold -> hold.grantNanos() <= nanos + SLACK_NANOS && hold.endNanos() >= nanos)
                 .anyMatch(hold -> pauses.stream()

@@ -27,7 +27,7 @@ class SingletonHistoryTest {
 
     @Test
     void countsNeitherALateInstanceNorAFrozenOne() {
-        List<Hold> holds = List.of(new Hold("job", "a", 1, 9 * SECOND, 9 * SECOND, 20 * SECOND));
+        List<LockHold> holds = List.of(new LockHold("job", "a", 1, 9 * SECOND, 9 * SECOND, 20 * SECOND));
         List<Pause> freeze = List.of(new Pause("a", 10 * SECOND, 20 * SECOND, true));
 
         assertThat(SingletonHistory.runsAt(12 * SECOND, holds, List.of())).isTrue();

@@ -14,39 +14,39 @@ class TwoReplicasIT {
 
     @Test
     void losesNothingWithGeneratedNodeIds() {
-        try (Cluster cluster = new Cluster("two-replicas", 2)) {
+        try (ProcessCluster cluster = new ProcessCluster("two-replicas", 2)) {
             killInTurn(cluster);
         }
     }
 
     @Test
     void losesNothingWithFixedNodeIds() {
-        try (Cluster cluster =
-                new Cluster("two-replicas-fixed-ids", 2, host -> List.of("-Dgossip.node-id=replica-" + host))) {
+        try (ProcessCluster cluster =
+                new ProcessCluster("two-replicas-fixed-ids", 2, host -> List.of("-Dgossip.node-id=replica-" + host))) {
             killInTurn(cluster);
         }
     }
 
-    private static void killInTurn(Cluster cluster) {
+    private static void killInTurn(ProcessCluster cluster) {
         cluster.bootstrap();
         Workload workload = new Workload(cluster, 0);
         BulkLoad bulk = new BulkLoad(cluster, 1_000, Duration.ofMillis(50));
         for (int kill = 0; kill < KILLS; kill++) {
             bulk.awaitWrites();
-            Cluster.Roles roles = cluster.awaitGroup();
-            Member victim = roles.voters().get(kill % 2);
+            ProcessCluster.Roles roles = cluster.awaitGroup();
+            MemberHandle victim = roles.voters().get(kill % 2);
             String lock = "lock-" + kill;
             long token = victim.acquire(lock);
             cluster.report("kill the " + (victim.equals(roles.leader()) ? "leader " : "follower ") + victim);
             victim.kill();
 
             long restartNanos = System.nanoTime();
-            Member restarted = cluster.start(victim.host());
+            MemberHandle restarted = cluster.start(victim.host());
             workload.add(restarted);
             bulk.add(restarted);
             restarted.nodeId();
             cluster.reportTime(restarted + " is ready", restartNanos);
-            for (Member member : cluster.running()) {
+            for (MemberHandle member : cluster.running()) {
                 Await.until(() -> member.call(Operation.Kind.PUT, "probe", 1));
                 Await.until(() -> member.call(Operation.Kind.ADD, "probe", 1));
             }

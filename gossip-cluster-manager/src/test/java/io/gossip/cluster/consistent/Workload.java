@@ -35,26 +35,26 @@ final class Workload {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(8);
     private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(1);
 
-    private final Cluster cluster;
+    private final ProcessCluster cluster;
     private final Random random;
-    private final Clients clients = new Clients();
+    private final ClientThreads clients = new ClientThreads();
     private final KeySequence entries = new KeySequence("entry-");
     private final KeySequence counters = new KeySequence("counter-");
     private final Queue<Operation> history = new ConcurrentLinkedQueue<>();
-    private final Queue<Hold> holds = new ConcurrentLinkedQueue<>();
-    private final Map<String, Member> lastHolders = new ConcurrentHashMap<>();
+    private final Queue<LockHold> holds = new ConcurrentLinkedQueue<>();
+    private final Map<String, MemberHandle> lastHolders = new ConcurrentHashMap<>();
     private final AtomicLong lastValue = new AtomicLong();
     private final AtomicInteger lostLocks = new AtomicInteger();
     private volatile long lastSeenValue = 1;
 
     /** Starts clients at all running members. */
-    Workload(Cluster cluster, long randomSeed) {
+    Workload(ProcessCluster cluster, long randomSeed) {
         this.cluster = cluster;
         this.random = new Random(randomSeed);
         cluster.running().forEach(this::add);
     }
 
-    void add(Member member) {
+    void add(MemberHandle member) {
         startClient(member, () -> useMap(member));
         startClient(
                 member,
@@ -68,14 +68,14 @@ final class Workload {
         return List.copyOf(history);
     }
 
-    Optional<Member> longLockHolder() {
+    Optional<MemberHandle> longLockHolder() {
         return Optional.ofNullable(lastHolders.get(LONG_LOCK));
     }
 
     /** Stops the load, reads every key once more, and checks the history. The group must be working. */
     void stopAndCheck() {
         clients.stop();
-        Member reader = cluster.running().get(0);
+        MemberHandle reader = cluster.running().get(0);
         entries.used()
                 .forEach(key -> Await.until(() ->
                         assertThat(perform(reader, Operation.Kind.GET, key, 0)).isNull()));
@@ -108,14 +108,14 @@ final class Workload {
                 .anyMatch(operation -> operation.kind() == Operation.Kind.ADD && !operation.indeterminate());
     }
 
-    private void startClient(Member member, Runnable request) {
+    private void startClient(MemberHandle member, Runnable request) {
         clients.start(member, () -> {
             request.run();
-            Time.pass(Duration.ofMillis(random.nextInt(400)));
+            Timing.pass(Duration.ofMillis(random.nextInt(400)));
         });
     }
 
-    private void useMap(Member member) {
+    private void useMap(MemberHandle member) {
         perform(
                 member,
                 MAP_OPERATIONS.get(random.nextInt(MAP_OPERATIONS.size())),
@@ -124,12 +124,12 @@ final class Workload {
     }
 
     /** Performs and records an operation, and returns its failure. Failed reads and rejected writes have no effect to record. */
-    private @Nullable Failure perform(Member member, Operation.Kind kind, String key, long argument) {
+    private @Nullable RemoteFailure perform(MemberHandle member, Operation.Kind kind, String key, long argument) {
         long expected = lastSeenValue;
         long callNanos = System.nanoTime();
-        Member.Response response = member.perform(kind, key, argument, expected);
+        MemberHandle.Response response = member.perform(kind, key, argument, expected);
         long returnNanos = System.nanoTime();
-        Failure failure = response.failure();
+        RemoteFailure failure = response.failure();
         if (failure == null) {
             long result = response.result().getLong("value");
             history.add(new Operation(kind, key, argument, expected, result, callNanos, returnNanos, false));
@@ -144,25 +144,25 @@ final class Workload {
     }
 
     /** Tries to hold a lock for some time, and returns whether it was granted. */
-    private boolean hold(Member member, String lock, long millis) {
+    private boolean hold(MemberHandle member, String lock, long millis) {
         long callNanos = System.nanoTime();
-        Member.LockAttempt attempt = member.lock(lock, LOCK_TIMEOUT);
-        Member.Grant grant =
+        MemberHandle.LockAttempt attempt = member.lock(lock, LOCK_TIMEOUT);
+        MemberHandle.Grant grant =
                 Await.result("a lock attempt at " + member, attempt.grant()).orElse(null);
         if (grant == null) {
             return false;
         }
         lastHolders.put(lock, member);
-        while (!attempt.end().isDone() && !clients.isStopped() && Time.secondsSince(grant.nanos()) * 1_000 < millis) {
-            Time.pass(Duration.ofMillis(20));
+        while (!attempt.end().isDone() && !clients.isStopped() && Timing.secondsSince(grant.nanos()) * 1_000 < millis) {
+            Timing.pass(Duration.ofMillis(20));
         }
         member.release(lock, grant.token());
-        Member.Response end = Await.result("the end of a hold at " + member, attempt.end());
+        MemberHandle.Response end = Await.result("the end of a hold at " + member, attempt.end());
         if (end.result().getBoolean("lost", false)) {
             lostLocks.incrementAndGet();
         }
         long endNanos = end.failure() == null ? end.result().getLong("nanos") : member.awaitEnd();
-        holds.add(new Hold(lock, member.name(), grant.token(), callNanos, grant.nanos(), endNanos));
+        holds.add(new LockHold(lock, member.name(), grant.token(), callNanos, grant.nanos(), endNanos));
         return true;
     }
 }

@@ -14,7 +14,8 @@ class ZonesIT {
 
     @Test
     void survivesTheLossOfAnyZone() {
-        try (Cluster cluster = new Cluster("zones", 2 * ZONES, host -> List.of("-Dgossip.zone=zone-" + zone(host)))) {
+        try (ProcessCluster cluster =
+                new ProcessCluster("zones", 2 * ZONES, host -> List.of("-Dgossip.zone=zone-" + zone(host)))) {
             String group = cluster.bootstrap().group();
             Workload workload = new Workload(cluster, 0);
             for (int loss = 0; loss < LOSSES; loss++) {
@@ -31,16 +32,16 @@ class ZonesIT {
         }
     }
 
-    private static void loseZone(Cluster cluster, Workload workload, int zone, boolean kills) {
-        List<Member> lost = cluster.running().stream()
+    private static void loseZone(ProcessCluster cluster, Workload workload, int zone, boolean kills) {
+        List<MemberHandle> lost = cluster.running().stream()
                 .filter(member -> zone(member.host()) == zone)
                 .toList();
-        List<Member> others = cluster.running().stream()
+        List<MemberHandle> others = cluster.running().stream()
                 .filter(member -> !lost.contains(member))
                 .toList();
         long lossNanos = System.nanoTime();
         if (kills) {
-            lost.forEach(Member::kill);
+            lost.forEach(MemberHandle::kill);
         } else {
             cluster.network().setPartitions(List.of(new Partition(hosts(lost), hosts(others), false, false)));
         }
@@ -49,7 +50,7 @@ class ZonesIT {
         others.forEach(member -> member.release("probe", member.acquire("probe")));
         cluster.reportTime(
                 "zone " + zone + (kills ? " was killed" : " is partitioned") + ", and the others work", lossNanos);
-        List<String> survivingIds = others.stream().map(Member::nodeId).toList();
+        List<String> survivingIds = others.stream().map(MemberHandle::nodeId).toList();
         Await.until(() -> assertThat(others.get(0).status().voters()).hasSize(3).isSubsetOf(survivingIds));
         cluster.reportTime("its voter is replaced", lossNanos);
 
@@ -68,7 +69,7 @@ class ZonesIT {
         return (host - 1) / 2;
     }
 
-    private static List<Integer> hosts(List<Member> members) {
-        return members.stream().map(Member::host).toList();
+    private static List<Integer> hosts(List<MemberHandle> members) {
+        return members.stream().map(MemberHandle::host).toList();
     }
 }

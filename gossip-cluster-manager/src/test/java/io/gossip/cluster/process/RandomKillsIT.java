@@ -43,16 +43,16 @@ class RandomKillsIT {
         PARTITION
     }
 
-    private final Map<String, BusMember> members = new ConcurrentHashMap<>();
-    private final Relay relay;
+    private final Map<String, BusProcessHandle> members = new ConcurrentHashMap<>();
+    private final UdpRelay relay;
 
     RandomKillsIT() throws IOException {
-        relay = new Relay(NODE_IDS);
+        relay = new UdpRelay(NODE_IDS);
     }
 
     @AfterEach
     void stopAll() throws IOException {
-        members.values().forEach(BusMember::kill);
+        members.values().forEach(BusProcessHandle::kill);
         relay.close();
     }
 
@@ -80,12 +80,15 @@ class RandomKillsIT {
     }
 
     private void injectAndRepair(Fault fault, List<String> victims, List<String> others) {
-        Duration detectionTimeout = Collections.max(
-                members.values().stream().map(BusMember::detectionTimeout).toList());
+        Duration detectionTimeout = Collections.max(members.values().stream()
+                .map(BusProcessHandle::detectionTimeout)
+                .toList());
         Duration detection = detectionTimeout.multipliedBy(LOCAL_HEALTH_FACTOR);
         Duration took = switch (fault) {
             case KILL, RESTART -> {
-                victims.stream().map(this::member).forEach(fault == Fault.KILL ? BusMember::kill : BusMember::leave);
+                victims.stream()
+                        .map(this::member)
+                        .forEach(fault == Fault.KILL ? BusProcessHandle::kill : BusProcessHandle::leave);
                 Duration seen = awaitShares(others, Duration.ZERO);
                 start(victims);
                 yield seen;
@@ -113,12 +116,12 @@ class RandomKillsIT {
                 awaitShares(NODE_IDS, Duration.ZERO).toMillis());
     }
 
-    private BusMember member(String nodeId) {
+    private BusProcessHandle member(String nodeId) {
         return Objects.requireNonNull(members.get(nodeId));
     }
 
     private void start(List<String> nodeIds) {
-        nodeIds.parallelStream().forEach(nodeId -> members.put(nodeId, BusMember.start(nodeId, relay)));
+        nodeIds.parallelStream().forEach(nodeId -> members.put(nodeId, BusProcessHandle.start(nodeId, relay)));
     }
 
     /** Waits until the requests of each given member reach exactly the given members, in equal shares. */

@@ -65,7 +65,7 @@ class VertxVersionsIT {
     void aClusterWithASecretRecoversFromAPartition(@TempDir Path directory) throws Exception {
         LOG.setFilter(line -> logged.add(line.getMessage()));
         Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef0123456789abcdef");
-        try (Relay relay = new Relay(List.of("a", "b"))) {
+        try (UdpRelay relay = new UdpRelay(List.of("a", "b"))) {
             Member a = start("a", relay, secret, List.of());
             Member b = start("b", relay, secret, List.of(relay.address("a")));
             until(() -> a.reaches("b") && b.reaches("a"));
@@ -117,7 +117,7 @@ class VertxVersionsIT {
         }
     }
 
-    private Member start(String name, Relay relay, Path secret, List<String> seeds) {
+    private Member start(String name, UdpRelay relay, Path secret, List<String> seeds) {
         GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions()
                         .setNodeId(name)
                         .setListenAddress(relay.listenAddress(name))

@@ -26,16 +26,16 @@ class WebSessionsIT {
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient browser = vertx.createHttpClient();
-    private final List<BusMember> members = new ArrayList<>();
-    private final Relay relay;
+    private final List<BusProcessHandle> members = new ArrayList<>();
+    private final UdpRelay relay;
 
     WebSessionsIT() throws IOException {
-        relay = new Relay(NODE_IDS);
+        relay = new UdpRelay(NODE_IDS);
     }
 
     @AfterEach
     void stopAll() throws IOException {
-        members.forEach(BusMember::kill);
+        members.forEach(BusProcessHandle::kill);
         relay.close();
         vertx.close().await();
     }
@@ -62,7 +62,7 @@ class WebSessionsIT {
     @Test
     void sessionsSurviveARollingRestart() throws Exception {
         for (String nodeId : NODE_IDS) {
-            members.add(BusMember.start(nodeId, relay));
+            members.add(BusProcessHandle.start(nodeId, relay));
         }
         List<String> cookies = all(i -> get(
                 i,
@@ -79,7 +79,7 @@ class WebSessionsIT {
             } else {
                 members.get(i).leave();
             }
-            members.set(i, BusMember.start(NODE_IDS.get(i), relay));
+            members.set(i, BusProcessHandle.start(NODE_IDS.get(i), relay));
         }
 
         assertThat(users(cookies, 2)).isEqualTo(users);

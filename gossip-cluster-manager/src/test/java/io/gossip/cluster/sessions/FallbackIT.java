@@ -18,13 +18,13 @@ class FallbackIT {
     /** Too large for a gossip datagram. */
     private static final int LARGE_BYTES = 100_000;
 
-    private final Sessions sessions = new Sessions();
+    private final SessionClient sessions = new SessionClient();
     private int nextExisting;
     private int nextNew = SESSIONS;
 
     @Test
     void keepsSessionsDuringAnUpgradeAndARollback() {
-        try (Cluster cluster = new Cluster("upgrade", Network.LOOPBACK, 256)) {
+        try (ProcessCluster cluster = new ProcessCluster("upgrade", MemberNetwork.LOOPBACK, 256)) {
             startWithSessions(cluster, Release.V0_2_0);
 
             for (int i = 0; i < MEMBERS; i++) {
@@ -43,7 +43,7 @@ class FallbackIT {
     @Test
     void keepsSessionsWhileThePeerPortIsBlocked() {
         try (NetworkNamespace network = NetworkNamespace.create();
-                Cluster cluster = new Cluster("blocked-port", network, 256)) {
+                ProcessCluster cluster = new ProcessCluster("blocked-port", network, 256)) {
             network.blockPeerPort();
             startWithSessions(cluster, Release.CURRENT);
 
@@ -57,14 +57,14 @@ class FallbackIT {
         }
     }
 
-    private void startWithSessions(Cluster cluster, Release release) {
+    private void startWithSessions(ProcessCluster cluster, Release release) {
         cluster.start(MEMBERS, release);
-        sessions.store(cluster.members(), Sessions.range(0, SESSIONS));
+        sessions.store(cluster.members(), SessionClient.range(0, SESSIONS));
         sessions.awaitAllAt(cluster.members());
     }
 
-    private void replaceOldest(Cluster cluster, Release release) {
-        Member added = cluster.start(release);
+    private void replaceOldest(ProcessCluster cluster, Release release) {
+        MemberHandle added = cluster.start(release);
         if (release == Release.CURRENT) { // 0.2.0 does not promise this.
             assertThat(added.sessionsWhenReady())
                     .as("sessions at %s when it was ready", added)
@@ -75,7 +75,7 @@ class FallbackIT {
         changeSessionsAtEachMember(cluster);
         cluster.members().forEach(this::assertLargeValueIsRejected);
 
-        Member replaced = cluster.oldest();
+        MemberHandle replaced = cluster.oldest();
         cluster.terminate(replaced);
         changeSessionsAtEachMember(cluster);
         cluster.report(
@@ -84,11 +84,11 @@ class FallbackIT {
     }
 
     /** Overwrites, removes and creates sessions, and then checks all sessions at all members, including the removed ones. */
-    private void changeSessionsAtEachMember(Cluster cluster) {
-        for (Member writer : cluster.members()) {
+    private void changeSessionsAtEachMember(ProcessCluster cluster) {
+        for (MemberHandle writer : cluster.members()) {
             sessions.store(List.of(writer), existingSessions());
             sessions.remove(writer, existingSessions());
-            sessions.store(List.of(writer), Sessions.range(nextNew, CHANGES_PER_MEMBER));
+            sessions.store(List.of(writer), SessionClient.range(nextNew, CHANGES_PER_MEMBER));
             nextNew += CHANGES_PER_MEMBER;
         }
         sessions.awaitAllAt(cluster.members());
@@ -96,12 +96,12 @@ class FallbackIT {
 
     /** Returns sessions that have not been changed yet. The stride spreads them over the members that wrote them. */
     private List<Integer> existingSessions() {
-        List<Integer> numbers = Sessions.range(nextExisting, CHANGES_PER_MEMBER);
+        List<Integer> numbers = SessionClient.range(nextExisting, CHANGES_PER_MEMBER);
         nextExisting += CHANGES_PER_MEMBER;
         return numbers.stream().map(number -> number * 211 % SESSIONS).toList();
     }
 
-    private void assertLargeValueIsRejected(Member writer) {
+    private void assertLargeValueIsRejected(MemberHandle writer) {
         int session = nextNew++;
         assertThat(sessions.putOne(writer, session, LARGE_BYTES).succeeded())
                 .as("a put of 100 kB at %s succeeded", writer)
@@ -109,9 +109,9 @@ class FallbackIT {
         sessions.model().expectAbsent(session);
     }
 
-    private int assertLargeValueIsReplicated(Cluster cluster) {
+    private int assertLargeValueIsReplicated(ProcessCluster cluster) {
         int session = nextNew++;
-        Member writer = cluster.oldest();
+        MemberHandle writer = cluster.oldest();
         // The writer may not have noticed yet that the fallback is no longer needed.
         Await.until(
                 () -> assertThat(sessions.putOne(writer, session, LARGE_BYTES).failures())

@@ -3,7 +3,7 @@ package io.gossip.cluster.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cluster.sessions.Member.PutResult;
+import io.gossip.cluster.sessions.MemberHandle.PutResult;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class LossyNetworkIT {
     @AutoClose
     private final NetworkNamespace network = NetworkNamespace.create();
 
-    private final Sessions sessions = new Sessions();
+    private final SessionClient sessions = new SessionClient();
 
     @Test
     void worksWhenTwoPercentOfPacketsAreLost() {
@@ -39,9 +39,9 @@ class LossyNetworkIT {
     }
 
     private void run(String name, int count, Runnable fault) {
-        try (Cluster cluster = new Cluster(name, network, 256)) {
+        try (ProcessCluster cluster = new ProcessCluster(name, network, 256)) {
             cluster.start(2, Release.CURRENT);
-            sessions.store(cluster.members(), Sessions.range(0, count));
+            sessions.store(cluster.members(), SessionClient.range(0, count));
             sessions.awaitAllAt(cluster.members());
             fault.run();
 
@@ -58,26 +58,26 @@ class LossyNetworkIT {
         }
     }
 
-    private void assertNewMemberHasAllSessions(Cluster cluster, int count) {
-        Member added = cluster.start(Release.CURRENT);
+    private void assertNewMemberHasAllSessions(ProcessCluster cluster, int count) {
+        MemberHandle added = cluster.start(Release.CURRENT);
         cluster.report("ready with " + added.sessionsWhenReady() + " of " + count + " sessions after "
                 + added.timeToReady().toMillis() + " ms");
         assertThat(added.sessionsWhenReady())
                 .as("sessions at %s when it was ready", added)
                 .isEqualTo(count);
-        sessions.assertAcknowledgedWritesAt(added, Sessions.range(0, count));
+        sessions.assertAcknowledgedWritesAt(added, SessionClient.range(0, count));
         cluster.assertAllReachEachOther();
     }
 
-    private void assertAcknowledgedWritesAreReadEverywhere(Cluster cluster) {
-        List<Member> members = cluster.members();
+    private void assertAcknowledgedWritesAreReadEverywhere(ProcessCluster cluster) {
+        List<MemberHandle> members = cluster.members();
         int acknowledged = 0;
         for (int session = 0; session < WRITES; session++) {
-            Member writer = members.get(session % members.size());
-            PutResult result = sessions.putOne(writer, session, Sessions.BYTES);
+            MemberHandle writer = members.get(session % members.size());
+            PutResult result = sessions.putOne(writer, session, SessionClient.BYTES);
             if (result.succeeded() && result.acknowledged()) {
                 acknowledged++;
-                for (Member reader : members) {
+                for (MemberHandle reader : members) {
                     sessions.assertAcknowledgedWritesAt(reader, List.of(session));
                 }
             } else {
@@ -92,8 +92,8 @@ class LossyNetworkIT {
         assertThat(acknowledged).as("writes that all members acknowledged").isGreaterThan(WRITES / 2);
     }
 
-    private void assertConsumersAreReachedAfterLargeSessions(Cluster cluster, int firstSession) {
-        Member writer = cluster.oldest();
+    private void assertConsumersAreReachedAfterLargeSessions(ProcessCluster cluster, int firstSession) {
+        MemberHandle writer = cluster.oldest();
         int session = firstSession;
         for (int bytes : List.of(2_000, LARGE_BYTES)) {
             int large = session++;

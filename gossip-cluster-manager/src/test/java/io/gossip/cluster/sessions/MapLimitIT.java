@@ -20,9 +20,9 @@ class MapLimitIT {
     private static final int BATCH = 600;
 
     @AutoClose
-    private final Cluster cluster = new Cluster("limit", Network.LOOPBACK, HEAP_MIB);
+    private final ProcessCluster cluster = new ProcessCluster("limit", MemberNetwork.LOOPBACK, HEAP_MIB);
 
-    private final Sessions sessions = new Sessions();
+    private final SessionClient sessions = new SessionClient();
     private int nextSession;
 
     @BeforeEach
@@ -36,7 +36,7 @@ class MapLimitIT {
         int stored = sessions.model().size();
         cluster.report("put was rejected after " + stored + " sessions; heap after GC: "
                 + cluster.oldest().heapBytesAfterGc() / MIB + " MiB");
-        assertThat(stored * Sessions.BYTES).as("bytes of stored values").isBetween(LIMIT_BYTES / 2, LIMIT_BYTES);
+        assertThat(stored * SessionClient.BYTES).as("bytes of stored values").isBetween(LIMIT_BYTES / 2, LIMIT_BYTES);
         sessions.awaitAllAt(cluster.members());
 
         assertEventBusWorks();
@@ -56,7 +56,7 @@ class MapLimitIT {
         }
         sessions.awaitAllAt(cluster.members());
 
-        Member added = cluster.start(Release.CURRENT);
+        MemberHandle added = cluster.start(Release.CURRENT);
 
         assertThat(added.sessionsWhenReady()).isEqualTo(sizes.size());
         sessions.awaitAllAt(List.of(added));
@@ -66,7 +66,7 @@ class MapLimitIT {
     private void fillUntilRejected() {
         Map<Integer, String> failures;
         do {
-            assertThat(nextSession * Sessions.BYTES)
+            assertThat(nextSession * SessionClient.BYTES)
                     .as("bytes written without reaching the limit")
                     .isLessThan(2 * LIMIT_BYTES);
             failures = sessions.tryStore(cluster.members(), newSessions(BATCH));
@@ -79,7 +79,7 @@ class MapLimitIT {
 
     private void assertEventBusWorks() {
         cluster.assertAllReachEachOther();
-        for (Member member : cluster.members()) {
+        for (MemberHandle member : cluster.members()) {
             String address = "registered-at-the-limit-by-" + member;
             member.consume(address);
             cluster.assertAllReach(address);
@@ -87,18 +87,18 @@ class MapLimitIT {
     }
 
     private void assertNewMemberGetsTheFullMap() {
-        Member added = cluster.start(Release.CURRENT);
+        MemberHandle added = cluster.start(Release.CURRENT);
         assertThat(added.sessionsWhenReady()).isEqualTo(sessions.model().size());
         cluster.assertAllReachEachOther();
         cluster.terminate(cluster.oldest());
     }
 
     private void assertOverwritesWork() {
-        sessions.store(cluster.members(), Sessions.range(0, BATCH));
+        sessions.store(cluster.members(), SessionClient.range(0, BATCH));
     }
 
     private void assertRemovalsFreeCapacity() {
-        List<Integer> removed = Sessions.range(BATCH, 5 * BATCH);
+        List<Integer> removed = SessionClient.range(BATCH, 5 * BATCH);
         sessions.remove(cluster.oldest(), removed);
         cluster.members().forEach(member -> sessions.awaitSuccessfulWritesAt(member, removed));
 
@@ -115,10 +115,10 @@ class MapLimitIT {
 
         List<Integer> halfOfTheLimit = newSessions(LIMIT_BYTES / 2 / MIB);
         for (int session : halfOfTheLimit) {
-            Member writer = cluster.members().get(session % 3);
+            MemberHandle writer = cluster.members().get(session % 3);
             assertThat(sessions.putOne(writer, session, MIB).failures()).containsExactly("");
         }
-        for (Member member : cluster.members()) {
+        for (MemberHandle member : cluster.members()) {
             sessions.awaitSuccessfulWritesAt(member, halfOfTheLimit);
             assertThat(member.size()).as("size at %s", member).isEqualTo(halfOfTheLimit.size());
         }
@@ -126,6 +126,6 @@ class MapLimitIT {
 
     private List<Integer> newSessions(int count) {
         nextSession += count;
-        return Sessions.range(nextSession - count, count);
+        return SessionClient.range(nextSession - count, count);
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <p>The namespace has no name and no link to the outside. It exists while a process runs in it, so it cannot outlive the test.
  * Segmentation offload is off, and the firewall acts before reassembly, so rules see packets as they would be on a wire.
  */
-final class NetworkNamespace implements Network, AutoCloseable {
+final class NetworkNamespace implements MemberNetwork, AutoCloseable {
     private static final int MTU = 1_500;
     private static final int GOSSIP_PORT = 7280;
     private static final int PEER_PORT = 7281;

@@ -20,14 +20,14 @@ class RollingReplacementIT {
     /** Each step reads this many sessions in rotation, and those written since the previous step. The last check reads all. */
     private static final int SAMPLE = Math.min(SESSIONS, 10_000);
 
-    private final Sessions sessions = new Sessions();
+    private final SessionClient sessions = new SessionClient();
 
     @Test
     void keepsSessionsHandlersAndHeapWhilePodsAreReplaced() {
-        try (Cluster cluster = new Cluster("replacement", Network.LOOPBACK, HEAP_MIB)) {
+        try (ProcessCluster cluster = new ProcessCluster("replacement", MemberNetwork.LOOPBACK, HEAP_MIB)) {
             cluster.start(3, Release.CURRENT);
-            Member permanent = cluster.oldest();
-            sessions.store(cluster.members(), Sessions.range(0, SESSIONS));
+            MemberHandle permanent = cluster.oldest();
+            sessions.store(cluster.members(), SessionClient.range(0, SESSIONS));
             sessions.awaitAllAt(cluster.members());
             sessions.model().takeRecentlyWritten(); // These have just been checked.
             cluster.assertAllReachEachOther();
@@ -60,8 +60,8 @@ class RollingReplacementIT {
         }
     }
 
-    private Member replace(Cluster cluster, int step) {
-        Member added = cluster.start(Release.CURRENT);
+    private MemberHandle replace(ProcessCluster cluster, int step) {
+        MemberHandle added = cluster.start(Release.CURRENT);
         assertThat(added.sessionsWhenReady())
                 .as("sessions at %s when it was ready", added)
                 .isEqualTo(SESSIONS);
@@ -70,7 +70,7 @@ class RollingReplacementIT {
         cluster.assertAllReachEachOther();
         sessions.assertAcknowledgedWritesAt(added, sample(step));
 
-        Member replaced = cluster.members().get(1);
+        MemberHandle replaced = cluster.members().get(1);
         if (step % KILL_EVERY == 0) {
             cluster.kill(replaced);
         } else {
@@ -83,7 +83,7 @@ class RollingReplacementIT {
     }
 
     private static List<Integer> sample(int step) {
-        return Sessions.range(step * SAMPLE, SAMPLE).stream()
+        return SessionClient.range(step * SAMPLE, SAMPLE).stream()
                 .map(session -> session % SESSIONS)
                 .toList();
     }

@@ -25,13 +25,13 @@ final class SteadyLoad implements AutoCloseable {
     private static final long TICK_MILLIS = 50;
     private static final int WRITES_PER_TICK = 10;
 
-    private final Cluster cluster;
-    private final Sessions sessions;
+    private final ProcessCluster cluster;
+    private final SessionClient sessions;
     private final int sessionCount;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Future<?> ticks;
-    private final Set<Member> busyWriters = ConcurrentHashMap.newKeySet();
-    private final Set<List<Member>> busyRoutes = ConcurrentHashMap.newKeySet();
+    private final Set<MemberHandle> busyWriters = ConcurrentHashMap.newKeySet();
+    private final Set<List<MemberHandle>> busyRoutes = ConcurrentHashMap.newKeySet();
     private final Set<Integer> inFlight = ConcurrentHashMap.newKeySet();
     private final Queue<String> failedRequests = new ConcurrentLinkedQueue<>();
     private final Queue<String> failedWrites = new ConcurrentLinkedQueue<>();
@@ -41,7 +41,7 @@ final class SteadyLoad implements AutoCloseable {
     private int nextSession;
     private int tick;
 
-    SteadyLoad(Cluster cluster, Sessions sessions, int sessionCount) {
+    SteadyLoad(ProcessCluster cluster, SessionClient sessions, int sessionCount) {
         this.cluster = cluster;
         this.sessions = sessions;
         this.sessionCount = sessionCount;
@@ -90,7 +90,7 @@ final class SteadyLoad implements AutoCloseable {
     }
 
     private void tick() {
-        List<Member> members = cluster.members();
+        List<MemberHandle> members = cluster.members();
         tick++;
         for (int i = 0; i < members.size(); i++) {
             write(members.get(i));
@@ -98,7 +98,7 @@ final class SteadyLoad implements AutoCloseable {
         }
     }
 
-    private void write(Member writer) {
+    private void write(MemberHandle writer) {
         if (!busyWriters.add(writer)) {
             return;
         }
@@ -109,7 +109,7 @@ final class SteadyLoad implements AutoCloseable {
                 batch.add(nextSession);
             }
         }
-        CompletableFuture<?> unused = sessions.put(writer, batch, Sessions.BYTES)
+        CompletableFuture<?> unused = sessions.put(writer, batch, SessionClient.BYTES)
                 .whenComplete((result, failure) -> {
                     boolean ready = cluster.members().contains(writer);
                     List<String> outcomes = failure == null ? result.failures() : List.of(failure.toString());
@@ -126,8 +126,8 @@ final class SteadyLoad implements AutoCloseable {
                 });
     }
 
-    private void request(Member sender, Member receiver) {
-        List<Member> route = List.of(sender, receiver);
+    private void request(MemberHandle sender, MemberHandle receiver) {
+        List<MemberHandle> route = List.of(sender, receiver);
         if (!busyRoutes.add(route)) {
             return;
         }

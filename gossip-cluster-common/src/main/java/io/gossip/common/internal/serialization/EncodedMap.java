@@ -156,12 +156,12 @@ public abstract class EncodedMap<K, V, E> implements AsyncMap<K, V> {
 
     /** Encodes a key that the operation may store. */
     protected final String encodeKey(K key) {
-        return MapKeys.encodeForWrite(key);
+        return MapKeyCodec.encodeForWrite(key);
     }
 
     /** Encodes a key that the operation only looks up. */
     protected final String lookupKey(K key) {
-        return MapKeys.encodeForLookup(key);
+        return MapKeyCodec.encodeForLookup(key);
     }
 
     /** Encodes a value that the operation may store. */
@@ -189,7 +189,7 @@ public abstract class EncodedMap<K, V, E> implements AsyncMap<K, V> {
 
     @SuppressWarnings("unchecked")
     private K decodeKey(String encoded, ClassLoader loader) {
-        return (K) MapKeys.decode(encoded, loader);
+        return (K) MapKeyCodec.decode(encoded, loader);
     }
 
     @SuppressWarnings("unchecked")

@@ -36,7 +36,7 @@ final class JavaSerialization {
                     object, failure.getMessage() + " is not Serializable, or may not be serialized here", failure);
         } catch (StackOverflowError failure) {
             throw SerializationErrors.notWritable(
-                    object, "objects are nested more than " + StreamFilter.MAX_DEPTH + " levels deep", null);
+                    object, "objects are nested more than " + DeserializationFilter.MAX_DEPTH + " levels deep", null);
         } catch (IOException | RuntimeException failure) {
             throw SerializationErrors.notWritable(
                     object, "serialization threw " + SerializationErrors.describe(failure), failure);
@@ -68,11 +68,11 @@ final class JavaSerialization {
 
     private static Object deserialize(byte[] encoded, ClassLoader loader, KnownClasses known)
             throws UnreadableException {
-        StreamFilter filter = null;
+        DeserializationFilter filter = null;
         Object object;
         try (ObjectInputStream stream = new Input(encoded, loader, known)) {
             // The stream starts with the JVM-wide filter, and by default setting another one replaces it.
-            filter = new StreamFilter(stream.getObjectInputFilter(), encoded.length);
+            filter = new DeserializationFilter(stream.getObjectInputFilter(), encoded.length);
             stream.setObjectInputFilter(filter);
             object = ApplicationClasses.callWith(loader, stream::readObject);
         } catch (Exception | LinkageError | StackOverflowError failure) {

@@ -61,7 +61,7 @@ class MapSerializerTest {
                 List.of("a", 1),
                 new HashMap<>(Map.of("a", int.class)),
                 Collections.nCopies(100_000, "a"),
-                nested(StreamFilter.MAX_DEPTH));
+                nested(DeserializationFilter.MAX_DEPTH));
     }
 
     @ParameterizedTest(name = "{index}")
@@ -171,7 +171,7 @@ class MapSerializerTest {
                 new byte[MapSerializer.MAX_ENCODED_BYTES],
                 "x".repeat(MapSerializer.MAX_ENCODED_BYTES),
                 Buffer.buffer(new byte[MapSerializer.MAX_ENCODED_BYTES]),
-                nested(StreamFilter.MAX_DEPTH + 1),
+                nested(DeserializationFilter.MAX_DEPTH + 1),
                 nested(100_000),
                 new NoDefaultConstructor(1),
                 new FailingConstructor(1),
@@ -191,7 +191,7 @@ class MapSerializerTest {
 
     @Test
     void rejectsDeeplyNestedStreams() throws IOException {
-        byte[] stream = unchecked(nested(StreamFilter.MAX_DEPTH + 1));
+        byte[] stream = unchecked(nested(DeserializationFilter.MAX_DEPTH + 1));
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> MapSerializer.decode(stream, LOADER))

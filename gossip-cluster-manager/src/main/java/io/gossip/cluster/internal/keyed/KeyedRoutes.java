@@ -21,7 +21,7 @@ public final class KeyedRoutes implements RegistrationListener {
     private static final String OWNERS_PREFIX = "gossip.keyed/";
 
     private final Map<String, RoutingTable> tablesByName = new ConcurrentHashMap<>();
-    private final Map<String, Target> targetsByAddress = new ConcurrentHashMap<>();
+    private final Map<String, RoutingTarget> targetsByAddress = new ConcurrentHashMap<>();
     private final Consumer<String> onChange;
 
     KeyedRoutes(Consumer<String> onChange) {
@@ -56,7 +56,7 @@ public final class KeyedRoutes implements RegistrationListener {
     @Override
     public void registrationsUpdated(RegistrationUpdateEvent event) {
         String name = event.address().substring(OWNERS_PREFIX.length());
-        List<Target> targets = new ArrayList<>();
+        List<RoutingTarget> targets = new ArrayList<>();
         event.registrations().stream()
                 .filter(registration -> !registration.localOnly())
                 .distinct()
@@ -68,22 +68,22 @@ public final class KeyedRoutes implements RegistrationListener {
         } else {
             tablesByName.put(name, next);
         }
-        previous.targets().forEach(Target::release);
+        previous.targets().forEach(RoutingTarget::release);
         if (!next.targets().equals(previous.targets())) {
             onChange.accept(name);
         }
     }
 
-    private Target retain(String name, RegistrationInfo registration) {
+    private RoutingTarget retain(String name, RegistrationInfo registration) {
         String member = registration.nodeId();
         String address = consumerAddress(name, member, registration.seq());
-        Target known = targetsByAddress.get(address);
+        RoutingTarget known = targetsByAddress.get(address);
         if (known != null && known.retain()) {
             return known;
         }
         String nodeId = member.substring(0, member.lastIndexOf('@')); // so that a restarted member gets its keys back
-        Target added =
-                new Target(nodeId, registration.seq(), address, unused -> targetsByAddress.remove(address, unused));
+        RoutingTarget added = new RoutingTarget(
+                nodeId, registration.seq(), address, unused -> targetsByAddress.remove(address, unused));
         targetsByAddress.put(address, added);
         return added;
     }

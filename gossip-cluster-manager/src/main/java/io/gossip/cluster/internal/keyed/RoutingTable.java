@@ -15,16 +15,18 @@ import java.util.stream.Collectors;
 public final class RoutingTable {
     static final RoutingTable EMPTY = new RoutingTable(List.of());
 
-    private record Member(String nodeId, Rendezvous<Target> consumers) {}
+    private record Member(String nodeId, Rendezvous<RoutingTarget> consumers) {}
 
-    private final Set<Target> targets;
+    private final Set<RoutingTarget> targets;
     private final Rendezvous<Member> members;
 
-    RoutingTable(List<Target> targets) {
+    RoutingTable(List<RoutingTarget> targets) {
         this.targets = Set.copyOf(targets);
-        List<Member> grouped = targets.stream().collect(Collectors.groupingBy(Target::nodeId)).entrySet().stream()
-                .map(member -> new Member(member.getKey(), Rendezvous.of(member.getValue(), Target::hashName)))
-                .toList();
+        List<Member> grouped =
+                targets.stream().collect(Collectors.groupingBy(RoutingTarget::nodeId)).entrySet().stream()
+                        .map(member ->
+                                new Member(member.getKey(), Rendezvous.of(member.getValue(), RoutingTarget::hashName)))
+                        .toList();
         members = Rendezvous.of(grouped, Member::nodeId);
     }
 
@@ -34,12 +36,12 @@ public final class RoutingTable {
     }
 
     /** {@return the consumer that owns a key} The table must not be empty. */
-    public Target owner(String key) {
+    public RoutingTarget owner(String key) {
         long keyHash = Rendezvous.hash(key);
         return members.owner(keyHash).consumers().owner(keyHash);
     }
 
-    Set<Target> targets() {
+    Set<RoutingTarget> targets() {
         return targets;
     }
 }

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.lifecycle;
+
+import io.gossip.cluster.internal.health.HealthMonitor;
+import io.gossip.cluster.internal.logging.MemberNames;
+import io.gossip.cluster.internal.maps.MapProblems;
+import io.gossip.cluster.internal.maps.ReplicatedMaps;
+import io.gossip.cluster.internal.maps.replication.MapMember;
+import io.gossip.cluster.internal.maps.replication.Replica;
+import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.vertx.VertxTimers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Holds a leaving member back until another member has its map entries.
+ *
+ * <p><b>Threads:</b> confined to the context of the node.
+ */
+final class LeaveBarrier {
+    private static final long POLL_MILLIS = 10;
+
+    /** The wait without progress. It outlasts the switch to the gossip fallback. */
+    private static final long STALL_TIMEOUT_MILLIS = 10_000;
+
+    /** Below the 30 s that Kubernetes gives a pod by default. */
+    private static final long TIMEOUT_MILLIS = 25_000;
+
+    private static final Duration CONFIRMATION_ROUND = Duration.ofSeconds(1);
+
+    private final Context context;
+    private final GossipNode node;
+    private final ReplicatedMaps maps;
+    private final HealthMonitor monitor;
+    private final Promise<Void> passed = Promise.promise();
+    private final long startMillis;
+
+    private LeaveBarrier(Context context, GossipNode node, ReplicatedMaps maps, HealthMonitor monitor) {
+        this.context = context;
+        this.node = node;
+        this.maps = maps;
+        this.monitor = monitor;
+        this.startMillis = maps.replica().runningMillis();
+    }
+
+    /** {@return completes when the member may stop; fails with a {@link TimeoutException} if entries may be lost} */
+    static Future<Void> await(Context context, GossipNode node, ReplicatedMaps maps, HealthMonitor monitor) {
+        LeaveBarrier barrier = new LeaveBarrier(context, node, maps, monitor);
+        barrier.poll();
+        return barrier.passed.future();
+    }
+
+    private void poll() {
+        Replica replica = maps.replica();
+        List<NodeIdentity> others = maps.others().stream()
+                .filter(MapMember::isPresent)
+                .map(MapMember::identity)
+                .toList();
+        long now = replica.runningMillis();
+        boolean hasNothingToLose = !maps.isReady() || maps.store().seen().isEmpty();
+        boolean hasHeldWrites = !maps.isUpToDate() && maps.isReady();
+        if (maps.isClosed() || others.isEmpty() || (!hasHeldWrites && (hasNothingToLose || replica.handOver()))) {
+            passed.complete();
+        } else if (now - Math.max(startMillis, replica.lastTransferMillis()) > STALL_TIMEOUT_MILLIS
+                || now - startMillis > TIMEOUT_MILLIS) {
+            fail(MemberNames.of(others) + " did not confirm them in time");
+        } else if (maps.fallback().isActive() && !maps.fallback().hasWork()) {
+            awaitFallbackReaders();
+        } else {
+            VertxTimers.setTimer(context, POLL_MILLIS, this::poll);
+        }
+    }
+
+    private void awaitFallbackReaders() {
+        Set<NodeIdentity> readers = maps.fallback().readers();
+        node.awaitKnown(maps.fallbackVersion(), readers, CONFIRMATION_ROUND)
+                .onFailure(passed::fail)
+                .onSuccess(late -> {
+                    if (late.size() == readers.size()) {
+                        poll();
+                    } else if (maps.fallback().omitted() > 0) {
+                        fail(maps.fallback().omitted() + " of them do not fit the gossip fallback. "
+                                + MapProblems.fallbackReason(maps));
+                    } else {
+                        passed.complete();
+                    }
+                });
+    }
+
+    private void fail(String reason) {
+        String message = "This member leaves although map entries may be lost: " + reason;
+        monitor.timedOut(Operation.LEAVE, () -> message);
+        passed.fail(new TimeoutException(message));
+    }
+}

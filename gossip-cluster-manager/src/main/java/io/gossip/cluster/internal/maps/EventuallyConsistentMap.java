@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps;
+
+import io.gossip.cluster.internal.consistent.ConsistentDataErrors;
+import io.gossip.cluster.internal.maps.store.MapEntry;
+import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.common.internal.serialization.EncodedMap;
+import io.gossip.common.internal.serialization.ValueFormat;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** An eventually consistent map, in which the last write wins. It rejects the conditional operations. */
+public final class EventuallyConsistentMap<K, V> extends EncodedMap<K, V, byte[]> {
+    private static final int REMOVALS_PER_BATCH = 1_000;
+
+    private final String name;
+    private final MapOperations operations;
+
+    public EventuallyConsistentMap(String name, MapOperations operations) {
+        super(ValueFormat.BINARY);
+        this.name = name;
+        this.operations = operations;
+    }
+
+    @Override
+    protected Future<byte @Nullable []> getEncoded(String key) {
+        return operations.get(new MapKey(name, key));
+    }
+
+    @Override
+    protected Future<Void> putEncoded(String key, byte[] value, long ttlMillis) {
+        return operations
+                .write(new MapKey(name, key), value, ttlMillis == NO_EXPIRY ? MapEntry.NEVER : ttlMillis)
+                .mapEmpty();
+    }
+
+    @Override
+    protected Future<byte @Nullable []> removeEncoded(String key) {
+        return operations.write(new MapKey(name, key), null, 0);
+    }
+
+    @Override
+    public Future<Void> clear() {
+        return encodedKeys().compose(keys -> removeAll(keys.iterator()));
+    }
+
+    private Future<Void> removeAll(Iterator<String> keys) {
+        List<Future<?>> batch = new ArrayList<>();
+        while (keys.hasNext() && batch.size() < REMOVALS_PER_BATCH) {
+            batch.add(removeEncoded(keys.next()));
+        }
+        return batch.isEmpty() ? Future.succeededFuture() : Future.all(batch).compose(removed -> removeAll(keys));
+    }
+
+    @Override
+    public Future<Integer> size() {
+        return operations.size(name);
+    }
+
+    @Override
+    protected Future<Map<String, byte[]>> encodedEntries() {
+        return operations.entries(name);
+    }
+
+    @Override
+    public Future<V> putIfAbsent(K key, V value) {
+        return ConsistentDataErrors.conditionalOperation("putIfAbsent");
+    }
+
+    @Override
+    public Future<V> putIfAbsent(K key, V value, long ttlMillis) {
+        return ConsistentDataErrors.conditionalOperation("putIfAbsent");
+    }
+
+    @Override
+    public Future<Boolean> removeIfPresent(K key, V value) {
+        return ConsistentDataErrors.conditionalOperation("removeIfPresent");
+    }
+
+    @Override
+    public Future<V> replace(K key, V value) {
+        return ConsistentDataErrors.conditionalOperation("replace");
+    }
+
+    @Override
+    public Future<V> replace(K key, V value, long ttlMillis) {
+        return ConsistentDataErrors.conditionalOperation("replace");
+    }
+
+    @Override
+    public Future<Boolean> replaceIfPresent(K key, V former, V value) {
+        return ConsistentDataErrors.conditionalOperation("replaceIfPresent");
+    }
+
+    @Override
+    public Future<Boolean> replaceIfPresent(K key, V former, V value, long ttlMillis) {
+        return ConsistentDataErrors.conditionalOperation("replaceIfPresent");
+    }
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps;
+
+import io.gossip.transport.GossipNodeOptions;
+
+/** The limits of the eventually consistent maps, derived from the options and the heap. */
+public final class MapLimits {
+    private static final long MIN_BYTES = 1 << 20;
+
+    private MapLimits() {}
+
+    /** {@return {@code max-map-bytes}} The default is never below the limit that release 0.2 applied to the maps. */
+    public static long mapBytes(GossipNodeOptions options) {
+        Long configured = options.getMaxMapBytes();
+        return configured != null ? configured : Math.max(quarterOfHeap(), stateBytes(options));
+    }
+
+    /** {@return the budget of the gossip fallback, which leaves half of the gossip state to everything else} */
+    static long fallbackBytes(GossipNodeOptions options) {
+        return stateBytes(options) / 2;
+    }
+
+    private static long stateBytes(GossipNodeOptions options) {
+        Long configured = options.getMaxStateBytes();
+        return configured != null ? configured : Math.min(quarterOfHeap(), GossipNodeOptions.DEFAULT_MAX_STATE_BYTES);
+    }
+
+    private static long quarterOfHeap() {
+        return Math.max(MIN_BYTES, Runtime.getRuntime().maxMemory() / 4);
+    }
+}

@@ -1,0 +1,273 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps;
+
+import io.gossip.cluster.internal.health.HealthMonitor;
+import io.gossip.cluster.internal.logging.MemberNames;
+import io.gossip.cluster.internal.maps.fallback.GossipFallback;
+import io.gossip.cluster.internal.maps.replication.MapMember;
+import io.gossip.cluster.internal.maps.replication.Replica;
+import io.gossip.cluster.internal.maps.replication.ReplicaEnvironment;
+import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.propagation.ControlKeyWriter;
+import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.event.ClusterSnapshot;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.VertxTimers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.security.KeyPair;
+import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the replica and the gossip fallback on a node: it gives them their clocks, timers, connections and gossip keys.
+ *
+ * <p><b>Threads:</b> confined to the context of the node, except for {@link #nowMillis}, {@link #isUpToDate} and the accessors.
+ */
+public final class ReplicatedMaps implements ReplicaEnvironment {
+    /** The pause between two steps of the fallback, in which gossip sends what the step wrote. */
+    private static final long STEP_PAUSE_MILLIS = 10;
+
+    private final GossipNode node;
+    private final Context context;
+    private final ControlKeyWriter controlKeys;
+    private final HealthMonitor monitor;
+    private final Runnable onTick;
+    private final long startNanos = System.nanoTime();
+    private final Map<NodeIdentity, MapMember> others = new HashMap<>();
+    private final EntryStore store;
+    private final Replica replica;
+    private final GossipFallback fallback;
+    private final MapMembership membership;
+    private final ReplicationTransport connections;
+
+    private TimerHandle ticker = TimerHandle.NONE;
+    private long fallbackBudgetBytes;
+    private long fallbackVersion;
+    private Optional<String> announcedUnreachable = Optional.empty();
+    private Optional<String> announcedPublished = Optional.empty();
+    private boolean isStepScheduled;
+    private boolean isReady;
+    private boolean isClosed;
+    private volatile long upToDateUntilMillis = Long.MIN_VALUE;
+
+    public ReplicatedMaps(
+            GossipNode node, Context context, ControlKeyWriter controlKeys, HealthMonitor monitor, Runnable onTick) {
+        this.node = node;
+        this.context = context;
+        this.controlKeys = controlKeys;
+        this.monitor = monitor;
+        this.onTick = onTick;
+        GossipNodeOptions options = node.options();
+        boolean usesSignatures =
+                options.getIdentityKey() != null || !options.getTrustedSigners().isEmpty();
+        KeyPair keys = usesSignatures ? MessageAuthenticator.newKeyPair() : null;
+        fallbackBudgetBytes = MapLimits.fallbackBytes(options);
+        store = new EntryStore(MapLimits.mapBytes(options));
+        replica = new Replica(node.self(), store, this, new SplittableRandom(new SecureRandom().nextLong()));
+        fallback = new GossipFallback(node.self(), others.values(), store, replica, this, this::fallbackBudgetBytes);
+        membership = new MapMembership(node.self(), others, replica, fallback);
+        connections = new ReplicationTransport(context, replica, others::get, keys, this::nowMillis, monitor.log());
+    }
+
+    /** Accepts connections and announces them. This must precede the key with which the member joins the bus. */
+    public Future<Void> start() {
+        ticker = VertxTimers.setTimer(context, Replica.TICK_MILLIS, this::tick);
+        return NodeInternals.of(node)
+                .openStreams(connections)
+                .compose(port -> node.withState(access -> controlKeys.set(
+                        access, MapMember.ENDPOINT_KEY, Optional.of(connections.open(port.orElse(null))))))
+                .mapEmpty();
+    }
+
+    public void begin(ClusterSnapshot snapshot) {
+        membership.begin(snapshot, nowMillis());
+        scheduleStep();
+    }
+
+    public void changed(List<ClusterEvent> events) {
+        if (!isClosed) {
+            membership.changed(events, nowMillis());
+            scheduleStep();
+        }
+    }
+
+    private void tick() {
+        ticker = VertxTimers.setTimer(context, Replica.TICK_MILLIS, this::tick);
+        replica.tick();
+        upToDateUntilMillis = replica.upToDateUntilMillis();
+        fallback.review();
+        if (fallback.isActive()) {
+            fallbackBudgetBytes = MapLimits.fallbackBytes(node.options()); // max-state-bytes can change live
+        }
+        scheduleStep();
+        announce();
+        onTick.run();
+        monitor.refresh();
+    }
+
+    private void announce() {
+        List<NodeIdentity> peers = replica.unreachablePeers();
+        Optional<String> unreachable =
+                peers.isEmpty() ? Optional.empty() : Optional.of(MapMember.unreachableValue(peers));
+        if (!unreachable.equals(announcedUnreachable)) {
+            announcedUnreachable = unreachable;
+            controlKeys.setLater(MapMember.UNREACHABLE_KEY, unreachable);
+        }
+        Optional<String> published = fallback.publishedValue();
+        if (!published.equals(announcedPublished)) {
+            announcedPublished = published;
+            controlKeys.setLater(MapMember.PUBLISHED_KEY, published);
+        }
+    }
+
+    private void scheduleStep() {
+        if (fallback.hasWork() && !isStepScheduled) {
+            isStepScheduled = true;
+            VertxTimers.setTimer(context, STEP_PAUSE_MILLIS, this::step);
+        }
+    }
+
+    private void step() {
+        boolean isComplete = isReady && replica.peersAhead().isEmpty() && !replica.isOverCapacity();
+        node.withState(access -> {
+                    fallback.step(
+                            (key, value) ->
+                                    published(access.setReserved(key, value).version()),
+                            isComplete);
+                    return null;
+                })
+                .onComplete(done -> {
+                    isStepScheduled = false;
+                    if (!isClosed) {
+                        scheduleStep();
+                    }
+                });
+    }
+
+    /** Records the version of the gossip state that has the latest map entry, and returns it. */
+    long published(long version) {
+        fallbackVersion = Math.max(fallbackVersion, version);
+        return version;
+    }
+
+    /** {@return the version of the gossip state that the readers of the fallback must know to have all entries} */
+    public long fallbackVersion() {
+        return fallbackVersion;
+    }
+
+    /** Ends the join. */
+    public void markReady() {
+        if (!replica.hasFullCopy() && others.values().stream().anyMatch(ReplicatedMaps::isOldRelease)) {
+            // The members of release 0.2 may count on this one to take over from members that it never saw live.
+            others.values().stream().filter(member -> !member.wasLive()).forEach(fallback::importAll);
+        }
+        isReady = true;
+        replica.markReady();
+        upToDateUntilMillis = replica.upToDateUntilMillis();
+    }
+
+    private static boolean isOldRelease(MapMember member) {
+        return member.isPresent() && !member.replicates();
+    }
+
+    /** Closes the connections and fails the writes that are still pending. Idempotent. */
+    public void close() {
+        isClosed = true;
+        ticker.cancel();
+        replica.close();
+        upToDateUntilMillis = Long.MAX_VALUE;
+        onTick.run();
+    }
+
+    /** {@return false while this member is paused or catching up after a pause; from any thread} */
+    public boolean isUpToDate() {
+        return nowMillis() <= upToDateUntilMillis;
+    }
+
+    public boolean isReady() {
+        return isReady;
+    }
+
+    public boolean isClosed() {
+        return isClosed;
+    }
+
+    /** {@return whether entries of other members were dropped for lack of capacity} */
+    public boolean isOverCapacity() {
+        return replica.isOverCapacity() || fallback.hasRejectedImport();
+    }
+
+    long fallbackBudgetBytes() {
+        return fallbackBudgetBytes;
+    }
+
+    public EntryStore store() {
+        return store;
+    }
+
+    public Replica replica() {
+        return replica;
+    }
+
+    public GossipFallback fallback() {
+        return fallback;
+    }
+
+    public Collection<MapMember> others() {
+        return others.values();
+    }
+
+    @Nullable
+    public MapMember member(NodeIdentity identity) {
+        return others.get(identity);
+    }
+
+    @Override
+    public long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    @Override
+    public long wallMillis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public void connect(NodeIdentity peer) {
+        connections.connect(peer);
+    }
+
+    @Override
+    public void scheduleFlush() {
+        context.runOnContext(later -> replica.flush());
+    }
+
+    @Override
+    public void peerTimedOut(NodeIdentity peer) {
+        monitor.timedOut(
+                Operation.WRITE,
+                () -> "Member " + peer.nodeId() + " did not acknowledge a map write within 1 s. Writes do not wait for"
+                        + " it until it has caught up, and it may serve stale entries until then");
+    }
+
+    @Override
+    public void resyncTimedOut(List<NodeIdentity> peers) {
+        monitor.timedOut(
+                Operation.JOIN,
+                () -> "This member was paused and could not catch up with " + MemberNames.of(peers)
+                        + " afterwards, so it may serve stale map entries");
+    }
+}

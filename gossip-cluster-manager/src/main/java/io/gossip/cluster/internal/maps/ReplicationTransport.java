@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps;
+
+import io.gossip.cluster.internal.maps.replication.MapMember;
+import io.gossip.cluster.internal.maps.replication.Replica;
+import io.gossip.cluster.internal.maps.replication.ReplicationCodec;
+import io.gossip.cluster.internal.maps.replication.ReplicationConnection;
+import io.gossip.cluster.internal.maps.replication.ReplicationMessage;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.peer.PeerStream;
+import io.gossip.transport.internal.peer.PeerStreams;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.VertxTimers;
+import io.vertx.core.Context;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.security.KeyPair;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the messages of a {@link Replica} over the peer port. It admits only members that gossip lists as live.
+ *
+ * <p><b>Threads:</b> confined to the context of the node.
+ */
+final class ReplicationTransport implements PeerStreams.Acceptor {
+    private static final long AUTHENTICATION_TIMEOUT_MILLIS = 10_000;
+
+    private final Context context;
+    private final Replica replica;
+    private final Function<NodeIdentity, @Nullable MapMember> members;
+    private final @Nullable KeyPair keys;
+    private final LongSupplier nowMillis;
+    private final RateLimitedLog log;
+    private @Nullable PeerStreams streams;
+
+    /** {@code keys} is null unless this member signs or verifies state. */
+    ReplicationTransport(
+            Context context,
+            Replica replica,
+            Function<NodeIdentity, @Nullable MapMember> members,
+            @Nullable KeyPair keys,
+            LongSupplier nowMillis,
+            RateLimitedLog log) {
+        this.context = context;
+        this.replica = replica;
+        this.members = members;
+        this.keys = keys;
+        this.nowMillis = nowMillis;
+        this.log = log;
+    }
+
+    /** Starts to use the peer port, which is null if the node has none; {@return the endpoint to announce} */
+    String open(@Nullable PeerStreams port) {
+        streams = port;
+        return MapMember.endpointValue(
+                port == null ? 0 : port.port(), keys == null ? null : MessageAuthenticator.publicKeyText(keys));
+    }
+
+    void connect(NodeIdentity peer) {
+        MapMember member = members.apply(peer);
+        if (streams != null && member != null && member.port() > 0) {
+            streams.connect(peer, member.port());
+        } else {
+            context.runOnContext(later -> connectFailed(peer));
+        }
+    }
+
+    @Override
+    public void connectFailed(NodeIdentity peer) {
+        replica.connectFailed(peer);
+    }
+
+    @Override
+    public void opened(NodeIdentity peer, PeerStream stream, boolean isOutgoing) {
+        MapMember member = members.apply(peer);
+        if (member != null && member.isPresent() && member.replicates()) {
+            new StreamConnection(peer, member.publicKey(), stream, isOutgoing).start();
+            return;
+        }
+        stream.close(); // this member connects by itself as soon as gossip lists the other one
+        if (isOutgoing) {
+            connectFailed(peer);
+        }
+    }
+
+    private final class StreamConnection implements ReplicationConnection, PeerStream.Listener {
+        private final NodeIdentity peer;
+        private final @Nullable String peerKey;
+        private final PeerStream stream;
+        private final boolean isOutgoing;
+        private byte[] nonce = {};
+        private @Nullable MessageAuthenticator authenticator;
+        private TimerHandle timeout = TimerHandle.NONE;
+        private boolean isEstablished;
+        private boolean isClosed;
+
+        StreamConnection(NodeIdentity peer, @Nullable String peerKey, PeerStream stream, boolean isOutgoing) {
+            this.peer = peer;
+            this.peerKey = peerKey;
+            this.stream = stream;
+            this.isOutgoing = isOutgoing;
+        }
+
+        void start() {
+            stream.listen(this);
+            if (keys == null || peerKey == null) {
+                establish();
+            } else {
+                nonce = MessageAuthenticator.newNonce();
+                timeout = VertxTimers.setTimer(context, AUTHENTICATION_TIMEOUT_MILLIS, this::close);
+                stream.send(ByteBuffer.wrap(nonce));
+            }
+        }
+
+        private void establish() {
+            timeout.cancel();
+            isEstablished = true;
+            replica.connected(peer, this, isOutgoing);
+        }
+
+        @Override
+        public void received(ByteBuffer bytes) {
+            if (isClosed) {
+                return;
+            }
+            try {
+                if (isEstablished) {
+                    ByteBuffer message = authenticator == null ? bytes : authenticator.verify(bytes);
+                    replica.received(peer, this, ReplicationCodec.decode(message, nowMillis.getAsLong()));
+                } else if (authenticator != null) {
+                    authenticator.verify(bytes);
+                    establish();
+                } else if (keys != null && peerKey != null) {
+                    authenticator = new MessageAuthenticator(keys, peerKey, nonce, bytes);
+                    send(ByteBuffer.allocate(0)); // proves the key before this connection replaces another one
+                }
+            } catch (IllegalArgumentException invalid) {
+                log.log(
+                        Level.WARNING,
+                        ReplicationTransport.class,
+                        () -> "Closed a map replication connection that claims to be from member " + peer.nodeId()
+                                + ": " + invalid.getMessage());
+                close();
+            } catch (RuntimeException | Error failure) {
+                close(); // the stream must not continue after a message that was only partly applied
+                throw failure;
+            }
+        }
+
+        @Override
+        public void closed() {
+            timeout.cancel();
+            if (isEstablished) {
+                replica.closed(peer, this);
+            } else if (isOutgoing) {
+                connectFailed(peer);
+            }
+        }
+
+        @Override
+        public void send(ReplicationMessage message) {
+            send(ReplicationCodec.encode(message, nowMillis.getAsLong()));
+        }
+
+        private void send(ByteBuffer message) {
+            if (authenticator == null) {
+                stream.send(message);
+            } else {
+                stream.send(message, authenticator.tag(message));
+            }
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+            stream.close();
+        }
+    }
+}

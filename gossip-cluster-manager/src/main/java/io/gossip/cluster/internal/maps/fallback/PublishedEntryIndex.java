@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.fallback;
+
+import io.gossip.cluster.internal.maps.replication.MapMember;
+import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.core.identity.Utf8;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** An index of the map entries in the gossip state: which member publishes which write. It uses the store's buckets. */
+final class PublishedEntryIndex {
+    /** The overhead that the gossip state counts for an entry, plus the fixed part of its key. */
+    private static final int OVERHEAD_BYTES = 128 + 16;
+
+    record Copy(MapMember publisher, FallbackEntry entry) {}
+
+    private final Map<Integer, Map<MapKey, List<Copy>>> buckets = new HashMap<>();
+    private final Map<MapMember, Long> bytesByPublisher = new HashMap<>();
+
+    static long bytesOf(MapKey key, FallbackEntry entry) {
+        return (long) OVERHEAD_BYTES + Utf8.length(key.map()) + Utf8.length(key.key()) + Utf8.length(entry.text());
+    }
+
+    /** {@return an immutable list} */
+    List<Copy> of(MapKey key) {
+        return buckets.getOrDefault(key.bucket(), Map.of()).getOrDefault(key, List.of());
+    }
+
+    @Nullable
+    FallbackEntry of(MapKey key, MapMember publisher) {
+        for (Copy copy : of(key)) {
+            if (copy.publisher().equals(publisher)) {
+                return copy.entry();
+            }
+        }
+        return null;
+    }
+
+    /** {@return a copy of the keys in a bucket, from 0 to below {@link EntryStore#BUCKETS}} */
+    Set<MapKey> keys(int bucket) {
+        return Set.copyOf(buckets.getOrDefault(bucket, Map.of()).keySet());
+    }
+
+    /** Sets what a member publishes for a key; null for nothing. */
+    void set(MapKey key, MapMember publisher, @Nullable FallbackEntry entry) {
+        List<Copy> copies = new ArrayList<>();
+        long change = 0;
+        for (Copy copy : of(key)) {
+            if (copy.publisher().equals(publisher)) {
+                change -= bytesOf(key, copy.entry());
+            } else {
+                copies.add(copy);
+            }
+        }
+        if (entry != null) {
+            copies.add(new Copy(publisher, entry));
+            change += bytesOf(key, entry);
+        }
+        if (bytesByPublisher.merge(publisher, change, Long::sum) == 0) {
+            bytesByPublisher.remove(publisher);
+        }
+        Map<MapKey, List<Copy>> bucket = buckets.computeIfAbsent(key.bucket(), index -> new HashMap<>());
+        if (!copies.isEmpty()) {
+            bucket.put(key, List.copyOf(copies));
+        } else {
+            bucket.remove(key);
+            buckets.remove(key.bucket(), Map.of());
+        }
+    }
+
+    boolean isPublisher(MapMember member) {
+        return bytesByPublisher.containsKey(member);
+    }
+
+    /** Visits what a member publishes. The action may modify this index. */
+    void forEach(MapMember publisher, BiConsumer<MapKey, FallbackEntry> action) {
+        for (int bucket = 0; bucket < EntryStore.BUCKETS && isPublisher(publisher); bucket++) {
+            for (MapKey key : keys(bucket)) {
+                FallbackEntry entry = of(key, publisher);
+                if (entry != null) {
+                    action.accept(key, entry);
+                }
+            }
+        }
+    }
+
+    /** {@return the size of what live members publish; the gossip state evicts the rest when it needs the capacity} */
+    long liveBytes() {
+        long bytes = 0;
+        for (Map.Entry<MapMember, Long> publisher : bytesByPublisher.entrySet()) {
+            bytes += publisher.getKey().isLive() ? publisher.getValue() : 0;
+        }
+        return bytes;
+    }
+}

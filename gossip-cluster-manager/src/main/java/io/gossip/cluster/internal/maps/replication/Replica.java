@@ -1,0 +1,486 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.store.MapEntry;
+import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member's replica of the maps. It forwards its writes to every peer, and repairs the rest by anti-entropy.
+ *
+ * <p>Each pair of members shares one connection, which either of them may open. A working connection takes precedence
+ * over the failure detector: a peer that gossip declares dead keeps receiving writes until its connection ends as well.
+ * The design follows Pekko's Distributed Data; {@code docs/reference/protocol.md} describes the protocol.
+ *
+ * <p>Deadlines count only time in which this member was running, so its own pause is not blamed on its peers.
+ *
+ * <p><b>Threads:</b> confined to one thread.
+ */
+public final class Replica {
+    /** The interval at which the owner calls {@link #tick}. */
+    public static final long TICK_MILLIS = 100;
+
+    /** The time without a connection after which a live peer counts as unreachable. */
+    public static final long UNREACHABLE_MILLIS = 5_000;
+
+    /** After this time without a tick, peers may have stopped waiting for this member. */
+    public static final long PAUSE_MILLIS = PendingWrites.STALL_MILLIS - 2 * TICK_MILLIS;
+
+    /** The time without progress after which a member that has paused serves what it has. */
+    private static final long RESYNC_TIMEOUT_MILLIS = 5_000;
+
+    /** The time after which a peer that neither connects nor sends what it offered counts as lagging. */
+    private static final long SILENT_PEER_MILLIS = 2_000;
+
+    private static final long HEARTBEAT_MILLIS = 1_000;
+    private static final long MAX_TICK_GAP_MILLIS = 250;
+
+    /** Two connections that open within this time were opened by both ends at once. */
+    private static final long SIMULTANEOUS_MILLIS = 2_000;
+
+    /** Beyond this backlog, a lagging peer is disconnected and catches up by anti-entropy. */
+    private static final long MAX_BACKLOG_BYTES = 16 << 20;
+
+    private static final int SWEPT_ENTRIES_PER_TICK = 50_000;
+
+    private final NodeIdentity self;
+    private final EntryStore store;
+    private final ReplicaEnvironment environment;
+    private final Map<NodeIdentity, ReplicaPeer> peers = new LinkedHashMap<>();
+    private final PendingWrites pending = new PendingWrites(peers.values());
+    private final SyncScheduler scheduler;
+    private final long writeOrigin;
+    /** Imports are not forwarded, so they need an origin of their own to keep the forwarded writes free of gaps. */
+    private final long importOrigin;
+
+    private long lastWriteSequence;
+    private long lastImportSequence;
+    private boolean isReady;
+    private boolean hasHeardOfEntries;
+    private boolean hasFullCopy;
+    private boolean isFlushScheduled;
+    private boolean isResyncing;
+    private long resumedAtMillis;
+    private long lastTickMillis;
+    private long runningAtTickMillis;
+    private long nextHeartbeatMillis;
+
+    public Replica(NodeIdentity self, EntryStore store, ReplicaEnvironment environment, RandomGenerator random) {
+        this.self = self;
+        this.store = store;
+        this.environment = environment;
+        this.scheduler = new SyncScheduler(random, 0);
+        this.writeOrigin = random.nextLong();
+        this.importOrigin = random.nextLong();
+        this.lastTickMillis = environment.nowMillis();
+    }
+
+    /** {@return the time for which this member has been running, without its pauses} */
+    public long runningMillis() {
+        return runningAtTickMillis + Math.min(environment.nowMillis() - lastTickMillis, MAX_TICK_GAP_MILLIS);
+    }
+
+    /**
+     * Creates the entry for a write, without storing it.
+     *
+     * @param value null to remove the key
+     * @param ttlMillis the time to live, or {@link MapEntry#NEVER}
+     */
+    public MapEntry prepare(MapKey key, byte @Nullable [] value, long ttlMillis) {
+        MapEntry current = store.get(key);
+        long wallMillis = environment.wallMillis();
+        return new MapEntry(
+                key,
+                value,
+                MapEntry.nextTimestamp(current == null ? 0 : current.timestamp(), wallMillis),
+                MapEntry.checksumOf(value),
+                MapEntry.expiry(environment.nowMillis(), value == null ? 0 : ttlMillis),
+                writeOrigin,
+                MapEntry.nextTimestamp(lastWriteSequence, wallMillis));
+    }
+
+    /** {@return whether an entry is within the limit; one that does not grow the store always is} */
+    public boolean fits(MapEntry entry) {
+        long growth = store.growth(entry);
+        return growth <= 0 || store.bytes() + growth <= limitBytes();
+    }
+
+    /** {@return whether the writes that wait for acknowledgements take so much memory that no more may start} */
+    public boolean isOverloaded() {
+        return pending.bytes() > Math.max(store.limitBytes(), MAX_BACKLOG_BYTES);
+    }
+
+    /** Stores and forwards the entry that was just prepared and {@linkplain #fits fits}. The callback runs later. */
+    public void write(MapEntry entry, Consumer<WriteOutcome> callback) {
+        if (store.merge(entry) != EntryStore.Merge.APPLIED) {
+            throw new IllegalStateException("the store did not accept " + entry.key());
+        }
+        lastWriteSequence = entry.sequence();
+        store.seen().advance(writeOrigin, lastWriteSequence);
+        for (ReplicaPeer peer : peers.values()) {
+            ReplicationLink link = peer.link();
+            if (link != null) {
+                link.queue().addWrite(entry);
+            }
+        }
+        pending.add(entry, runningMillis(), callback);
+        scheduleFlush();
+    }
+
+    /** Merges a write that arrived by other means, with its original timestamp. Only anti-entropy passes it on. */
+    public EntryStore.Merge importWrite(MapKey key, byte @Nullable [] value, long timestamp, long ttlMillis) {
+        long sequence = MapEntry.nextTimestamp(lastImportSequence, environment.wallMillis());
+        long expiry = MapEntry.expiry(environment.nowMillis(), value == null ? 0 : ttlMillis);
+        EntryStore.Merge merge = store.merge(
+                new MapEntry(key, value, timestamp, MapEntry.checksumOf(value), expiry, importOrigin, sequence));
+        if (merge == EntryStore.Merge.APPLIED) {
+            lastImportSequence = sequence;
+            store.seen().advance(importOrigin, sequence);
+        }
+        return merge;
+    }
+
+    /** Sets the other members that are live and speak this protocol. */
+    public void setLivePeers(Set<NodeIdentity> live) {
+        long now = runningMillis();
+        live.forEach(identity -> peers.computeIfAbsent(identity, absent -> new ReplicaPeer(identity, now)));
+        for (ReplicaPeer peer : List.copyOf(peers.values())) {
+            peer.setLive(live.contains(peer.identity()));
+            maintainConnection(peer, now);
+        }
+        scheduleFlush();
+    }
+
+    /** Ends the connection to a member that is no longer trusted or has left. */
+    public void disconnect(NodeIdentity identity) {
+        ReplicaPeer peer = peers.get(identity);
+        if (peer != null) {
+            dropLink(peer);
+        }
+    }
+
+    private void maintainConnection(ReplicaPeer peer, long now) {
+        if (peer.isLive()) {
+            if (peer.beginConnect(now)) {
+                environment.connect(peer.identity());
+            }
+        } else if (peer.link() == null) {
+            peers.remove(peer.identity());
+            // Its last writes may have reached only some of the others.
+            links().forEach(ReplicationLink::requestSync);
+        }
+    }
+
+    /** Takes a connection that this member or the peer opened. It is closed if it is not needed. */
+    public void connected(NodeIdentity identity, ReplicationConnection connection, boolean isOutgoing) {
+        long now = runningMillis();
+        ReplicaPeer peer = peers.get(identity);
+        if (peer != null && isOutgoing) {
+            peer.endConnect(now);
+        }
+        if (peer == null || !replaces(peer, isOutgoing, now)) {
+            connection.close();
+            return;
+        }
+        closeLink(peer);
+        ReplicationLink link = new ReplicationLink(store, connection, isOutgoing, lastWriteSequence, now);
+        peer.attach(link);
+        connection.send(new ReplicationMessage.Hello(
+                isReady, store.limitBytes(), store.seen().toMap()));
+        link.sendHeartbeat(isReady, environment.wallMillis());
+    }
+
+    /** When both ends connect at once, both keep the connection that the smaller identity opened. */
+    private boolean replaces(ReplicaPeer peer, boolean isOutgoing, long now) {
+        ReplicationLink current = peer.link();
+        return current == null
+                || current.isOutgoing() == isOutgoing
+                || now - current.openedAtMillis() > SIMULTANEOUS_MILLIS
+                || isOutgoing == (self.compareTo(peer.identity()) < 0);
+    }
+
+    public void connectFailed(NodeIdentity identity) {
+        ReplicaPeer peer = peers.get(identity);
+        if (peer != null) {
+            peer.endConnect(runningMillis());
+        }
+    }
+
+    public void closed(NodeIdentity identity, ReplicationConnection connection) {
+        ReplicaPeer peer = peers.get(identity);
+        ReplicationLink link = peer == null ? null : peer.link();
+        if (peer != null && link != null && link.connection().equals(connection)) {
+            dropLink(peer);
+        }
+    }
+
+    private void dropLink(ReplicaPeer peer) {
+        closeLink(peer);
+        maintainConnection(peer, runningMillis());
+        scheduleFlush();
+    }
+
+    private void closeLink(ReplicaPeer peer) {
+        ReplicationLink link = peer.link();
+        if (link != null) {
+            peer.detach(runningMillis());
+            link.connection().close();
+        }
+    }
+
+    /**
+     * Handles a message.
+     *
+     * @throws IllegalArgumentException if it violates the protocol; the caller must then close the connection
+     */
+    public void received(NodeIdentity identity, ReplicationConnection connection, ReplicationMessage message) {
+        ReplicaPeer peer = peers.get(identity);
+        ReplicationLink link = peer == null ? null : peer.link();
+        if (peer == null || link == null || !link.connection().equals(connection)) {
+            return;
+        }
+        long now = runningMillis();
+        link.received(message, lastWriteSequence, now, environment.wallMillis());
+        if (message instanceof ReplicationMessage.Ack ack) {
+            peer.madeProgress(link, false, now);
+            if (ack.rejected()) {
+                pending.rejectUpTo(link.queue().ackedSequence());
+            }
+        } else if (message instanceof ReplicationMessage.Synced) {
+            peer.madeProgress(link, true, now);
+        } else if (message instanceof ReplicationMessage.Hello
+                || message instanceof ReplicationMessage.Handover
+                || message instanceof ReplicationMessage.SyncPlan
+                || message instanceof ReplicationMessage.FetchDone) {
+            hasHeardOfEntries |=
+                    message instanceof ReplicationMessage.Hello hello && hello.isReady() && hello.hasHistory();
+            hasFullCopy |= link.hasFullCopy();
+            scheduler.startDue(links(), now);
+        }
+        scheduleFlush();
+    }
+
+    private void scheduleFlush() {
+        if (!isFlushScheduled) {
+            isFlushScheduled = true;
+            environment.scheduleFlush();
+        }
+    }
+
+    /** Sends what has accumulated, and completes the writes that are acknowledged. */
+    public void flush() {
+        isFlushScheduled = false;
+        for (ReplicaPeer peer : peers.values()) {
+            ReplicationLink link = peer.link();
+            if (link != null) {
+                link.flush();
+            }
+        }
+        pending.complete(runningMillis());
+    }
+
+    /** Advances everything that depends on time. */
+    public void tick() {
+        long now = runningMillis();
+        if (isReady && environment.nowMillis() - lastTickMillis > PAUSE_MILLIS) {
+            isResyncing = true;
+            resumedAtMillis = now;
+            links().forEach(ReplicationLink::requestSync);
+        }
+        runningAtTickMillis = now;
+        lastTickMillis = environment.nowMillis();
+        checkResync(now);
+        store.sweep(lastTickMillis, SWEPT_ENTRIES_PER_TICK);
+        pending.enforceDeadlines(now, peer -> environment.peerTimedOut(peer.identity()));
+        for (ReplicaPeer peer : List.copyOf(peers.values())) {
+            ReplicationLink link = peer.link();
+            if (link != null && !peer.isAwaited() && link.queue().backlogBytes() > maxBacklogBytes(link)) {
+                closeLink(peer);
+            }
+            maintainConnection(peer, now);
+        }
+        if (now >= nextHeartbeatMillis) {
+            sendHeartbeats();
+        }
+        scheduler.startDue(links(), now);
+        flush();
+    }
+
+    private void checkResync(long now) {
+        List<NodeIdentity> remaining = isResyncing ? unsynchronizedPeers() : List.of();
+        if (remaining.isEmpty() || isOverCapacity()) {
+            isResyncing = false;
+        } else if (now - Math.max(resumedAtMillis, lastTransferMillis()) > RESYNC_TIMEOUT_MILLIS) {
+            isResyncing = false;
+            environment.resyncTimedOut(remaining);
+        }
+    }
+
+    /**
+     * {@return until when this member may serve reads without another tick} After a pause it must first catch up, or a
+     * request that waited during the pause would read a removed session and store it again.
+     */
+    public long upToDateUntilMillis() {
+        return isResyncing ? Long.MIN_VALUE : lastTickMillis + PAUSE_MILLIS;
+    }
+
+    /** Disconnecting a peer that is still synchronizing would only make it start again. */
+    private long maxBacklogBytes(ReplicationLink link) {
+        return link.isPeerSynced() ? MAX_BACKLOG_BYTES : Math.max(MAX_BACKLOG_BYTES, store.limitBytes() / 4);
+    }
+
+    private void sendHeartbeats() {
+        nextHeartbeatMillis = runningMillis() + HEARTBEAT_MILLIS;
+        links().forEach(link -> link.sendHeartbeat(isReady, environment.wallMillis()));
+    }
+
+    /** Announces that this member has completed its join. */
+    public void markReady() {
+        isReady = true;
+        sendHeartbeats();
+    }
+
+    /** Closes all connections and fails the pending writes. */
+    public void close() {
+        peers.values().forEach(this::closeLink);
+        peers.clear();
+        pending.timeOutAll();
+    }
+
+    private List<ReplicationLink> links() {
+        List<ReplicationLink> links = new ArrayList<>(peers.size());
+        for (ReplicaPeer peer : peers.values()) {
+            ReplicationLink link = peer.link();
+            if (link != null) {
+                links.add(link);
+            }
+        }
+        return links;
+    }
+
+    private List<NodeIdentity> select(Predicate<ReplicaPeer> condition) {
+        return peers.values().stream()
+                .filter(condition)
+                .map(ReplicaPeer::identity)
+                .toList();
+    }
+
+    private static boolean linkIs(ReplicaPeer peer, Predicate<ReplicationLink> condition) {
+        ReplicationLink link = peer.link();
+        return link != null && condition.test(link);
+    }
+
+    /** {@return the smallest limit of this member and its ready peers} */
+    public long limitBytes() {
+        return Math.min(store.limitBytes(), peerLimitBytes());
+    }
+
+    /** {@return whether this member's limit would stop the writes of a cluster that is within its own} */
+    public boolean isTooSmall() {
+        return store.bytes() > store.limitBytes() && store.limitBytes() < peerLimitBytes();
+    }
+
+    private long peerLimitBytes() {
+        long limit = Long.MAX_VALUE;
+        for (ReplicaPeer peer : peers.values()) {
+            ReplicationLink link = peer.link();
+            limit = link == null ? limit : Math.min(limit, link.peerLimitBytes());
+        }
+        return limit;
+    }
+
+    /** {@return the live peers that a joining member still has to synchronize with} */
+    public List<NodeIdentity> unsynchronizedPeers() {
+        return select(peer -> peer.isLive() && !linkIs(peer, ReplicationLink::isComplete));
+    }
+
+    /** {@return the peers that have this member's data and whose data this member has} */
+    public List<NodeIdentity> synchronizedPeers() {
+        return select(peer -> peer.isLive() && linkIs(peer, ReplicationLink::isInSync));
+    }
+
+    /** {@return the live peers without a connection for {@link #UNREACHABLE_MILLIS}} */
+    public List<NodeIdentity> unreachablePeers() {
+        long now = runningMillis();
+        return select(peer -> peer.isLive() && peer.disconnectedForMillis(now) >= UNREACHABLE_MILLIS);
+    }
+
+    /** {@return the peers that may lack completed writes of this member, except those that are known to be joining} */
+    public List<NodeIdentity> laggingPeers() {
+        long now = runningMillis();
+        return select(peer -> {
+            if (!peer.wasAwaited()) {
+                return linkIs(peer, ReplicationLink::isPeerReady)
+                        || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
+            }
+            boolean isJoining = linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
+            return !peer.isAwaited() || (!isJoining && peer.confirmedSequence() < pending.completedSequence());
+        });
+    }
+
+    /** {@return the peers that have completed writes which this member is still catching up with} */
+    public List<NodeIdentity> peersAhead() {
+        // Taking this member out of service does not help while the peer sends nothing; the peer then counts as
+        // lagging.
+        long since = runningMillis() - SILENT_PEER_MILLIS;
+        return select(peer -> linkIs(
+                peer,
+                link -> link.lacksPeerWrites() && Math.max(link.openedAtMillis(), link.transferMillis()) > since));
+    }
+
+    /** {@return how far each connected peer's wall clock is ahead of this member's; negative if it is behind} */
+    public Map<NodeIdentity, Long> clockSkewMillis() {
+        Map<NodeIdentity, Long> skews = new LinkedHashMap<>();
+        for (ReplicaPeer peer : peers.values()) {
+            ReplicationLink link = peer.link();
+            if (link != null) {
+                skews.put(peer.identity(), link.clockSkewMillis());
+            }
+        }
+        return skews;
+    }
+
+    /** {@return whether a ready member has offered entries, and no such member has delivered all of them} */
+    public boolean lacksOfferedEntries() {
+        return hasHeardOfEntries && !hasFullCopy;
+    }
+
+    /** {@return whether this member has received all entries of a member that was ready and had some} */
+    public boolean hasFullCopy() {
+        return hasFullCopy;
+    }
+
+    /** {@return whether this member has dropped entries of its peers for lack of capacity} */
+    public boolean isOverCapacity() {
+        return links().stream().anyMatch(ReplicationLink::isOverCapacity);
+    }
+
+    /** {@return the {@linkplain #runningMillis running time} at which a synchronization last made progress} */
+    public long lastTransferMillis() {
+        return links().stream().mapToLong(ReplicationLink::transferMillis).max().orElse(0);
+    }
+
+    /**
+     * Advances the handover of a member that leaves and starts no more writes. Call it repeatedly.
+     *
+     * @return whether no write is pending and some peer has everything that this member has
+     */
+    public boolean handOver() {
+        if (!pending.isEmpty()) {
+            return false;
+        }
+        List<ReplicationLink> links = links();
+        links.forEach(ReplicationLink::requestHandover);
+        return links.stream().anyMatch(ReplicationLink::isHandedOver);
+    }
+}

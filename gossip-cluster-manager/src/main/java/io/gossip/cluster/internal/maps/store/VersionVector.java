@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.store;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The writes that a member has seen: for each origin, the sequence up to which it has seen all of them.
+ *
+ * <p>It distinguishes "removed" from "not received yet" after the tombstone is gone, as in the observed-remove set
+ * without tombstones (Bieniusa et al., "An Optimized Conflict-free Replicated Set"). Forgetting an origin never loses
+ * an entry; it only leaves that distinction to tombstones. Sequences follow wall time, so the origin that is forgotten
+ * first is the one that has not written for the longest time.
+ */
+public final class VersionVector {
+    /** The maximum number of origins. */
+    public static final int MAX_ORIGINS = 4_096;
+
+    private final Map<Long, Long> sequences = new HashMap<>();
+
+    /** {@return whether the write that made this entry has been seen} */
+    public boolean covers(MapEntry entry) {
+        Long seen = sequences.get(entry.origin());
+        return seen != null && entry.sequence() <= seen;
+    }
+
+    /** {@return whether everything that another vector has seen has been seen} */
+    public boolean includes(Map<Long, Long> other) {
+        return other.entrySet().stream()
+                .allMatch(seen -> seen.getValue() <= sequences.getOrDefault(seen.getKey(), Long.MIN_VALUE));
+    }
+
+    /** Records that all writes of an origin up to a sequence have been seen. */
+    public void advance(long origin, long sequence) {
+        sequences.merge(origin, sequence, Math::max);
+        if (sequences.size() > MAX_ORIGINS) {
+            sequences.remove(Collections.min(sequences.entrySet(), Map.Entry.comparingByValue())
+                    .getKey());
+        }
+    }
+
+    /** Records everything that another vector has seen. */
+    public void advance(Map<Long, Long> other) {
+        other.forEach(this::advance);
+    }
+
+    public boolean isEmpty() {
+        return sequences.isEmpty();
+    }
+
+    /** {@return a copy of the sequences by origin} */
+    public Map<Long, Long> toMap() {
+        return new HashMap<>(sequences);
+    }
+}

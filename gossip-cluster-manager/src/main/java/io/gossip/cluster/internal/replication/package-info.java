@@ -1,6 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** The protocol that replicates the maps between members over TCP, as a state machine without I/O, clock or threads. */
-@NullMarked
-package io.gossip.cluster.internal.replication;
-
-import org.jspecify.annotations.NullMarked;

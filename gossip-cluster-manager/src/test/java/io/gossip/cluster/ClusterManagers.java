@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster;
+
+import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.core.engine.ProtocolChoice;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.vertx.core.spi.cluster.ClusterManager;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+/** Creates the cluster managers of one test. Each has the earlier ones as its seed nodes. It is thread-safe. */
+public final class ClusterManagers {
+    // Tests run side by side, and a member of another test may get the port of one that has stopped.
+    private final String clusterId = UUID.randomUUID().toString();
+    private final List<String> addresses = new ArrayList<>();
+
+    ClusterManager next() {
+        return new GossipClusterManager(nextOptions());
+    }
+
+    /** Creates a manager with consistent data, for a test that starts the given number of members. */
+    ClusterManager nextWithConsistentData(int members) {
+        return new GossipClusterManager(nextOptions().setExpectedMembers(members));
+    }
+
+    private synchronized GossipNodeOptions nextOptions() {
+        String address = "127.0.0.1:" + freePort();
+        GossipNodeOptions options = new GossipNodeOptions()
+                .setProtocolVersion(ProtocolChoice.valueOf(System.getProperty("suite.protocol", "AUTO")))
+                .setClusterId(clusterId)
+                .setListenAddress(address)
+                .setSeedNodes(addresses)
+                .setGossipIntervalMillis(1_000)
+                .setInitialIntervalMillis(1_000);
+        addresses.add(address);
+        return options;
+    }
+
+    public static ClusterManagerStatus status(GossipClusterManager manager) {
+        return NodeInternals.of(Objects.requireNonNull(manager.node()))
+                .extension(ClusterManagerMonitor.class)
+                .orElseThrow()
+                .status();
+    }
+
+    public static int freePort() {
+        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.internal.maps.replication.SimulatedCluster.Member;
+import io.gossip.cluster.internal.maps.store.MapEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Compares replicas with a model under overlapping partitions, connection resets, freezes, restarts and wrong clocks.
+ * The model is the list of all writes, of which the greatest version per key wins.
+ */
+class ReplicaSimulationTest {
+    private static final int KEYS = 300;
+    private static final long SHORT_TTL_MILLIS = 3_000;
+    private static final long LONG_TTL_MILLIS = 1_800_000;
+
+    /** One write. It is uncertain if a killed member had the only copy, which may or may not have been in flight. */
+    private static final class Write {
+        final Member writer;
+        final MapEntry entry;
+        final @Nullable String finalValue;
+        boolean isCompleted;
+        boolean isUncertain;
+
+        Write(Member writer, MapEntry entry, @Nullable String finalValue) {
+            this.writer = writer;
+            this.entry = entry;
+            this.finalValue = finalValue;
+        }
+    }
+
+    private final List<Write> writes = new ArrayList<>();
+    private final Set<Member> checkedAtJoin = new HashSet<>();
+
+    static LongStream randomSeeds() {
+        Long chosen = Long.getLong("gossip.randomSeed");
+        return chosen != null ? LongStream.of(chosen) : LongStream.range(0, Long.getLong("gossip.replica.runs", 25));
+    }
+
+    @ParameterizedTest(name = "random seed {0}")
+    @MethodSource("randomSeeds")
+    void replicasAgreeWithTheModel(long randomSeed) {
+        SimulatedCluster cluster = new SimulatedCluster(randomSeed);
+        SplittableRandom random = new SplittableRandom(~randomSeed);
+        for (int i = 2 + random.nextInt(4); i > 0; i--) {
+            cluster.start(); // together, so that none of them is ready at first
+        }
+        for (int step = 0; step < 3_000; step++) {
+            List<Member> members = cluster.running();
+            Member member = members.get(random.nextInt(members.size()));
+            if (random.nextInt(60) == 0) {
+                injectFault(cluster, member, members.get(random.nextInt(members.size())), random);
+            } else if (member.isReady() && !member.isFrozen()) {
+                write(cluster, member, random);
+            }
+            cluster.run(random.nextInt(80));
+            cluster.running().forEach(this::checkJoin);
+        }
+        cluster.heal();
+        cluster.run(40_000);
+
+        assertThat(writes).hasSizeGreaterThan(500);
+        assertThat(writes)
+                .allMatch(write -> write.isCompleted || !cluster.running().contains(write.writer));
+        checkFinalState(cluster.running());
+    }
+
+    private void injectFault(SimulatedCluster cluster, Member member, Member other, SplittableRandom random) {
+        switch (random.nextInt(9)) {
+            case 0 -> cluster.isolate(member);
+            case 1 -> {
+                if (!member.equals(other)) {
+                    cluster.partition(member, other);
+                }
+            }
+            case 2 -> member.resetConnections();
+            case 3 -> member.freeze(random.nextInt(12_000));
+            case 4 -> member.clockErrorMillis = random.nextLong(-3_600_000, 3_600_000);
+            case 5 -> restart(cluster, member);
+            default -> cluster.heal();
+        }
+    }
+
+    private void restart(SimulatedCluster cluster, Member member) {
+        member.kill();
+        for (Write write : writes) {
+            write.isUncertain |= cluster.running().stream().noneMatch(survivor -> has(survivor, write));
+        }
+        cluster.start();
+    }
+
+    private void write(SimulatedCluster cluster, Member writer, SplittableRandom random) {
+        String value = random.nextInt(5) == 0 ? null : "value " + writes.size();
+        long ttlMillis =
+                List.of(SHORT_TTL_MILLIS, LONG_TTL_MILLIS, MapEntry.NEVER).get(random.nextInt(3));
+        MapEntry entry = writer.prepare("key " + random.nextInt(KEYS), value, ttlMillis);
+        Write write = new Write(writer, entry, ttlMillis == SHORT_TTL_MILLIS ? null : value);
+        writes.add(write);
+        writer.replica.write(entry, outcome -> {
+            write.isCompleted = true;
+            for (Member reader : cluster.running()) {
+                if (reader.isReady()
+                        && writer.replica.synchronizedPeers().contains(reader.identity)
+                        && !writer.replica.laggingPeers().contains(reader.identity)) {
+                    assertThat(has(reader, write))
+                            .as("a member that is not reported as lagging has the completed write")
+                            .isTrue();
+                }
+            }
+        });
+    }
+
+    private void checkJoin(Member member) {
+        if (member.isReady() && checkedAtJoin.add(member)) {
+            assertThat(writes)
+                    .as("a member that becomes ready has the completed writes of its peers")
+                    .filteredOn(write -> write.isCompleted
+                            && member.replica.synchronizedPeers().contains(write.writer.identity)
+                            && !write.writer.replica.laggingPeers().contains(member.identity))
+                    .allMatch(write -> has(member, write));
+        }
+    }
+
+    private void checkFinalState(List<Member> members) {
+        Map<String, Write> winners = new HashMap<>();
+        for (Write write : writes) {
+            if (!write.isUncertain || has(members.get(0), write)) {
+                winners.merge(write.entry.key().key(), write, (a, b) -> b.entry.supersedes(a.entry) ? b : a);
+            }
+        }
+        long values = winners.values().stream()
+                .filter(write -> write.finalValue != null)
+                .count();
+        for (Member member : members) {
+            winners.forEach((key, write) -> assertThat(member.get(key))
+                    .as(key + " at " + member.identity)
+                    .isEqualTo(write.finalValue));
+            assertThat(member.size()).isEqualTo(values);
+            assertThat(member.isReady()).isTrue();
+            assertThat(member.replica.laggingPeers()).isEmpty();
+            assertThat(member.replica.peersAhead()).isEmpty();
+        }
+    }
+
+    private static boolean has(Member member, Write write) {
+        MapEntry stored = member.store.get(write.entry.key());
+        return stored != null && !write.entry.supersedes(stored);
+    }
+}

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.sessions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Starts and stops members as a Kubernetes Deployment does: each has a new name and a new address, and the ready members are its
+ * seed nodes. The logs are in {@code target/sessions}. Only {@link #members()} may be called from other threads than the test's.
+ */
+final class ProcessCluster implements AutoCloseable {
+    private final String name;
+    private final MemberNetwork network;
+    private final int heapMiB;
+    private final Path logs;
+    private final long randomSeed =
+            Long.getLong("gossip.randomSeed", ThreadLocalRandom.current().nextLong());
+    // Keeps out the members of other tests, which may get a port that one of ours had before.
+    private final String clusterId = UUID.randomUUID().toString();
+    private final List<MemberHandle> started = new ArrayList<>();
+    private final List<MemberHandle> ready = new CopyOnWriteArrayList<>();
+
+    ProcessCluster(String name, MemberNetwork network, int heapMiB) {
+        this.name = name;
+        this.network = network;
+        this.heapMiB = heapMiB;
+        try {
+            logs = Files.createTempDirectory(Files.createDirectories(Path.of("target", "sessions")), name + "-");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        report("-Dgossip.randomSeed=" + randomSeed + ", logs in " + logs);
+    }
+
+    /** Returns the members that are ready and have not been told to stop, oldest first. */
+    List<MemberHandle> members() {
+        return List.copyOf(ready);
+    }
+
+    MemberHandle oldest() {
+        return ready.get(0);
+    }
+
+    /** Starts members one after the other. */
+    void start(int count, Release release) {
+        for (int i = 0; i < count; i++) {
+            start(release);
+        }
+    }
+
+    /** Starts a member, and waits until it is ready. */
+    MemberHandle start(Release release) {
+        int number = started.size() + 1;
+        String memberName = "pod-" + number;
+        JsonObject settings = new JsonObject()
+                .put("cluster", clusterId)
+                .put("name", memberName)
+                .put("address", network.listenAddress(number))
+                .put("peerPort", network.peerPort())
+                .put(
+                        "seeds",
+                        new JsonArray(ready.stream().map(MemberHandle::address).toList()))
+                .put("randomSeed", randomSeed)
+                .put("monitored", release == Release.CURRENT);
+        List<String> command = new ArrayList<>(network.commandPrefix());
+        command.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx" + heapMiB + "m",
+                "-XX:+UseSerialGC",
+                "-XX:MarkSweepAlwaysCompactCount=1", // Otherwise a full collection leaves some garbage in place.
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %5$s%6$s%n",
+                "-cp",
+                release.classPath(),
+                SessionProcess.class.getName(),
+                settings.encode()));
+        MemberHandle member = new MemberHandle(memberName, command, logs.resolve(memberName + ".log"));
+        started.add(member);
+        assertThat(member.version().equals(Release.OLD_VERSION))
+                .as("%s runs %s", member, release)
+                .isEqualTo(release == Release.V0_2_0);
+        ready.add(member);
+        return member;
+    }
+
+    void terminate(MemberHandle member) {
+        ready.remove(member);
+        member.terminate();
+    }
+
+    void kill(MemberHandle member) {
+        ready.remove(member);
+        member.kill();
+    }
+
+    /** Asserts that the first event bus request of every member to this address gets its reply. */
+    void assertAllReach(String address) {
+        for (MemberHandle sender : ready) {
+            assertThat(Await.result("request from " + sender + " to " + address, sender.request(address)))
+                    .isEqualTo(address);
+        }
+    }
+
+    void assertAllReachEachOther() {
+        ready.forEach(member -> assertAllReach(member.name()));
+    }
+
+    /** Prints a measurement. */
+    void report(String line) {
+        System.out.println("--- " + name + ": " + line);
+    }
+
+    @Override
+    public void close() {
+        started.forEach(MemberHandle::kill);
+    }
+}
