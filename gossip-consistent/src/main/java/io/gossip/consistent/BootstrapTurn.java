@@ -2,11 +2,12 @@
 package io.gossip.consistent;
 
 /**
- * Orders the members of local discovery that may each bootstrap a group alone. The lowest port goes first. A member on a lower port
- * may have no consistent data and then never bootstraps, so each of them gets one turn of limited length.
+ * Staggers the members of local discovery that could each bootstrap a Raft group alone. The member with the lowest port
+ * goes first. A member on a lower port may not use consistent data and then never bootstraps, so each of them gets one
+ * turn of limited length.
  *
- * <p>The wait restarts when the number of members ahead changes. Otherwise a member that joins or leaves could make two turns end
- * together.
+ * <p>The wait restarts when the number of members ahead changes. Otherwise a member that joins or leaves could make two
+ * turns end together.
  */
 final class BootstrapTurn {
     /** The length of one turn, in steps of {@link LoneFounder#STEP_MILLIS}. */

@@ -30,8 +30,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Linearizable maps and counters, and fenced locks. Up to three members replicate them in memory with Raft, and choose and replace one
- * another. In a network partition, the side with a quorum of these voters keeps working, and operations on the other side fail.
+ * Linearizable maps and counters, and locks with fencing tokens. Up to three members, the <i>voters</i>, replicate them
+ * in memory with Raft. Voters are chosen and replaced automatically. In a network partition, the side with a quorum of
+ * the voters keeps working, and operations on the other side fail.
  *
  * <pre>{@code
  * GossipNode.start(vertx, new GossipNodeOptions().setExpectedMembers(3).setSeedNodes(…))
@@ -40,26 +41,30 @@ import java.util.function.Function;
  *         .onSuccess(lock -> …);
  * }</pre>
  *
- * <p>{@code GossipClusterManager} does that itself, and has {@code vertx.sharedData()} use it.
+ * <p>{@code GossipClusterManager} calls {@link #join} itself, and backs {@code vertx.sharedData()} with the result.
  *
- * <p>An operation that succeeds was applied exactly once. One that fails with {@link OverloadedException} or {@link StateLimitException}
- * was not applied. Without a quorum, an operation fails after 5 s with a plain {@link IllegalStateException}, and may still be applied.
+ * <p>Retries are deduplicated, so an operation that succeeds was applied exactly once. An operation that fails with
+ * {@link OverloadedException} or {@link StateLimitException} was not applied. Without a quorum, an operation fails
+ * after 5 s with a plain {@link IllegalStateException}, and its outcome is unknown.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 public final class ConsistentData implements GroupPart {
     private static final int VOTERS = 3;
 
-    /** A snapshot of 100,000 entries of maps takes some 10 ms. */
+    /** The number of log entries between two snapshots. A snapshot of 100,000 map entries takes about 10 ms. */
     private static final int SNAPSHOT_ENTRIES = 10_000;
 
-    /** Of one operation: it goes to all voters, and whoever waits behind it must not take them for lost. */
+    /**
+     * The size limit of one operation. A larger one could delay the heartbeats behind it until the voters appear to
+     * have failed.
+     */
     private static final int MAX_CHARACTERS = 500_000;
 
-    /** As good as for ever; what is longer no timer takes. */
-    private static final Duration LONGEST = Duration.ofDays(36_500);
+    /** Effectively infinite. Longer durations would overflow the timers. */
+    private static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
-    /** Of each running node: if it took part twice, it could promise one vote to two others. */
+    /** The instance of each running node. A node that joined twice could cast two votes in one election. */
     private static final Map<GossipNode, Future<ConsistentData>> JOINED = new ConcurrentHashMap<>();
 
     private final NodeEnvironment environment;
@@ -81,14 +86,15 @@ public final class ConsistentData implements GroupPart {
     }
 
     /**
-     * Takes part, with a running node whose options say how many {@linkplain
-     * io.gossip.transport.GossipNodeOptions#setExpectedMembers members are expected}. Does not wait for others: what is asked for
-     * before there is a group waits itself.
+     * Joins the cluster's Raft group. The future completes without waiting for other members. Operations that are
+     * submitted before the group has been bootstrapped wait for it until they time out.
      *
-     * <p>A node takes part once: whoever asks again, also for the node of a cluster manager, gets the same.
+     * <p>A node joins only once. Later calls return the same instance, also for the node of a cluster manager.
      *
-     * @return fails with {@link IllegalArgumentException} if the options do not say so, with {@link IllegalStateException} if
-     *     the node is closed or has no TCP port
+     * @param node a running node whose options set the number of
+     *     {@linkplain io.gossip.transport.GossipNodeOptions#setExpectedMembers expected members}
+     * @return the node's consistent data. Fails with {@link IllegalArgumentException} if {@code expectedMembers} is not
+     *     set, and with {@link IllegalStateException} if the node is closed or has no peer port
      */
     public static Future<ConsistentData> join(GossipNode node) {
         Integer expected = node.options().getExpectedMembers();
@@ -96,31 +102,31 @@ public final class ConsistentData implements GroupPart {
             return Future.failedFuture(new IllegalArgumentException(
                     "expectedMembers must be set to the number of members that the first start has"));
         }
-        Promise<ConsistentData> begun = Promise.promise();
-        Future<ConsistentData> former = JOINED.putIfAbsent(node, begun.future());
-        if (former == null) {
+        Promise<ConsistentData> created = Promise.promise();
+        Future<ConsistentData> existing = JOINED.putIfAbsent(node, created.future());
+        if (existing == null) {
             // Called from the node's context, so that its handlers run there even if that is a dedicated event loop.
-            node.withState(access -> begin(node, expected).onComplete(begun)).onFailure(begun::tryFail);
-            begun.future().onFailure(failure -> JOINED.remove(node));
+            node.withState(access -> create(node, expected).onComplete(created)).onFailure(created::tryFail);
+            created.future().onFailure(failure -> JOINED.remove(node));
             node.termination().onComplete(ended -> JOINED.remove(node));
         }
-        Promise<ConsistentData> answer = NodeInternals.of(node).callbacks().promise();
-        (former == null ? begun.future() : former).onComplete(answer);
-        return answer.future();
+        Promise<ConsistentData> response = NodeInternals.of(node).callbacks().promise();
+        (existing == null ? created.future() : existing).onComplete(response);
+        return response.future();
     }
 
-    private static Future<ConsistentData> begin(GossipNode node, int expected) {
-        boolean mayFound = expected > 1 || !node.options().hasSeeds();
+    private static Future<ConsistentData> create(GossipNode node, int expected) {
+        boolean mayBootstrap = expected > 1 || !node.options().hasSeeds();
         GossipNodeOptions options = node.options();
         GroupSettings settings = new GroupSettings(
                 expected,
-                mayFound,
+                mayBootstrap,
                 VOTERS,
                 options.getLockLease().toMillis(),
                 SNAPSHOT_ENTRIES,
-                atMostLongest(options.getBootstrapTimeout()),
+                cappedMillis(options.getBootstrapTimeout()),
                 options.getQuorumRecovery() == QuorumRecovery.AVAILABLE
-                        ? atMostLongest(options.getQuorumRecoveryTimeout())
+                        ? cappedMillis(options.getQuorumRecoveryTimeout())
                         : GroupSettings.NEVER,
                 options.getMaxConsistentBytes());
         return NodeEnvironment.join(node, settings).map(joined -> {
@@ -132,30 +138,44 @@ public final class ConsistentData implements GroupPart {
     }
 
     /**
-     * A map by its name. Keys and values are strings, numbers, buffers, or what is {@code ClusterSerializable} or {@code
-     * Serializable}. Keys are compared by their serialized form. Values also match if they are {@linkplain Object#equals equal}.
-     * A time to live of 0 or below means no expiry.
+     * Returns a linearizable map, which is initially empty.
+     *
+     * <p>Keys and values are strings, numbers, buffers, or objects that implement {@code ClusterSerializable} or
+     * {@code Serializable}. Keys are compared by their serialized form. Values also match if they are
+     * {@linkplain Object#equals equal}. A time to live of 0 or less means no expiry. An operation fails with
+     * {@link IllegalArgumentException} if its name, key and serialized values exceed 500,000 characters together.
+     *
+     * @param name identifies the map in the cluster; not null
+     * @throws IllegalArgumentException if the name contains an unpaired surrogate or exceeds 500,000 characters
      */
     public <K, V> AsyncMap<K, V> map(String name) {
-        return new GroupMap<>(this, wellFormed(name));
-    }
-
-    /** A counter by its name, which begins with 0. */
-    public Counter counter(String name) {
-        return new GroupCounter(this, wellFormed(name));
+        return new GroupMap<>(this, requireValidName(name));
     }
 
     /**
-     * Waits for a lock.
+     * Returns a linearizable counter, which starts at 0.
      *
-     * @param timeout how long to wait for other holders and for a quorum. With zero, the lock is granted only if it is free. The
-     *     group always gets 2 s to say whether it is
-     * @return the lock. Fails with {@link java.util.concurrent.TimeoutException} if others held it all the time, with
-     *     {@link OverloadedException} if too many requests are waiting, and with {@link IllegalStateException} if there is no quorum
+     * @param name identifies the counter in the cluster; not null
+     * @throws IllegalArgumentException if the name contains an unpaired surrogate or exceeds 500,000 characters
+     */
+    public Counter counter(String name) {
+        return new GroupCounter(this, requireValidName(name));
+    }
+
+    /**
+     * Acquires a cluster-wide lock. Locks are not reentrant.
+     *
+     * @param name identifies the lock in the cluster; not null
+     * @param timeout how long to wait for other holders and for a quorum. With zero or less, the lock is granted only
+     *     if it is free. However short the timeout is, the group gets 2 s to report whether the lock is free
+     * @return the lock. Fails with {@link java.util.concurrent.TimeoutException} if others held it until the timeout,
+     *     with {@link OverloadedException} if too many requests are waiting, and with {@link IllegalStateException} if
+     *     there is no quorum
+     * @throws IllegalArgumentException if the name contains an unpaired surrogate or exceeds 500,000 characters
      */
     public Future<GossipLock> lock(String name, Duration timeout) {
-        String lock = wellFormed(name);
-        long timeoutMillis = timeout.isNegative() ? 0 : atMostLongest(timeout);
+        String lock = requireValidName(name);
+        long timeoutMillis = timeout.isNegative() ? 0 : cappedMillis(timeout);
         return operations
                 .run(() -> member.acquire(lock, timeoutMillis))
                 .map(held -> new GroupLock(operations, callbacks, held));
@@ -170,7 +190,10 @@ public final class ConsistentData implements GroupPart {
         return leaseMillis;
     }
 
-    /** {@code launcher} is called on the node's context, with a fencing token and an executor for that context. */
+    /**
+     * Makes this member a candidate. {@code launcher} is called on the node's context, with a fencing token and an
+     * executor for that context.
+     */
     Future<Void> addSingleton(String name, StopLimits limits, BiFunction<Long, Executor, Instance> launcher) {
         return operations.run(() -> {
             singletons.scheduler().add(name, limits, token -> launcher.apply(token, singletons::execute));
@@ -189,8 +212,8 @@ public final class ConsistentData implements GroupPart {
         member.stop();
     }
 
-    private static long atMostLongest(Duration duration) {
-        return (duration.compareTo(LONGEST) < 0 ? duration : LONGEST).toMillis();
+    private static long cappedMillis(Duration duration) {
+        return (duration.compareTo(MAX_DURATION) < 0 ? duration : MAX_DURATION).toMillis();
     }
 
     @Override
@@ -209,7 +232,7 @@ public final class ConsistentData implements GroupPart {
         return operations.run(() -> CompletableFuture.completedFuture(environment.status(operations.rejected())));
     }
 
-    <T> Future<T> ask(Command command, Function<Answer, T> reader) {
+    <T> Future<T> submit(Command command, Function<Answer, T> reader) {
         return command.length() > MAX_CHARACTERS
                 ? Future.failedFuture(new IllegalArgumentException("name, key and values may have " + MAX_CHARACTERS
                         + " characters together when they are written out, had " + command.length()))
@@ -222,7 +245,7 @@ public final class ConsistentData implements GroupPart {
         return operations.submit(map.length(), () -> member.entries(map, isKeysOnly));
     }
 
-    private static String wellFormed(String name) {
+    private static String requireValidName(String name) {
         if (!Utf8.isWellFormed(Objects.requireNonNull(name))) {
             throw new IllegalArgumentException("a name must be well-formed text");
         }

@@ -29,14 +29,20 @@ final class DeploymentTree {
     private final DeploymentContext root;
     private final ContextInternal caller;
 
-    /** {@code verticle} is the context of the root. Undeployments complete on {@code caller}, which must outlive it. */
+    /**
+     * Creates the tree whose root runs on {@code verticle}. Undeployments complete on {@code caller}, which must
+     * outlive the root.
+     */
     DeploymentTree(String name, Context verticle, Context caller) {
         this.name = name;
         this.root = ((ContextInternal) verticle).deployment();
         this.caller = (ContextInternal) caller;
     }
 
-    /** {@return completes when all verticles have stopped, also those whose undeployment had already begun} */
+    /**
+     * Undeploys the tree. The future completes when all verticles have stopped, including those whose undeployment had
+     * already begun.
+     */
     Future<?> undeploy() {
         return undeploy(root);
     }

@@ -5,10 +5,11 @@ import io.vertx.core.Future;
 import io.vertx.core.shareddata.Lock;
 
 /**
- * A lock that is held by one member at a time.
+ * A cluster-wide lock with a lease and a fencing token.
  *
- * <p>A member that is paused does not know that the others have given its lock away. So whatever must not be done by
- * two at once, give the {@link #token} along, and have the receiver refuse one that is smaller than the last.
+ * <p>A member that is paused cannot know that its lease has expired and that the lock has a new holder. To protect a
+ * resource in that case, send the {@link #token} with each request, and make the resource reject any token that is
+ * lower than the highest it has seen.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -17,10 +18,10 @@ public interface GossipLock extends Lock {
     long token();
 
     /**
-     * {@return a future that completes when this member must stop using the lock} That happens when the group has not confirmed the
-     * lease for nine tenths of {@code lock-lease}, when the member leaves, and when the group is replaced or meets a second one. The
-     * group waits for the whole lease, so a member that is running learns of the loss before the lock is granted to another one. A
-     * member that is paused learns of it when it resumes.
+     * {@return a future that completes when this member must stop using the lock} That happens when the group has not
+     * confirmed the lease for nine tenths of {@code lock-lease}, when the member leaves, and when the group is replaced
+     * or discovers a second group. The group waits for the whole lease, so a running member learns of the loss before
+     * the lock is granted to another member. A paused member learns of it when it resumes.
      */
     Future<Void> lost();
 }

@@ -6,11 +6,11 @@ import io.gossip.consistent.internal.state.Command;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
 
-/** One counter of the group. */
+/** A linearizable counter in the Raft group. */
 record GroupCounter(ConsistentData data, String name) implements Counter {
     @Override
     public Future<Long> get() {
-        return data.ask(Command.count(name), Answer::number);
+        return data.submit(Command.getCounter(name), Answer::number);
     }
 
     @Override
@@ -30,16 +30,16 @@ record GroupCounter(ConsistentData data, String name) implements Counter {
 
     @Override
     public Future<Long> addAndGet(long amount) {
-        return data.ask(Command.add(name, amount), Answer::number);
+        return data.submit(Command.add(name, amount), Answer::number);
     }
 
     @Override
     public Future<Long> getAndAdd(long amount) {
-        return data.ask(Command.add(name, amount), answer -> answer.number() - amount);
+        return data.submit(Command.add(name, amount), response -> response.number() - amount);
     }
 
     @Override
     public Future<Boolean> compareAndSet(long expected, long value) {
-        return data.ask(Command.setIfEqual(name, expected, value), Answer::isDone);
+        return data.submit(Command.setIfEqual(name, expected, value), Answer::isDone);
     }
 }

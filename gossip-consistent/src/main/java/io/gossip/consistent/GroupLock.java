@@ -7,7 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.CompletableFuture;
 
-/** A lock, released on the context of the node. */
+/** The application's handle to a held lock. It hands the release over to the node's context. */
 record GroupLock(OperationQueue operations, CallbackDispatcher callbacks, HeldLock held) implements GossipLock {
     @Override
     public long token() {
@@ -16,7 +16,7 @@ record GroupLock(OperationQueue operations, CallbackDispatcher callbacks, HeldLo
 
     @Override
     public void release() {
-        // In order with the operations that the holder has started.
+        // The queue keeps the release behind the operations that the holder has already started.
         operations.run(() -> {
             held.release();
             return CompletableFuture.completedFuture(null);

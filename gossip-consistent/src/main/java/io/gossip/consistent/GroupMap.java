@@ -26,17 +26,17 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
 
     @Override
     protected Future<@Nullable String> getEncoded(String key) {
-        return data.ask(Command.get(name, key), Answer::text);
+        return data.submit(Command.get(name, key), Answer::text);
     }
 
     @Override
     protected Future<Void> putEncoded(String key, String value, long ttlMillis) {
-        return data.ask(Command.put(Verb.PUT, name, key, null, value, ttlMillis), answer -> null);
+        return data.submit(Command.put(Verb.PUT, name, key, null, value, ttlMillis), response -> null);
     }
 
     @Override
     protected Future<@Nullable String> removeEncoded(String key) {
-        return data.ask(Command.put(Verb.PUT, name, key, null, null, NO_EXPIRY), Answer::text);
+        return data.submit(Command.put(Verb.PUT, name, key, null, null, NO_EXPIRY), Answer::text);
     }
 
     @Override
@@ -51,12 +51,12 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
 
     @Override
     public Future<Void> clear() {
-        return data.ask(Command.clear(name), answer -> null);
+        return data.submit(Command.clear(name), response -> null);
     }
 
     @Override
     public Future<Integer> size() {
-        return data.ask(Command.size(name), answer -> (int) answer.number());
+        return data.submit(Command.size(name), response -> (int) response.number());
     }
 
     @Override
@@ -101,7 +101,7 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
     }
 
     private Future<@Nullable String> putIf(Verb verb, String key, V value, long ttlMillis) {
-        return data.ask(Command.put(verb, name, key, null, encodeValue(value), ttl(ttlMillis)), Answer::text);
+        return data.submit(Command.put(verb, name, key, null, encodeValue(value), ttl(ttlMillis)), Answer::text);
     }
 
     private Future<Boolean> compareAndSet(String key, V expected, @Nullable String value, long ttlMillis) {
@@ -142,10 +142,10 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
                         + MAX_ATTEMPTS + " times and changed nothing. Try again."));
             }
             Command command = Command.put(Verb.PUT_IF_EQUAL, name, key, form, value, ttlMillis);
-            return data.ask(command, answer -> answer).compose(answer -> {
-                String current = answer.text();
-                if (answer.isDone() || current == null) {
-                    return Future.succeededFuture(answer.isDone());
+            return data.submit(command, response -> response).compose(response -> {
+                String current = response.text();
+                if (response.isDone() || current == null) {
+                    return Future.succeededFuture(response.isDone());
                 }
                 return isExpected(current)
                         .compose(isEqual ->

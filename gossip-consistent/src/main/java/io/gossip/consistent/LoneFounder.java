@@ -9,55 +9,62 @@ import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
 
 /**
- * Keeps the member that may found a group alone from founding a second one when it is restarted. It has no seed nodes to ask, and
- * rounds reach it only by chance. So the voters knock at their seed nodes, and it listens before it founds.
+ * Prevents the seedless member of a cluster with {@code expectedMembers=1} from bootstrapping a second group when it is
+ * restarted.
  *
- * <p>Confined to the context of the node.
+ * <p>That member has no seed nodes to ask, and gossip rounds reach it only by chance. The voters therefore keep
+ * contacting their seed nodes, and the member waits for such a contact before it bootstraps.
+ *
+ * <p>Confined to the node's context.
  */
 final class LoneFounder {
-    /** Between two calls of {@link #step}. Steps are counted, not time: a process that stands still hears nothing. */
+    /**
+     * The interval between calls of {@link #step}. Waits are counted in steps, because a paused process receives
+     * nothing.
+     */
     static final long STEP_MILLIS = 200;
 
-    private static final int LISTENING_STEPS = 5;
+    private static final int DISCOVERY_STEPS = 5;
 
-    /** Members of a group that were heard of get so long to show that they live. */
-    private static final int RUMOUR_STEPS = 20;
+    /** How long to wait if gossip mentions members of an existing group, so that they can be seen to be live. */
+    private static final int EXTENDED_DISCOVERY_STEPS = 20;
 
     private final GossipNode node;
     private final List<GossipAddress> lowerPorts;
-    private final Neighbours neighbours;
+    private final Neighbours peers;
     private final boolean hasLifeLine;
     private final BootstrapTurn turn = new BootstrapTurn();
     private int steps;
 
-    LoneFounder(GossipNode node, Neighbours neighbours) {
+    LoneFounder(GossipNode node, Neighbours peers) {
         this.node = node;
-        this.neighbours = neighbours;
+        this.peers = peers;
         this.lowerPorts = NodeInternals.of(node).extension(StartupAddresses.class).orElseThrow().localRange().stream()
                 .filter(address -> address.port() < node.listenAddress().port())
                 .toList();
         this.hasLifeLine = node.options().isLifeLine();
-        boolean isNobodysSeedNode = node.options().getListenAddress().endsWith(":0");
-        this.steps = isNobodysSeedNode ? LISTENING_STEPS : 0;
+        boolean hasEphemeralPort = node.options().getListenAddress().endsWith(":0");
+        this.steps = hasEphemeralPort ? DISCOVERY_STEPS : 0;
     }
 
-    /** {@return whether it is too early to found a group} */
-    boolean listens() {
-        return turn.mustWait(liveLowerPorts()) || steps < (neighbours.tellOfGroup() ? RUMOUR_STEPS : LISTENING_STEPS);
+    /** {@return whether it is too early to bootstrap a group} */
+    boolean mustWait() {
+        return turn.mustWait(liveLowerPorts())
+                || steps < (peers.knowsOfGroup() ? EXTENDED_DISCOVERY_STEPS : DISCOVERY_STEPS);
     }
 
     private int liveLowerPorts() {
-        return (int) lowerPorts.stream().filter(neighbours::livesAt).count();
+        return (int) lowerPorts.stream().filter(peers::isLiveAt).count();
     }
 
-    void step(boolean votes) {
-        steps = Math.min(steps + 1, RUMOUR_STEPS);
+    void step(boolean isVoter) {
+        steps = Math.min(steps + 1, EXTENDED_DISCOVERY_STEPS);
         turn.step(liveLowerPorts());
-        if (votes) {
-            // Without a life line, a seed node may be back before it is missed.
+        if (isVoter) {
+            // Without the liveness connection, a seed node may restart before its failure is detected.
             node.withState(ClusterAccess::seedAddresses)
                     .onSuccess(seedNodes -> seedNodes.stream()
-                            .filter(seedNode -> !hasLifeLine || !neighbours.livesAt(seedNode))
+                            .filter(seedNode -> !hasLifeLine || !peers.isLiveAt(seedNode))
                             .forEach(node::gossip));
         }
     }

@@ -21,9 +21,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which other members take part in consistent data, and who is certainly gone, as gossip says. Confined. */
+/**
+ * Tracks from gossip which members use consistent data, which roles they announce, and which of them are gone. Not
+ * thread-safe.
+ */
 final class Neighbours {
-    /** The word in {@link ReservedKeys#CAN} of a member that knows rejections, forwarding, paging and recovery. */
+    /**
+     * The capability in {@link ReservedKeys#CAN} of a member that supports rejections, forwarding, paging and recovery.
+     */
     static final String CAPABILITY = "raft-v2";
 
     private static final int MAX_REMOVED = 1_000;
@@ -36,14 +41,14 @@ final class Neighbours {
     private static final class Member {
         final NodeIdentity identity;
         final String host;
-        boolean lives;
+        boolean isLive;
         boolean hasLeft;
         int port;
-        String text = "";
+        String announcement = "";
         String zone = "";
-        boolean isCurrent;
+        boolean supportsRaftV2;
         boolean wasRestarted;
-        List<String> foundGone = List.of();
+        List<String> reportedGone = List.of();
 
         Member(NodeIdentity identity) {
             this.identity = identity;
@@ -51,7 +56,7 @@ final class Neighbours {
         }
 
         boolean hasEnded() {
-            return !lives && (hasLeft || wasRestarted);
+            return !isLive && (hasLeft || wasRestarted);
         }
 
         /** An address belongs to one process at a time. A node id that the user has chosen must match too. */
@@ -64,19 +69,19 @@ final class Neighbours {
 
     private final NodeIdentity self;
     private final Map<String, Member> members = new HashMap<>();
-    /** Members that gossip has forgotten, oldest first. One of them may still be a voter. */
+    /** Members that gossip has removed, oldest first. One of them may still be a voter. */
     private final Map<String, Member> removed = new LinkedHashMap<>();
 
     Neighbours(NodeIdentity self) {
         this.self = self;
-        member(self).lives = true;
-        member(self).isCurrent = true;
+        member(self).isLive = true;
+        member(self).supportsRaftV2 = true;
     }
 
-    void begin(ClusterSnapshot snapshot) {
+    void initialize(ClusterSnapshot snapshot) {
         snapshot.members().forEach(listed -> {
             Member member = member(listed.identity());
-            member.lives =
+            member.isLive =
                     listed.state() == MemberState.LIVE || listed.identity().equals(self);
             member.hasLeft = listed.state() == MemberState.LEFT;
             listed.node().entries().stream()
@@ -85,29 +90,30 @@ final class Neighbours {
         });
     }
 
-    /** {@return whether any of it matters here} */
-    boolean changed(List<ClusterEvent> events) {
-        boolean matters = false;
+    /** Applies cluster events, and returns whether any of them affects the Raft group. */
+    boolean update(List<ClusterEvent> events) {
+        boolean isRelevant = false;
         for (ClusterEvent event : events) {
             Member member = member(event.identity());
             if (event instanceof ClusterEvent.KeysChanged keys) {
                 if (keys.reset()) {
                     member.port = 0;
-                    member.foundGone = List.of();
-                    matters = true;
+                    member.reportedGone = List.of();
+                    isRelevant = true;
                 }
                 for (KeyChange change : keys.changes()) {
-                    matters |= change.kind() == KeyChange.Kind.SET && keyChanged(member, change.key(), change.value());
+                    isRelevant |=
+                            change.kind() == KeyChange.Kind.SET && keyChanged(member, change.key(), change.value());
                     if (change.kind() == KeyChange.Kind.DELETED && change.key().equals(ReservedKeys.GROUP)) {
                         member.port = 0;
-                        matters = true;
+                        isRelevant = true;
                     }
                 }
             } else {
-                matters = true;
-                member.lives = event instanceof ClusterEvent.MemberAlive
+                isRelevant = true;
+                member.isLive = event instanceof ClusterEvent.MemberAlive
                         || event.identity().equals(self);
-                if (member.lives) {
+                if (member.isLive) {
                     markPredecessors(member);
                 }
                 member.hasLeft |= event instanceof ClusterEvent.MemberLeft;
@@ -116,7 +122,7 @@ final class Neighbours {
                 }
             }
         }
-        return matters;
+        return isRelevant;
     }
 
     private void markPredecessors(Member successor) {
@@ -137,9 +143,10 @@ final class Neighbours {
 
     private static boolean keyChanged(Member member, String key, String value) {
         if (key.equals(ReservedKeys.CAN)) {
-            // A process never loses the capability, though its key lacks the word until it has joined.
-            boolean isNew = !member.isCurrent && List.of(value.split(",", -1)).contains(CAPABILITY);
-            member.isCurrent |= isNew;
+            // A process never loses the capability, although its key lacks it until the member has joined.
+            boolean isNew =
+                    !member.supportsRaftV2 && List.of(value.split(",", -1)).contains(CAPABILITY);
+            member.supportsRaftV2 |= isNew;
             return isNew;
         }
         if (key.equals(ReservedKeys.ZONE)) {
@@ -147,25 +154,25 @@ final class Neighbours {
             return false;
         }
         if (key.equals(ReservedKeys.GONE)) {
-            member.foundGone = value.lines().toList();
+            member.reportedGone = value.lines().toList();
             return true;
         }
         if (key.equals(ReservedKeys.GROUP)) {
-            RaftGroupKey.read(value).ifPresent(said -> {
-                member.port = said.port();
-                member.text = said.text();
+            RaftGroupKey.read(value).ifPresent(announced -> {
+                member.port = announced.port();
+                member.announcement = announced.text();
             });
             return true;
         }
         return false;
     }
 
-    /** {@return the other living members that take part, and what each says about it} */
+    /** {@return the other live members that use consistent data, each with its announced group and role} */
     Map<String, String> live() {
         Map<String, String> live = new TreeMap<>();
         members.forEach((name, member) -> {
-            if (member.lives && member.port != 0 && !member.identity.equals(self)) {
-                live.put(name, member.text);
+            if (member.isLive && member.port != 0 && !member.identity.equals(self)) {
+                live.put(name, member.announcement);
             }
         });
         return live;
@@ -174,9 +181,9 @@ final class Neighbours {
     /** {@return the members that have left, were found crashed by a live member, or have a successor} */
     Set<String> gone() {
         Set<String> found = new HashSet<>(removed.keySet());
-        Set<Object> taken = new HashSet<>(); // node ids and addresses of those who live
-        members.values().stream().filter(member -> member.lives).forEach(member -> {
-            found.addAll(member.foundGone);
+        Set<Object> taken = new HashSet<>(); // the node ids and addresses of the live members
+        members.values().stream().filter(member -> member.isLive).forEach(member -> {
+            found.addAll(member.reportedGone);
             taken.add(member.identity.nodeId());
             taken.add(member.identity.gossipAddress());
         });
@@ -184,7 +191,7 @@ final class Neighbours {
             boolean isGone = member.hasLeft
                     || taken.contains(member.identity.nodeId())
                     || taken.contains(member.identity.gossipAddress());
-            if (member.lives) {
+            if (member.isLive) {
                 found.remove(name);
             } else if (isGone) {
                 found.add(name);
@@ -194,54 +201,54 @@ final class Neighbours {
     }
 
     /**
-     * {@return the members that take part, are not live and may yet be running, and what each has last published} Refused connections
-     * do not count as proof here, because a firewall can cause them.
+     * {@return the last announcement of each member that uses consistent data and is not live, but may still be
+     * running} Refused connections do not prove that a process has ended, because a firewall can cause them.
      */
-    Map<String, String> silent() {
-        Map<String, String> silent = new TreeMap<>();
+    Map<String, String> unreachable() {
+        Map<String, String> unreachable = new TreeMap<>();
         members.forEach((name, member) -> {
-            if (!member.lives && member.port != 0 && !member.hasEnded()) {
-                silent.put(name, member.text);
+            if (!member.isLive && member.port != 0 && !member.hasEnded()) {
+                unreachable.put(name, member.announcement);
             }
         });
-        return silent;
+        return unreachable;
     }
 
     MemberInfo describe(String name) {
         Member member = members.getOrDefault(name, removed.get(name));
         return member == null
                 ? UNKNOWN
-                : new MemberInfo(member.zone, member.host, member.isCurrent, member.wasRestarted);
+                : new MemberInfo(member.zone, member.host, member.supportsRaftV2, member.wasRestarted);
     }
 
-    /** {@return whether anybody who may still live has said that it belongs to a group} */
-    boolean tellOfGroup() {
+    /** {@return whether a member that may still be running has announced a group} */
+    boolean knowsOfGroup() {
         return members.values().stream()
-                .anyMatch(member -> member.port != 0 && !member.text.isEmpty() && !member.hasEnded());
+                .anyMatch(member -> member.port != 0 && !member.announcement.isEmpty() && !member.hasEnded());
     }
 
-    /** {@return whether a living member gossips at an address} */
-    boolean livesAt(GossipAddress address) {
+    /** {@return whether a live member has this gossip address} */
+    boolean isLiveAt(GossipAddress address) {
         return members.values().stream()
                 .anyMatch(member ->
-                        member.lives && member.identity.gossipAddress().equals(address));
+                        member.isLive && member.identity.gossipAddress().equals(address));
     }
 
     /** {@return the gossip addresses of the live members, including this one} */
     List<GossipAddress> liveAddresses() {
         return members.values().stream()
-                .filter(member -> member.lives)
+                .filter(member -> member.isLive)
                 .map(member -> member.identity.gossipAddress())
                 .toList();
     }
 
-    /** {@return the node id of a member; its whole name if gossip has forgotten it} */
+    /** {@return the node id of a member, or its full name if gossip has removed it} */
     String nodeId(String name) {
         Member member = members.get(name);
         return member == null ? name : member.identity.nodeId();
     }
 
-    /** {@return the peer port of a member; null if it takes no part} */
+    /** {@return the peer port of a member, or null if it does not use consistent data} */
     @Nullable
     Address address(String name) {
         Member member = members.get(name);

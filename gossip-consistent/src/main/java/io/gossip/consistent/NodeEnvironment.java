@@ -31,67 +31,70 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A gossip node as a member of a group needs it: gossip says who is there, and messages go over TCP. Confined to its context. */
+/**
+ * Runs a {@link GroupMember} on a gossip node. Membership comes from gossip, and messages travel over the TCP peer
+ * channel. Confined to the node's context.
+ */
 final class NodeEnvironment implements Environment {
     private static final Logger LOG = Loggers.of(ConsistentData.class);
 
     private final GossipNode node;
     private final ContextInternal context;
-    private final Neighbours neighbours;
+    private final Neighbours peers;
     private final GroupMember member;
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
-    private final TroubleLog troubles = new TroubleLog(System.nanoTime());
-    private final @Nullable LoneFounder founder;
+    private final TroubleLog availability = new TroubleLog(System.nanoTime());
+    private final @Nullable LoneFounder seedless;
     private final SilentSeeds seeds;
     private final boolean requiresSignatures;
-    private @Nullable PeerChannel mail;
+    private @Nullable PeerChannel channel;
     private boolean isLeaving;
 
     private NodeEnvironment(GossipNode node, GroupSettings settings, ContextInternal context) {
         this.node = node;
         this.context = context;
         this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
-        this.neighbours = new Neighbours(node.self());
-        this.founder = settings.expectedMembers() == 1 ? new LoneFounder(node, neighbours) : null;
-        this.seeds = new SilentSeeds(node, context, neighbours);
+        this.peers = new Neighbours(node.self());
+        this.seedless = settings.expectedMembers() == 1 ? new LoneFounder(node, peers) : null;
+        this.seeds = new SilentSeeds(node, context, peers);
         this.member = new GroupMember(node.self().toString(), settings, this);
     }
 
-    /** Has a node take part; {@return its environment, when it does} */
+    /** Starts a group member on a node. The future completes when the member has announced itself. */
     static Future<NodeEnvironment> join(GossipNode node, GroupSettings settings) {
         return node.withState(access ->
                         new NodeEnvironment(node, settings, Objects.requireNonNull(ContextInternal.current())))
-                .compose(made -> NodeInternals.of(node)
-                        .openChannel(made::received)
-                        .compose(mail -> node.withState(access -> {
-                            made.mail = mail;
-                            return mail;
+                .compose(environment -> NodeInternals.of(node)
+                        .openChannel(environment::received)
+                        .compose(channel -> node.withState(access -> {
+                            environment.channel = channel;
+                            return channel;
                         }))
-                        .compose(mail -> node.observe(
+                        .compose(channel -> node.observe(
                                 first -> {
-                                    made.neighbours.begin(first);
-                                    made.look();
+                                    environment.peers.initialize(first);
+                                    environment.updateMembership();
                                 },
                                 changes -> {
-                                    if (made.neighbours.changed(changes)) {
-                                        made.look();
+                                    if (environment.peers.update(changes)) {
+                                        environment.updateMembership();
                                     }
                                 }))
                         .compose(observed -> node.withState(access -> {
                             announceCapability(access);
-                            made.publish("");
-                            made.checkSeeds();
-                            made.member.start();
-                            made.watch();
-                            return made;
+                            environment.publish("");
+                            environment.checkSeeds();
+                            environment.member.start();
+                            environment.scheduleStep();
+                            return environment;
                         })));
     }
 
-    /** Comes before the group key, so that nobody who sees that key takes this member for one that runs 0.2.0. */
+    /** Must precede the group key, so that no peer that sees that key mistakes this member for one that runs 0.2.0. */
     private static void announceCapability(ClusterAccess access) {
         String others = access.get(ReservedKeys.CAN).orElse("");
-        String words = others.isEmpty() ? Neighbours.CAPABILITY : others + "," + Neighbours.CAPABILITY;
-        access.setReserved(ReservedKeys.CAN, Optional.of(words));
+        String capabilities = others.isEmpty() ? Neighbours.CAPABILITY : others + "," + Neighbours.CAPABILITY;
+        access.setReserved(ReservedKeys.CAN, Optional.of(capabilities));
     }
 
     ContextInternal context() {
@@ -102,14 +105,17 @@ final class NodeEnvironment implements Environment {
         return member;
     }
 
-    /** {@code rejected} is the number of operations that were rejected before they reached the member. */
+    /**
+     * Returns the status. {@code rejected} is the number of operations that were rejected before they reached the
+     * member.
+     */
     GroupStatus status(long rejected) {
         GroupView view = member.view();
         String leader = view.leader();
         return new GroupStatus(
                 view.group(),
-                leader == null ? null : neighbours.nodeId(leader),
-                view.voters().stream().map(neighbours::nodeId).toList(),
+                leader == null ? null : peers.nodeId(leader),
+                view.voters().stream().map(peers::nodeId).toList(),
                 view.votes(),
                 view.otherGroup() != null,
                 view.refused() + rejected,
@@ -125,7 +131,10 @@ final class NodeEnvironment implements Environment {
         return hadData;
     }
 
-    /** Afterwards nobody counts on this member as a voter, though its node may go on. */
+    /**
+     * Leaves the group gracefully. Afterwards no peer counts on this member as a voter, although its node may keep
+     * running.
+     */
     CompletableFuture<Void> leave() {
         isLeaving = true;
         return member.leave().thenRun(() -> {
@@ -139,34 +148,34 @@ final class NodeEnvironment implements Environment {
         });
     }
 
-    private void watch() {
+    private void scheduleStep() {
         setTimer(LoneFounder.STEP_MILLIS, () -> {
             if (!isLeaving && !node.termination().isComplete()) {
                 GroupStatus status = status(0);
-                troubles.look(status, nanoTime());
-                if (founder != null) {
-                    founder.step(status.isVoter());
+                availability.update(status, nanoTime());
+                if (seedless != null) {
+                    seedless.step(status.isVoter());
                 }
                 if (status.group() == null) {
                     checkSeeds();
                 }
-                watch();
+                scheduleStep();
             }
         });
     }
 
     private void checkSeeds() {
-        if (founder == null) {
+        if (seedless == null) {
             seeds.step();
         }
     }
 
     @Override
     public @Nullable String bootstrapObstacle() {
-        if (founder != null) {
+        if (seedless != null) {
             return null; // the member that bootstraps alone has no seeds, and a shorter wait of its own
         }
-        return neighbours.tellOfGroup() ? "gossip knows of a group whose members do not answer" : seeds.describe();
+        return peers.knowsOfGroup() ? "gossip knows of a group whose members do not answer" : seeds.describe();
     }
 
     @Override
@@ -181,37 +190,37 @@ final class NodeEnvironment implements Environment {
 
     @Override
     public MemberInfo describe(String name) {
-        return neighbours.describe(name);
+        return peers.describe(name);
     }
 
     @Override
-    public Map<String, String> silentMembers() {
-        return neighbours.silent();
+    public Map<String, String> unreachableMembers() {
+        return peers.unreachable();
     }
 
     @Override
-    public boolean awaitsGroup() {
-        return founder != null && founder.listens();
+    public boolean isDiscoveringGroup() {
+        return seedless != null && seedless.mustWait();
     }
 
-    private void look() {
-        member.look(neighbours.live(), neighbours.gone());
+    private void updateMembership() {
+        member.updateMembership(peers.live(), peers.gone());
     }
 
     void received(NodeIdentity sender, byte[] message) {
         String name = sender.toString();
-        // A newcomer whose keys are not here yet could not be answered anyway, and asks again.
-        boolean isBelieved = !requiresSignatures || neighbours.address(name) != null;
-        boolean hasBegun = mail != null;
-        if (hasBegun && isBelieved) {
+        // A new member whose keys have not arrived yet could not be sent a response anyway, and it will retry.
+        boolean isVerified = !requiresSignatures || peers.address(name) != null;
+        boolean hasStarted = channel != null;
+        if (hasStarted && isVerified) {
             member.received(name, message);
         }
     }
 
     @Override
     public void send(String target, byte[] message) {
-        PeerChannel open = mail;
-        Neighbours.Address address = neighbours.address(target);
+        PeerChannel open = channel;
+        Neighbours.Address address = peers.address(target);
         if (open != null && address != null) {
             open.send(address.member(), address.port(), message);
         }
@@ -219,7 +228,7 @@ final class NodeEnvironment implements Environment {
 
     @Override
     public void publish(String text) {
-        String value = new RaftGroupKey(Objects.requireNonNull(mail).port(), text).write();
+        String value = new RaftGroupKey(Objects.requireNonNull(channel).port(), text).write();
         node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.of(value)))
                 .onFailure(failure -> {
                     if (failure instanceof RefusedWriteException) { // otherwise the node is closed

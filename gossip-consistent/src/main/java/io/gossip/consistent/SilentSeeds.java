@@ -20,11 +20,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the seed addresses at which a member may be running that this one does not hear.
+ * Finds the seed addresses at which a member may be running that this member cannot reach.
  *
- * <p>A closed port counts as "not running" on the loopback only. Elsewhere a firewall can produce the same error.
+ * <p>A closed port counts as "not running" on the loopback interface only. Elsewhere a firewall can produce the same
+ * error.
  *
- * <p>Confined to the context of the node.
+ * <p>Confined to the node's context.
  */
 final class SilentSeeds {
     private static final int STEPS_BETWEEN_PROBES = 5;
@@ -33,25 +34,28 @@ final class SilentSeeds {
 
     private final GossipNode node;
     private final Context context;
-    private final Neighbours neighbours;
+    private final Neighbours peers;
 
-    /** Null until the node has been asked. */
+    /** Null until the seed addresses have been read from the node. */
     private @Nullable List<GossipAddress> seeds;
 
-    /** A partition may have cut the way to the name server too, and a pod that is not ready has no name. */
+    /**
+     * Unresolved names count as unreachable: a partition may include the name server, and a pod that is not ready has
+     * no DNS record.
+     */
     private List<String> unresolved = List.of();
 
-    private Set<GossipAddress> explained = Set.of();
+    private Set<GossipAddress> ruledOut = Set.of();
     private boolean isProbing;
     private long steps;
 
-    SilentSeeds(GossipNode node, Context context, Neighbours neighbours) {
+    SilentSeeds(GossipNode node, Context context, Neighbours peers) {
         this.node = node;
         this.context = context;
-        this.neighbours = neighbours;
+        this.peers = peers;
     }
 
-    /** {@return a clause that names the silent seeds; null if there are none} */
+    /** {@return a clause that names the unreachable seed nodes, or null if there are none} */
     @Nullable
     String describe() {
         if (seeds == null) {
@@ -61,25 +65,25 @@ final class SilentSeeds {
             return "the names of the seed nodes " + unresolved + " do not resolve";
         }
         List<GossipAddress> silent = withoutMember().stream()
-                .filter(seed -> !explained.contains(seed))
+                .filter(seed -> !ruledOut.contains(seed))
                 .toList();
         return silent.isEmpty() ? null : "the seed nodes " + silent + " do not answer";
     }
 
-    /** Refreshes what is known. To be called every {@link LoneFounder#STEP_MILLIS} until there is a group. */
+    /** Checks the seed nodes again. Must be called every {@link LoneFounder#STEP_MILLIS} until there is a group. */
     void step() {
-        boolean isTurn = steps++ % STEPS_BETWEEN_PROBES == 0;
+        boolean isProbeDue = steps++ % STEPS_BETWEEN_PROBES == 0;
         boolean isFirst = steps == 1;
         // The names come first, so that a seed that resolves in between is in one of the two lists.
         Future<List<String>> names =
-                isTurn ? NodeInternals.of(node).retryUnresolvedSeeds() : Future.succeededFuture(unresolved);
+                isProbeDue ? NodeInternals.of(node).retryUnresolvedSeeds() : Future.succeededFuture(unresolved);
         names.onSuccess(missing -> node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
             unresolved = missing;
             seeds = resolved;
-            if (isTurn) {
+            if (isProbeDue) {
                 // A gossip round contacts only one seed.
                 withoutMember().stream().limit(MAX_CONTACTED).forEach(node::gossip);
-                if (!isFirst) { // seeds that are running get time to answer, which spares them the probe
+                if (!isFirst) { // running seed nodes get time to respond, which spares them the probe
                     probeLoopback();
                 }
             }
@@ -89,7 +93,7 @@ final class SilentSeeds {
     private List<GossipAddress> withoutMember() {
         return seeds == null
                 ? List.of()
-                : seeds.stream().filter(seed -> !neighbours.livesAt(seed)).toList();
+                : seeds.stream().filter(seed -> !peers.isLiveAt(seed)).toList();
     }
 
     private void probeLoopback() {
@@ -98,27 +102,29 @@ final class SilentSeeds {
             return;
         }
         isProbing = true;
-        List<GossipAddress> members = neighbours.liveAddresses();
-        context.executeBlocking(() -> explain(candidates, members), false).onComplete(result -> {
+        List<GossipAddress> members = peers.liveAddresses();
+        context.executeBlocking(() -> ruleOut(candidates, members), false).onComplete(result -> {
             isProbing = false;
-            explained = result.succeeded() ? result.result() : Set.of();
+            ruledOut = result.succeeded() ? result.result() : Set.of();
         });
     }
 
     /** {@return the loopback seeds that are closed, or are another address of a live member} Blocks. */
-    private static Set<GossipAddress> explain(List<GossipAddress> seeds, List<GossipAddress> members)
+    private static Set<GossipAddress> ruleOut(List<GossipAddress> seeds, List<GossipAddress> members)
             throws IOException {
-        Set<GossipAddress> explained = new HashSet<>();
+        Set<GossipAddress> ruledOut = new HashSet<>();
         for (GossipAddress seed : seeds) {
             InetAddress host = InetAddress.getByAddress(seed.ip());
             if (host.isLoopbackAddress() && (hasLocalMember(seed.port(), members) || isClosed(host, seed.port()))) {
-                explained.add(seed);
+                ruledOut.add(seed);
             }
         }
-        return explained;
+        return ruledOut;
     }
 
-    /** A member that listens on all interfaces answers on the loopback, but advertises another address of this machine. */
+    /**
+     * A member that listens on all interfaces responds on the loopback, but advertises another address of this machine.
+     */
     private static boolean hasLocalMember(int port, List<GossipAddress> members) throws IOException {
         for (GossipAddress member : members) {
             InetAddress host = InetAddress.getByAddress(member.ip());

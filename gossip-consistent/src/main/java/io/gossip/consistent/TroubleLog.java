@@ -9,38 +9,38 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the log when operations cannot succeed, and when they can again. Confined. */
+/** Logs when consistent data becomes unavailable, and when it is available again. Not thread-safe. */
 final class TroubleLog {
     private static final Logger LOG = Loggers.of(ConsistentData.class);
 
     /** A bootstrap or an election ends sooner, and is not worth a warning. */
-    private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MIN_OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private long wellNanos;
-    private @Nullable String told;
+    private long availableNanos;
+    private @Nullable String loggedReason;
     private @Nullable String group;
 
     TroubleLog(long nowNanos) {
-        wellNanos = nowNanos;
+        availableNanos = nowNanos;
     }
 
-    void look(GroupStatus status, long nowNanos) {
+    void update(GroupStatus status, long nowNanos) {
         if (!Objects.equals(group, status.group())) {
             group = status.group();
-            wellNanos = nowNanos; // a new group needs a moment for its first election
+            availableNanos = nowNanos; // a new group needs a moment for its first election
         }
-        String trouble = status.trouble();
-        if (trouble == null) {
-            if (told != null) {
+        String reason = status.trouble();
+        if (reason == null) {
+            if (loggedReason != null) {
                 LOG.log(Level.INFO, "consistent data works, in group " + status.group());
             }
-            wellNanos = nowNanos;
-            told = null;
-        } else if (!trouble.equals(told) && (status.isSplit() || nowNanos - wellNanos > LASTING_NANOS)) {
-            told = trouble;
+            availableNanos = nowNanos;
+            loggedReason = null;
+        } else if (!reason.equals(loggedReason) && (status.isSplit() || nowNanos - availableNanos > MIN_OUTAGE_NANOS)) {
+            loggedReason = reason;
             LOG.log(
                     status.isSplit() ? Level.ERROR : Level.WARNING,
-                    "locks, counters and consistent maps fail: " + trouble);
+                    "locks, counters and consistent maps fail: " + reason);
         }
     }
 }

@@ -51,7 +51,7 @@ final class VerticleInstance implements Instance {
     private final AtomicBoolean isStopCalled = new AtomicBoolean();
     private volatile @Nullable DeploymentTree tree;
 
-    /** {@code node} runs tasks on the node's context. */
+    /** Creates an undeployed instance. {@code node} runs tasks on the node's context. */
     VerticleInstance(String name, long token, LongFunction<? extends Deployable> factory, Vertx vertx, Executor node) {
         this.name = name;
         this.token = token;
@@ -60,7 +60,7 @@ final class VerticleInstance implements Instance {
         this.node = node;
     }
 
-    /** Must be called on the node's context. */
+    /** Deploys the verticle. Must be called on the node's context. */
     VerticleInstance deploy(DeploymentOptions options) {
         Wrapper wrapper = new Wrapper(vertx.getOrCreateContext());
         attempt(() -> vertx.deployVerticle(wrapper, options))

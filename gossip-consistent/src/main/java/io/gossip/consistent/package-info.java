@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Maps, counters and locks that hold in a partition: some members of a cluster vote by Raft, all others ask them. This package is
- * for applications; it puts the ones below on a gossip node.
+ * Linearizable maps and counters, locks with fencing tokens, and cluster singletons, all replicated with Raft. Start
+ * with {@link io.gossip.consistent.ConsistentData#join}.
  */
 @NullMarked
 package io.gossip.consistent;

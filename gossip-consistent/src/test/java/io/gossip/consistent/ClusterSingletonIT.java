@@ -102,7 +102,7 @@ class ClusterSingletonIT {
     void releasesTheLockOnlyAfterStopHasEnded(String closed) throws InterruptedException {
         Member first = join("first");
         Member second = join("second");
-        // Its stop() outlasts the start of the second candidate, and then still uses consistent data.
+        // This stop() outlasts the start of the second candidate, and then still uses consistent data.
         Promise<Void> mayStop = Promise.promise();
         String id = await(first.vertx.deployVerticle(new ClusterSingleton(
                         first.data,
@@ -276,7 +276,7 @@ class ClusterSingletonIT {
 
     @Test
     @SuppressWarnings("NullAway") // null is the invalid use
-    void saysWhatToChangeAfterInvalidUse() {
+    void rejectsInvalidUseWithAdvice() {
         Member member = join("only");
         Deployable idle = context -> Future.succeededFuture();
         ClusterSingleton valid = new ClusterSingleton(member.data, "job", token -> idle);

@@ -36,9 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members with sockets of their own, without a cluster manager. */
+/** Consistent data on members with real sockets, without a cluster manager. */
 class ConsistentDataIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
 
     private final Vertx vertx = Vertx.vertx();
     private final List<GossipNode> nodes = new ArrayList<>();
@@ -87,7 +87,7 @@ class ConsistentDataIT {
 
         assertThat(await(ConsistentData.join(nodes.get(0)))).isSameAs(members.get(0));
         GossipLock lock = await(members.get(0).lock("door", ChronoUnit.FOREVER.getDuration()));
-        Future<GossipLock> next = members.get(2).lock("door", PATIENCE);
+        Future<GossipLock> next = members.get(2).lock("door", LOCK_TIMEOUT);
         lock.release();
         assertThat(await(next).token()).isGreaterThan(lock.token());
 
@@ -98,7 +98,7 @@ class ConsistentDataIT {
     }
 
     @Test
-    void saysWhatIsMissing() {
+    void rejectsInvalidArguments() {
         assertThatThrownBy(() -> join(options())).hasMessageContaining("expectedMembers must be set");
         ConsistentData alone = join(options().setExpectedMembers(1));
         assertThatThrownBy(() -> await(alone.map("m").put("k", "x".repeat(600_000))))
@@ -106,12 +106,12 @@ class ConsistentDataIT {
         assertThatThrownBy(() -> await(alone.map("m").removeIfPresent("k", "x".repeat(600_000))))
                 .hasMessageContaining("may have 500000 characters");
         assertThatThrownBy(() -> alone.counter("\ud800")).hasMessageContaining("well-formed");
-        assertThatThrownBy(() -> alone.lock("x".repeat(600_000), PATIENCE))
+        assertThatThrownBy(() -> alone.lock("x".repeat(600_000), LOCK_TIMEOUT))
                 .hasMessageContaining("may have 500000 characters");
     }
 
     @Test
-    void takesNoMorePartWhenItsNodeIsClosed() {
+    void leavesTheGroupWhenItsNodeIsClosed() {
         ConsistentData alone = join(options().setExpectedMembers(1));
         assertThat(await(alone.counter("c").incrementAndGet())).isOne();
 
@@ -123,19 +123,19 @@ class ConsistentDataIT {
 
     @ParameterizedTest(name = "in good order and with a life line: {0}")
     @ValueSource(booleans = {true, false})
-    void hasTheFirstMemberJoinItsGroupWhenItIsRestarted(boolean isOrderly) {
-        // Rounds are so rare that they cannot be what tells it.
-        UnaryOperator<GossipNodeOptions> lone =
-                options -> options.setExpectedMembers(1).setLifeLine(isOrderly).setGossipIntervalMillis(3_000);
-        GossipNodeOptions first = lone.apply(options());
+    void rejoinsTheExistingGroupWhenTheSeedlessMemberIsRestarted(boolean isGraceful) {
+        // Gossip rounds are so rare that the restarted member cannot learn of the group from them.
+        UnaryOperator<GossipNodeOptions> singleExpected =
+                options -> options.setExpectedMembers(1).setLifeLine(isGraceful).setGossipIntervalMillis(3_000);
+        GossipNodeOptions first = singleExpected.apply(options());
         await(join(first).counter("c").incrementAndGet());
-        join(lone.apply(options()));
-        ConsistentData third = join(lone.apply(options()));
+        join(singleExpected.apply(options()));
+        ConsistentData third = join(singleExpected.apply(options()));
         String group = await(until(
                         third, status -> status.isVoter() && status.voters().size() == 3))
                 .group();
 
-        await(isOrderly ? nodes.get(0).close() : nodes.get(0).abort());
+        await(isGraceful ? nodes.get(0).close() : nodes.get(0).abort());
         ConsistentData again =
                 join(first.setListenAddress(nodes.get(0).listenAddress().toString()));
 
@@ -174,10 +174,11 @@ class ConsistentDataIT {
     }
 
     @Test
-    void foundsOneGroupOfMembersThatStartInTheSameMoment() {
+    void bootstrapsOneGroupWhenMembersStartSimultaneously() {
         for (int round = 0; round < Integer.getInteger("gossip.starts", 3); round++) {
             nodes.clear();
-            nodes.add(await(GossipNode.start(vertx, options()))); // takes no part: its port is known before they start
+            nodes.add(await(GossipNode.start(
+                    vertx, options()))); // a plain seed node, whose port is known before the others start
             List<Future<GossipNode>> started = Stream.generate(
                             () -> GossipNode.start(vertx, options().setExpectedMembers(3)))
                     .limit(3)
@@ -199,7 +200,7 @@ class ConsistentDataIT {
     }
 
     @Test
-    void goesOnWithoutAVoterWhoseSignerIsRemoved(@TempDir Path directory) throws IOException {
+    void replacesAVoterWhoseSignerIsRemoved(@TempDir Path directory) throws IOException {
         Path key = directory.resolve("identity.pem");
         String signer = createSigner(key);
         List<ConsistentData> members = Stream.of("a", "b", "c", "d")
@@ -234,7 +235,7 @@ class ConsistentDataIT {
     }
 
     @Test
-    void readsNoLetterOfAMemberThatIsNotBelieved(@TempDir Path directory) throws IOException {
+    void ignoresMessagesFromAnUnverifiedMember(@TempDir Path directory) throws IOException {
         Path key = directory.resolve("identity.pem");
         String signer = createSigner(key);
         GossipNode node = await(GossipNode.start(vertx, options().setTrustedSigners(List.of(signer))));
@@ -242,7 +243,7 @@ class ConsistentDataIT {
         NodeIdentity unsigned = new NodeIdentity("unsigned", 1, GossipAddress.parse("127.0.0.1:1"));
 
         GroupStatus status = await(node.withState(access -> {
-            reader.received(unsigned, MessageCodec.write(new Message.Belong("9-other")));
+            reader.received(unsigned, MessageCodec.write(new Message.GroupExists("9-other")));
             return reader.status(0);
         }));
 

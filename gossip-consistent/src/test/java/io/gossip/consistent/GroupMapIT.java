@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** How a consistent map treats the application's objects. */
+/** Serialization and comparison of the application's objects in a consistent map. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GroupMapIT {
     private static final String NAME = "map";
@@ -168,7 +168,7 @@ class GroupMapIT {
     }
 
     private void putUnreadable() {
-        await(data.ask(Command.put(Verb.PUT, NAME, "skey", null, "cno.such.Class AP8=", 0), answer -> answer));
+        await(data.submit(Command.put(Verb.PUT, NAME, "skey", null, "cno.such.Class AP8=", 0), response -> response));
     }
 
     private static <T> T await(Future<T> future) {

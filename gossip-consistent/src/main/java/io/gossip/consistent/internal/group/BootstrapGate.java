@@ -4,11 +4,11 @@ package io.gossip.consistent.internal.group;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a member out of the bootstrap while there are signs of a group that it cannot reach. Confined.
+ * Keeps a member out of the bootstrap while there are signs of a group that it cannot reach. Not thread-safe.
  *
- * <p>A majority of {@code expectedMembers} proves nothing once members have been replaced: new members cannot tell a first start
- * from a partition. A seed list may also name hosts that no longer exist, so the gate opens after a timeout. The timeout counts
- * ticks, because a paused process hears nothing.
+ * <p>A majority of {@code expectedMembers} proves nothing once members have been replaced, because new members cannot
+ * distinguish a first start from a network partition. A seed list may also name hosts that no longer exist, so the gate
+ * opens after a timeout. The timeout is counted in ticks, because a paused process receives nothing.
  */
 final class BootstrapGate {
     private final Environment environment;
@@ -25,7 +25,7 @@ final class BootstrapGate {
         waitedMillis += GroupMember.TICK_MILLIS;
     }
 
-    /** {@return why this member must neither propose nor accept a bootstrap now; null if it may} */
+    /** {@return why this member must neither propose nor accept a bootstrap now, or null if it may} */
     @Nullable
     String obstacle() {
         return waitedMillis < timeoutMillis ? environment.bootstrapObstacle() : null;

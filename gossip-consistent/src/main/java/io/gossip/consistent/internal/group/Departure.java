@@ -4,7 +4,10 @@ package io.gossip.consistent.internal.group;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A member's wait for the group to release it. A voter that left before its successor had the state could take the quorum along. */
+/**
+ * The progress of a member's graceful leave. The member waits for the group to release it, because a voter that stopped
+ * before its replacement had the state could cost the group its quorum.
+ */
 final class Departure {
     /** Below the 30 s that Kubernetes and Docker Swarm grant a process that stops. */
     static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(25);
@@ -12,7 +15,7 @@ final class Departure {
     /** The handlers of {@code lost()} run on other threads, and get this long before the next holder is granted the lock. */
     private static final long LOST_HANDLER_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
-    /** Longer than an election: a group that is silent for this long will not release anybody. */
+    /** Longer than an election. A group that does not respond for this long is not going to release the member. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     final CompletableFuture<Void> done = new CompletableFuture<>();

@@ -11,7 +11,7 @@ public interface Environment extends Timers {
     /** Sends bytes to another member. They arrive in order while the connection lasts, or are lost. */
     void send(String member, byte[] message);
 
-    /** Announces this member's group and role through gossip, in place of the previous text. */
+    /** Announces this member's group and role through gossip, replacing the previous announcement. */
     void publish(String text);
 
     /** {@return what is known about a member, which may be this one} */
@@ -19,17 +19,17 @@ public interface Environment extends Timers {
         return new MemberInfo("", member, true, false);
     }
 
-    /** {@return the last published text of each member that is not live, but has neither left nor been restarted} */
-    default Map<String, String> silentMembers() {
+    /** {@return the last announcement of each member that is not live, but has neither left nor been restarted} */
+    default Map<String, String> unreachableMembers() {
         return Map.of();
     }
 
-    /** {@return whether news of an existing group may still be on its way, so that none must be bootstrapped yet} */
-    default boolean awaitsGroup() {
+    /** {@return whether gossip about an existing group may still arrive, so that it is too early to bootstrap one} */
+    default boolean isDiscoveringGroup() {
         return false;
     }
 
-    /** {@return a clause that says why a group may exist out of reach, such as a silent seed; null if nothing suggests one} */
+    /** {@return a clause that says why an unreachable group may exist, or null if nothing suggests one} */
     default @Nullable String bootstrapObstacle() {
         return null;
     }
@@ -40,13 +40,16 @@ public interface Environment extends Timers {
     /** Logs an error for the operator. */
     default void error(String message) {}
 
-    /** {@return monotonic time} */
+    /** {@return monotonic time in nanoseconds} */
     long nanoTime();
 
-    /** {@return the time of day in ms since the epoch} It only sets the first time and the first token of a group. */
+    /**
+     * {@return the wall-clock time in milliseconds since the epoch} It only sets the initial time and the first token
+     * of a group.
+     */
     long wallMillis();
 
-    /** {@return random numbers} */
+    /** {@return the source of random numbers} */
     RandomGenerator random();
 
     /** Reports a bug. */

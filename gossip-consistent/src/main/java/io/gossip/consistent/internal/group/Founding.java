@@ -13,10 +13,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has more than half of the members that the first start has agree on the founders of one group. Two such majorities share
- * a member, so those members never bootstrap two groups. {@link BootstrapGate} guards against members that replace them.
+ * Single-decree Paxos, in which a majority of the expected members agrees on the initial voters of a Raft group.
  *
- * <p><b>Source:</b> Lamport, <i>Paxos Made Simple</i>, 2001, §2: each member is proposer and acceptor of a single value. Confined.
+ * <p>Each member is both a proposer and an acceptor. Any two majorities share a member, so the original members never
+ * bootstrap two groups. {@link BootstrapGate} covers the case in which they have been replaced. Not thread-safe.
+ *
+ * <p><b>Source:</b> Lamport, <i>Paxos Made Simple</i>, 2001, §2.
  */
 final class Founding {
     private final String self;
@@ -27,16 +29,16 @@ final class Founding {
 
     private Ballot promised = Ballot.NONE;
     private Ballot accepted = Ballot.NONE;
-    private @Nullable Founders acceptedFounders;
+    private @Nullable Founders acceptedVoters;
 
-    private Ballot own = Ballot.NONE;
-    private Ballot latest = Ballot.NONE;
+    private Ballot ownBallot = Ballot.NONE;
+    private Ballot highestAccepted = Ballot.NONE;
     private @Nullable Founders proposal;
     private Set<String> present = Set.of();
     private final TreeSet<String> promisers = new TreeSet<>();
-    private final Set<String> agreeing = new HashSet<>();
+    private final Set<String> acceptors = new HashSet<>();
 
-    /** {@code sender} reaches this member as well. */
+    /** Creates a participant. {@code sender} must also deliver messages that are addressed to this member. */
     Founding(String self, int expectedMembers, int voters, Placement placement, BiConsumer<String, Message> sender) {
         this.placement = placement;
         this.self = self;
@@ -45,59 +47,62 @@ final class Founding {
         this.sender = sender;
     }
 
-    /** {@return whether few attempts were made} The first often comes before the others know where to answer. */
-    boolean isYoung() {
-        return Math.max(promised.round(), own.round()) < 2;
+    /**
+     * {@return whether fewer than two rounds have begun} The first round often fails, because the peers do not know
+     * this member's port yet.
+     */
+    boolean isInFirstRounds() {
+        return Math.max(promised.round(), ownBallot.round()) < 2;
     }
 
-    /** Begins anew, if enough members are there; {@code group} is a name that nobody else can have chosen. */
-    void attempt(Set<String> members, String group) {
+    /** Starts a new round if a majority is live. {@code group} is a unique name for the group. */
+    void startRound(Set<String> members, String group) {
         if (members.size() < majority) {
             return;
         }
-        own = new Ballot(Math.max(promised.round(), own.round()) + 1, self);
-        latest = Ballot.NONE;
+        ownBallot = new Ballot(Math.max(promised.round(), ownBallot.round()) + 1, self);
+        highestAccepted = Ballot.NONE;
         proposal = new Founders(group, List.of());
         present = new TreeSet<>(members);
         promisers.clear();
-        agreeing.clear();
-        Ballot ballot = own;
+        acceptors.clear();
+        Ballot ballot = ownBallot;
         List.copyOf(members).forEach(member -> sender.accept(member, new Message.Prepare(ballot)));
     }
 
-    void prepare(String from, Message.Prepare prepare) {
+    void onPrepare(String from, Message.Prepare prepare) {
         if (prepare.ballot().compareTo(promised) > 0) {
             promised = prepare.ballot();
-            sender.accept(from, new Message.Promise(promised, accepted, acceptedFounders));
+            sender.accept(from, new Message.Promise(promised, accepted, acceptedVoters));
         }
     }
 
-    void promise(String from, Message.Promise promise) {
+    void onPromise(String from, Message.Promise promise) {
         Founders current = proposal;
-        if (current == null || !promise.ballot().equals(own) || promisers.size() >= majority) {
+        if (current == null || !promise.ballot().equals(ownBallot) || promisers.size() >= majority) {
             return;
         }
-        Founders earlier = promise.founders();
-        if (earlier != null && promise.accepted().compareTo(latest) > 0) {
-            latest = promise.accepted();
+        Founders earlier = promise.initialVoters();
+        if (earlier != null && promise.accepted().compareTo(highestAccepted) > 0) {
+            highestAccepted = promise.accepted();
             current = earlier; // may have been chosen already
         }
         promisers.add(from);
         if (current.members().isEmpty() && promisers.size() >= majority) {
-            current = new Founders(current.group(), firstVoters());
+            current = new Founders(current.group(), chooseInitialVoters());
         }
         proposal = current;
         if (promisers.size() >= majority) {
-            Message propose = new Message.Propose(own, current);
-            List.copyOf(promisers).forEach(member -> sender.accept(member, propose));
+            Message accept = new Message.Accept(ownBallot, current);
+            List.copyOf(promisers).forEach(member -> sender.accept(member, accept));
         }
     }
 
     /**
-     * A quorum of the first voters has just responded. The others need only be live: they cost nothing if they never respond, and they
-     * may be in zones from which no response has arrived yet.
+     * Chooses the initial voters so that a quorum of them has just responded. The others only need to be live: they do
+     * no harm if they never respond, and they may be in zones from which no response has arrived yet.
      */
-    private List<String> firstVoters() {
+    private List<String> chooseInitialVoters() {
         List<String> candidates = new ArrayList<>(promisers);
         present.stream().filter(member -> !promisers.contains(member)).forEach(candidates::add);
         int count = Math.min(voters, Math.min(candidates.size(), 2 * promisers.size() - 1));
@@ -110,19 +115,19 @@ final class Founding {
         return chosen.stream().sorted().toList();
     }
 
-    void propose(String from, Message.Propose propose) {
-        if (propose.ballot().compareTo(promised) >= 0) {
-            promised = propose.ballot();
-            accepted = propose.ballot();
-            acceptedFounders = propose.founders();
-            sender.accept(from, new Message.Agree(accepted));
+    void onAccept(String from, Message.Accept accept) {
+        if (accept.ballot().compareTo(promised) >= 0) {
+            promised = accept.ballot();
+            accepted = accept.ballot();
+            acceptedVoters = accept.initialVoters();
+            sender.accept(from, new Message.Accepted(accepted));
         }
     }
 
-    /** {@return the founders, when enough agree; null before and after} */
+    /** {@return the chosen value if this message completes the majority, otherwise null} */
     @Nullable
-    Founders agree(String from, Message.Agree agree) {
-        boolean isNews = agree.ballot().equals(own) && agreeing.add(from);
-        return isNews && agreeing.size() == majority ? proposal : null;
+    Founders onAccepted(String from, Message.Accepted response) {
+        boolean isNew = response.ballot().equals(ownBallot) && acceptors.add(from);
+        return isNew && acceptors.size() == majority ? proposal : null;
     }
 }

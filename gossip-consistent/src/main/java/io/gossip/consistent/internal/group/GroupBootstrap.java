@@ -7,20 +7,26 @@ import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when this member proposes or accepts the first voters of a group, which {@link Founding} then agrees on. Confined. */
+/**
+ * Decides when this member proposes or accepts the initial voters of a group, which {@link Founding} then agrees on.
+ * Not thread-safe.
+ */
 final class GroupBootstrap {
     private static final int TICKS_BETWEEN_ATTEMPTS = 4;
 
-    /** A member waits this long for all expected members, because a group with fewer voters is easily lost. */
+    /**
+     * A member waits this long for all expected members, because a group with fewer voters loses its quorum more
+     * easily.
+     */
     private static final int EARLY_TICKS = 20;
 
-    /** Members other than the first propose in one of this many turns, in case the first cannot reach a majority. */
-    private static final int ODDS_OF_OTHERS = 16;
+    /** Members other than the first propose in one of this many attempts, in case the first cannot reach a majority. */
+    private static final int BACKUP_PROPOSER_ODDS = 16;
 
     private final String self;
     private final GroupSettings settings;
     private final Environment environment;
-    private final Founding founding;
+    private final Founding paxos;
     private final BootstrapGate gate;
     private int ticks;
 
@@ -28,7 +34,7 @@ final class GroupBootstrap {
         this.self = self;
         this.settings = settings;
         this.environment = environment;
-        this.founding = new Founding(
+        this.paxos = new Founding(
                 self, settings.expectedMembers(), settings.voters(), new Placement(environment::describe), sender);
         this.gate = new BootstrapGate(environment, settings.bootstrapTimeoutMillis());
     }
@@ -36,22 +42,25 @@ final class GroupBootstrap {
     /** Must be called every {@link GroupMember#TICK_MILLIS} while this member has no group. {@code members} includes it. */
     void tick(SortedSet<String> members) {
         gate.tick();
-        boolean isTurn = ticks++ % TICKS_BETWEEN_ATTEMPTS == 0 || founding.isYoung();
+        boolean isAttemptDue = ticks++ % TICKS_BETWEEN_ATTEMPTS == 0 || paxos.isInFirstRounds();
         boolean isProposer = settings.expectedMembers() == 1
                 || members.first().equals(self)
-                || environment.random().nextInt(ODDS_OF_OTHERS) == 0;
+                || environment.random().nextInt(BACKUP_PROPOSER_ODDS) == 0;
         boolean isEarly = ticks < EARLY_TICKS && members.size() < settings.expectedMembers();
-        if (isTurn
+        if (isAttemptDue
                 && isProposer
                 && !isEarly
-                && settings.mayFound()
+                && settings.mayBootstrap()
                 && gate.obstacle() == null
-                && !environment.awaitsGroup()) {
-            founding.attempt(members, GroupName.create(0, environment.random()));
+                && !environment.isDiscoveringGroup()) {
+            paxos.startRound(members, GroupName.create(0, environment.random()));
         }
     }
 
-    /** Takes a bootstrap message. {@return the first voters, if this message completed this member's proposal} */
+    /**
+     * Handles a bootstrap message. Returns the initial voters if the message completes this member's proposal,
+     * otherwise null.
+     */
     @Nullable
     Founders received(String from, Message message) {
         if (gate.obstacle() != null) {
@@ -59,18 +68,18 @@ final class GroupBootstrap {
         }
         gate.warnIfOverridden();
         if (message instanceof Message.Prepare prepare) {
-            founding.prepare(from, prepare);
+            paxos.onPrepare(from, prepare);
         } else if (message instanceof Message.Promise promise) {
-            founding.promise(from, promise);
-        } else if (message instanceof Message.Propose propose) {
-            founding.propose(from, propose);
-        } else if (message instanceof Message.Agree agree) {
-            return founding.agree(from, agree);
+            paxos.onPromise(from, promise);
+        } else if (message instanceof Message.Accept accept) {
+            paxos.onAccept(from, accept);
+        } else if (message instanceof Message.Accepted response) {
+            return paxos.onAccepted(from, response);
         }
         return null;
     }
 
-    /** {@return why there is no group yet} */
+    /** {@return why the group has not been bootstrapped yet} */
     String describeWait() {
         String obstacle = gate.obstacle();
         return obstacle == null ? Reasons.NO_GROUP : Reasons.bootstrapDelayed(obstacle);

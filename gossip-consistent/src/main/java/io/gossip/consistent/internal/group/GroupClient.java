@@ -20,15 +20,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends this member's requests to the leader, and repeats them until their outcome is known. A session deduplicates the writes.
+ * Sends this member's requests to the leader, and repeats them until their outcome is known. A session deduplicates the
+ * writes.
  *
- * <p>Only a window of requests is in flight, and the others wait in a FIFO queue. A burst therefore cannot fill the leader's log or
- * delay keep-alives, which bypass the window. A request is repeated when the route to the leader changes, when the leader asks for
- * it, and after an exponential back-off, because the peer channel does not report a lost connection.
+ * <p>Only a window of requests is in flight, and the others wait in a FIFO queue. A burst therefore cannot fill the
+ * leader's log or delay keep-alives, which bypass the window. A request is repeated when the route to the leader
+ * changes, when the leader asks for it, and after an exponential back-off, because the peer channel does not report a
+ * lost connection.
  *
  * <p>A failure is a {@link Rejection} only if every attempt is known to have had no effect.
  *
- * <p><b>Threads:</b> confined. The leader may be this member, so a response can arrive during {@code send}.
+ * <p><b>Threads:</b> not thread-safe. The leader may be this member, so a response can arrive during {@code send}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the outcome is handled in the callback
 final class GroupClient {
@@ -46,21 +48,21 @@ final class GroupClient {
     /** A timeout is blamed on load, not on the quorum, if the group has responded within this many ticks. */
     private static final int RESPONSIVE_TICKS = 10;
 
-    /** The replicas keep each answer, with the former value in it, until a later write of the session settles it. */
+    /** The replicas keep each response, including the previous value, until a later write of the session settles it. */
     private static final long MAX_UNSETTLED_CHARACTERS = 100_000;
 
     private static final Command NO_OP = Command.release("", 0);
-    private static final Command PROBE = Command.count("");
+    private static final Command PROBE = Command.getCounter("");
 
     /** One operation, from its submission to its outcome. */
     static final class Call {
-        final CompletableFuture<Answer> answer = new CompletableFuture<>();
+        final CompletableFuture<Answer> response = new CompletableFuture<>();
         private final long timeoutNanos;
         private Command command;
         private long startNanos;
         private boolean isWindowed;
 
-        /** 0 until it is in flight. */
+        /** The request number, or 0 while the call is queued. */
         private long number;
 
         private long session;
@@ -83,13 +85,13 @@ final class GroupClient {
             this.startNanos = nowNanos;
         }
 
-        /** {@return the session in which it was sent; 0 before that} */
+        /** {@return the session in which it was sent, or 0 before that} */
         long session() {
             return session;
         }
 
         boolean isQueued() {
-            return number == 0 && !answer.isDone();
+            return number == 0 && !response.isDone();
         }
 
         /** Replaces the command, which is only allowed while the call is queued. */
@@ -123,7 +125,12 @@ final class GroupClient {
     /** Counted in ticks, so that a member that was paused asks again before it concludes anything. */
     private int silentTicks;
 
-    /** {@code sessionListener} is given the number of a session that has ended, before the calls of that session fail. */
+    /**
+     * Creates a client.
+     *
+     * @param sessionListener is given the id of a session that has ended, before the calls of that session fail
+     * @param bootstrapStatus explains why there is no group yet, for the calls that time out before the bootstrap
+     */
     GroupClient(
             String self,
             Environment environment,
@@ -159,24 +166,24 @@ final class GroupClient {
         }
     }
 
-    /** {@return the number of the session; 0 if there is none} */
+    /** {@return the number of the session, or 0 if there is none} */
     long session() {
         return session;
     }
 
-    /** {@return the member that requests are sent to; null if it is unknown} */
+    /** {@return the member that requests are sent to, or null if it is unknown} */
     @Nullable
     String leader() {
         Route route = locator.leader();
         return route == null ? null : route.member();
     }
 
-    /** {@return whether calls are waiting, and none was answered while this member ran for this long} */
+    /** {@return whether calls are waiting, and none has completed while this member ran for this long} */
     boolean isSilentFor(long nanos) {
         return hasCalls() && TimeUnit.MILLISECONDS.toNanos(silentTicks * GroupMember.TICK_MILLIS) > nanos;
     }
 
-    /** {@return whether the leader has answered a call lately} */
+    /** {@return whether the leader has responded to a call recently} */
     boolean isResponsive() {
         return silentTicks < RESPONSIVE_TICKS && locator.leader() != null;
     }
@@ -191,7 +198,7 @@ final class GroupClient {
         return !queue.isEmpty() || !inFlight.isEmpty();
     }
 
-    /** Queues a call. To withdraw it while it is queued, complete its answer. */
+    /** Queues a call. To withdraw a queued call, complete its response. */
     Call submit(Command command, long timeoutNanos) {
         Call call = new Call(command, timeoutNanos, environment.nanoTime());
         if (command.verb() == Verb.RELEASE) {
@@ -213,7 +220,7 @@ final class GroupClient {
         } else {
             send(call, route);
         }
-        return call.answer;
+        return call.response;
     }
 
     private void fillWindow() {
@@ -226,7 +233,7 @@ final class GroupClient {
                 locator.probe();
             }
             while (startNext()) {
-                // Each call may be answered before the next one starts.
+                // A call may complete before the next one starts.
             }
         } finally {
             isFilling = false;
@@ -239,7 +246,7 @@ final class GroupClient {
         if (call == null || locator.leader() == null) {
             return false;
         }
-        if (call.answer.isDone()) {
+        if (call.response.isDone()) {
             queue.remove();
             return true;
         }
@@ -284,10 +291,10 @@ final class GroupClient {
             return;
         }
         isOpening = true;
-        callUrgently(Command.open(self, lease.millis())).whenComplete((answer, failure) -> {
+        callUrgently(Command.openSession(self, lease.millis())).whenComplete((response, failure) -> {
             isOpening = false;
             if (failure == null) {
-                session = answer.number();
+                session = response.number();
             }
         });
     }
@@ -313,7 +320,7 @@ final class GroupClient {
             return;
         }
         Route before = locator.leader();
-        if (reply.outcome() == Outcome.ASK_AGAIN || reply.outcome() == Outcome.DECLINED) {
+        if (reply.outcome() == Outcome.RETRY || reply.outcome() == Outcome.DECLINED) {
             locator.redirected(from, reply.leader());
         } else {
             locator.confirmed(from);
@@ -336,26 +343,27 @@ final class GroupClient {
     }
 
     private void settle(Call call, Route from, Message.Reply reply) {
-        Answer answer = reply.answer();
+        Answer response = reply.response();
         switch (reply.outcome()) {
-            case ANSWERED -> {
-                if (answer != null) {
-                    answered(call, answer);
+            case SUCCESS -> {
+                if (response != null) {
+                    completed(call, response);
                 }
             }
             case SESSION_ENDED -> endSession(call.session);
-            case ASK_AGAIN -> call.isDue |= isSentTo(call, from);
+            case RETRY -> call.isDue |= isSentTo(call, from);
             case DECLINED -> {
                 call.openAttempts--;
                 call.isDue |= isSentTo(call, from);
             }
-            case FULL -> fail(call, Reasons.stateLimit(answer == null ? 0 : answer.number(), --call.openAttempts == 0));
+            case STATE_FULL ->
+                fail(call, Reasons.stateLimit(response == null ? 0 : response.number(), --call.openAttempts == 0));
             case LOCK_HELD -> {
                 if (--call.openAttempts == 0) {
                     remove(call);
-                    call.answer.complete(Answer.of(false, 0));
+                    call.response.complete(Answer.of(false, 0));
                 } else {
-                    // Another attempt may yet be queued, and only the log can tell.
+                    // Another attempt may still be queued at the leader, and only the log can decide.
                     windowCharacters -= call.command.length();
                     call.command = Command.acquire(call.command.name(), call.command.number());
                     windowCharacters += call.command.length();
@@ -365,22 +373,22 @@ final class GroupClient {
         }
     }
 
-    private void answered(Call call, Answer answer) {
+    private void completed(Call call, Answer response) {
         silentTicks = 0;
         if (call.command.verb().needsSession()) {
-            unsettledCharacters += call.command.length() + answer.length();
+            unsettledCharacters += call.command.length() + response.length();
         }
-        if (confirmsSession(call, answer)) {
+        if (confirmsSession(call, response)) {
             lease.renew(call.firstSentNanos);
         }
         remove(call);
-        call.answer.complete(answer);
+        call.response.complete(response);
     }
 
-    /** {@return whether an answer proves that the current session was alive after the call was first sent} */
-    private boolean confirmsSession(Call call, Answer answer) {
+    /** {@return whether a response proves that the current session was alive after the call was first sent} */
+    private boolean confirmsSession(Call call, Answer response) {
         Verb verb = call.command.verb();
-        boolean needsLiveSession = verb.needsSession() || (verb == Verb.PRESENCE && answer.isDone());
+        boolean needsLiveSession = verb.needsSession() || (verb == Verb.KEEP_ALIVE && response.isDone());
         return needsLiveSession && session != 0 && call.firstSession == session;
     }
 
@@ -393,7 +401,7 @@ final class GroupClient {
 
     private void fail(Call call, Throwable failure) {
         remove(call);
-        call.answer.completeExceptionally(failure);
+        call.response.completeExceptionally(failure);
     }
 
     /** Ends a session, unless another one has replaced it. Its calls in flight may or may not have been applied. */
@@ -401,7 +409,7 @@ final class GroupClient {
         endSession(ended, Reasons.SESSION_ENDED);
     }
 
-    /** Gives the session up if nothing was answered for this many ticks, so that releases do not pile up. */
+    /** Abandons the session if no call has completed for this many ticks, so that lock releases do not pile up. */
     void endSilentSession(long ticks) {
         if (silentTicks > ticks) {
             endSession(session, Reasons.NO_QUORUM_UNKNOWN_OUTCOME);
@@ -474,7 +482,7 @@ final class GroupClient {
                 fail(call, call.openAttempts == 0 || call.command.verb().isRead() ? withoutEffect : unknown);
             }
         }
-        queue.removeIf(call -> call.answer.isDone());
+        queue.removeIf(call -> call.response.isDone());
     }
 
     /** Fails all calls. */

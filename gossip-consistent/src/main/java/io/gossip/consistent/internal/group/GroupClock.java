@@ -4,13 +4,15 @@ package io.gossip.consistent.internal.group;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time by which entries expire. Confined.
+ * The time by which entries expire. Not thread-safe.
  *
- * <p>The first leader of a group reads its wall clock once. From then on each voter adds elapsed monotonic time to the latest time
- * in the log, and a new leader continues from its own estimate. A wrong or stepped wall clock therefore changes no time to live.
+ * <p>The first leader of a group reads its wall clock once. From then on each voter adds elapsed monotonic time to the
+ * latest time in the log, and a new leader continues from its own estimate. A wrong or stepped wall clock therefore
+ * changes no time to live.
  *
- * <p>Replication delay makes an estimate late, and so a new leader's clock. An estimate is therefore dropped with each change of the
- * leader. Otherwise it could be ahead of the clock that has set a time to live, and the entry would expire early.
+ * <p>Replication delay makes an estimate late, and so a new leader's clock. An estimate is therefore dropped with each
+ * change of the leader. Otherwise it could be ahead of the clock that has set a time to live, and the entry would
+ * expire early.
  */
 final class GroupClock {
     private final Environment environment;
@@ -41,8 +43,9 @@ final class GroupClock {
     }
 
     /**
-     * Takes the time of the replicated state, which goes back only when a new group inherits the time of a former one. A follower
-     * adopts every new time, so that its clock does not drift. The leader would lose the commit latency with each entry that way.
+     * Observes the time of the replicated state, which goes back only when a new group inherits the time of a previous
+     * one. A follower adopts every new time, so that its clock does not drift. The leader does not, because it would
+     * lose the commit latency with each entry.
      */
     void observe(long stateMillis) {
         isOutdated |= stateMillis < observedMillis || (stateMillis > observedMillis && !isLeading);
@@ -50,7 +53,7 @@ final class GroupClock {
         advanceTo(stateMillis);
     }
 
-    /** Takes a time that the leader's clock has reached. */
+    /** Advances the estimate to a time that the leader's clock is known to have reached. */
     void advanceTo(long leaderMillis) {
         if (!isSet || isOutdated || leaderMillis > millis()) {
             isSet = true;

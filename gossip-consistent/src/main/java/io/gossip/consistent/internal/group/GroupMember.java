@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's part in the cluster's Raft group. It bootstraps or finds the group, votes when the leader asks it to, and submits the
- * application's operations.
+ * One member of the cluster's Raft group. It bootstraps or discovers the group, becomes a voter when the leader asks it
+ * to, and submits the application's operations.
  *
- * <p>A group is never repaired in place. An operator's restart and a {@link Recovery} both start a new group with a higher restart
- * count in its name, and every member that hears of it moves over.
+ * <p>A group is never repaired in place. An operator's restart and a {@linkplain Recovery quorum recovery} both start a
+ * new group with a higher restart count in its name, and every member that learns of the new group moves to it.
  *
  * <p><b>Threads:</b> confined to the thread of its environment.
  */
@@ -55,14 +55,17 @@ public final class GroupMember {
 
     private String published = "";
     private int ticks;
-    private int troubledTicks;
+    private int unavailableTicks;
     private TimerHandle timer = TimerHandle.NONE;
-    private @Nullable Departure departure;
+    private @Nullable Departure gracefulLeave;
     private boolean isStopped;
     private boolean hasLeaveTimedOut;
     private long refused;
 
-    /** {@code self} is a name that no member had before, not even an earlier run of the same program. */
+    /**
+     * Creates a member. {@code self} must be a name that no member has had before, not even an earlier run of the same
+     * program.
+     */
     public GroupMember(String self, GroupSettings settings, Environment environment) {
         this.self = self;
         this.settings = settings;
@@ -70,7 +73,7 @@ public final class GroupMember {
         this.router = new Router(self, environment, this::received);
         this.bootstrap = new GroupBootstrap(self, settings, environment, this::send);
         this.recovery = new Recovery(self, settings, environment);
-        this.lease = new Lease(settings.sessionMillis(), environment.nanoTime());
+        this.lease = new Lease(settings.leaseMillis(), environment.nanoTime());
         this.client = new GroupClient(self, environment, this::send, lease, this::sessionEnded);
         this.locks = new LockRequests(client, lease, environment);
     }
@@ -80,7 +83,7 @@ public final class GroupMember {
     }
 
     private boolean hasLeft() {
-        return isStopped || departure != null;
+        return isStopped || gracefulLeave != null;
     }
 
     /** Starts the timer. */
@@ -89,12 +92,13 @@ public final class GroupMember {
     }
 
     /**
-     * Takes the current membership from gossip.
+     * Updates the membership from gossip.
      *
-     * @param members the other live members, and the text that each has published; empty if it has no group yet
-     * @param departed the members that are certainly gone, and not only silent
+     * @param members the other live members, each with its announced group and role. The announcement is empty before a
+     *     member has a group
+     * @param departed the members that are known to be gone, rather than just unreachable
      */
-    public void look(Map<String, String> members, Set<String> departed) {
+    public void updateMembership(Map<String, String> members, Set<String> departed) {
         Set<String> before = peers.live().keySet();
         peers = new Peers(members, departed);
         before.stream().filter(member -> !members.containsKey(member)).forEach(client::memberLost);
@@ -110,11 +114,11 @@ public final class GroupMember {
     }
 
     private boolean mayBeLedByOldVersion() {
-        return settings.sessionMillis() > Lease.FIXED_MILLIS
+        return settings.leaseMillis() > Lease.FIXED_MILLIS
                 && Stream.concat(
                                 peers.live().keySet().stream(),
-                                new Peers(environment.silentMembers(), Set.of()).voters(group).stream())
-                        .anyMatch(member -> !environment.describe(member).isCurrent());
+                                new Peers(environment.unreachableMembers(), Set.of()).voters(group).stream())
+                        .anyMatch(member -> !environment.describe(member).supportsRaftV2());
     }
 
     private void updateClient() {
@@ -128,7 +132,7 @@ public final class GroupMember {
         }
     }
 
-    /** Takes a message of another member, and drops it if it is malformed. */
+    /** Handles a message from another member, and drops it if it is malformed. */
     public void received(String from, byte[] bytes) {
         if (!isStopped) {
             router.received(from, bytes);
@@ -147,16 +151,16 @@ public final class GroupMember {
             if (node != null && call.group().equals(group)) {
                 node.serve(from, call.request());
             } else {
-                send(from, new Message.Reply(call.request().number(), Outcome.ASK_AGAIN, null, null));
+                send(from, new Message.Reply(call.request().number(), Outcome.RETRY, null, null));
             }
         } else if (message instanceof Message.Reply reply) {
             client.replied(from, reply);
-        } else if (message instanceof Message.Granted granted) {
-            locks.granted(granted.session(), granted.claim(), granted.token());
-        } else if (message instanceof Message.Vote vote) {
-            becomeVoter(vote.founders(), vote.admission(), List.of());
-        } else if (message instanceof Message.Belong belong) {
-            joinGroup(belong.group());
+        } else if (message instanceof Message.LockGranted granted) {
+            locks.granted(granted.session(), granted.requestId(), granted.token());
+        } else if (message instanceof Message.StartReplica start) {
+            becomeVoter(start.initialVoters(), start.admission(), List.of());
+        } else if (message instanceof Message.GroupExists existing) {
+            joinGroup(existing.group());
         } else {
             receivedBootstrap(from.member(), message);
         }
@@ -165,13 +169,13 @@ public final class GroupMember {
     private void receivedBootstrap(String from, Message message) {
         String known = group;
         if (known == null) {
-            Founders founders = bootstrap.received(from, message);
-            if (founders != null) {
-                joinGroup(founders.group());
-                founders.members().forEach(member -> send(member, new Message.Vote(founders, 0)));
+            Founders initialVoters = bootstrap.received(from, message);
+            if (initialVoters != null) {
+                joinGroup(initialVoters.group());
+                initialVoters.members().forEach(member -> send(member, new Message.StartReplica(initialVoters, 0)));
             }
-        } else if (message instanceof Message.Prepare || message instanceof Message.Propose) {
-            send(from, new Message.Belong(known));
+        } else if (message instanceof Message.Prepare || message instanceof Message.Accept) {
+            send(from, new Message.GroupExists(known));
         }
     }
 
@@ -184,7 +188,7 @@ public final class GroupMember {
         group = name;
         stopVoting();
         lastAdmission = -1;
-        troubledTicks = 0;
+        unavailableTicks = 0;
         recovery.reset();
         otherGroup = peers.rivalOf(name);
         publish();
@@ -195,18 +199,19 @@ public final class GroupMember {
     }
 
     /**
-     * Starts a new group at this member, which all others then join, in place of one that has lost its quorum, or of two groups. Maps
-     * and counters are as this member's log has them, or empty if it has none. Locks become free when their leases end.
+     * Starts a new group on this member, which all other members then join. It replaces a group that has lost its
+     * quorum, or two rival groups. Maps and counters are taken from this member's log, and are empty if it has none.
+     * Locks become free when their leases end.
      *
-     * @param allowEmpty whether to do it although this member does not vote
-     * @return whether it had maps or counters
-     * @throws IllegalStateException if this member has left, or a restart would only do harm
+     * @param allowEmpty whether to restart even if this member is not a voter
+     * @return whether the new group has maps or counters
+     * @throws IllegalStateException if this member has left, or if a restart would lose data needlessly
      */
     public boolean restart(boolean allowEmpty) {
         if (hasLeft()) {
             throw new IllegalStateException(Reasons.LEFT);
         }
-        view().requireRestartable(troubledTicks * TICK_MILLIS, allowEmpty);
+        view().requireRestartable(unavailableTicks * TICK_MILLIS, allowEmpty);
         return replaceGroup(false);
     }
 
@@ -221,26 +226,29 @@ public final class GroupMember {
     /** {@return whether the new group has maps or counters} */
     private boolean replaceGroup(boolean isAutomatic) {
         VoterNode former = voter;
-        List<List<Fact>> legacy = former == null ? List.of() : former.stopAndExport();
-        int restarts = group == null ? 0 : GroupName.restarts(group); // it belongs to the latest that it has heard of
-        becomeVoter(new Founders(GroupName.create(restarts + 1, environment.random()), List.of(self)), 0, legacy);
+        List<List<Fact>> exportedState = former == null ? List.of() : former.stopAndExport();
+        int restarts = group == null
+                ? 0
+                : GroupName.restarts(group); // a member always joins the latest group that it knows of
+        becomeVoter(
+                new Founders(GroupName.create(restarts + 1, environment.random()), List.of(self)), 0, exportedState);
         if (isAutomatic && voter != null) {
             voter.awaitSecondVoter();
         }
-        return legacy.stream()
+        return exportedState.stream()
                 .flatMap(List::stream)
-                .anyMatch(fact -> fact.kind() == Fact.Kind.ENTRY || fact.kind() == Fact.Kind.COUNTER);
+                .anyMatch(item -> item.kind() == Fact.Kind.ENTRY || item.kind() == Fact.Kind.COUNTER);
     }
 
-    private void becomeVoter(Founders founders, long admission, List<List<Fact>> legacy) {
-        joinGroup(founders.group());
-        if (admission <= lastAdmission || !founders.group().equals(group) || departure != null) {
-            return; // to be the same voter twice would be to forget its votes and its log
+    private void becomeVoter(Founders initialVoters, long admission, List<List<Fact>> exportedState) {
+        joinGroup(initialVoters.group());
+        if (admission <= lastAdmission || !initialVoters.group().equals(group) || gracefulLeave != null) {
+            return; // starting the same voter twice would lose its votes and its log
         }
         lastAdmission = admission;
         stopVoting();
-        VoterNode node = new VoterNode(founders, new Voter(self, admission), settings, environment, this::send);
-        node.start(legacy);
+        VoterNode node = new VoterNode(initialVoters, new Voter(self, admission), settings, environment, this::send);
+        node.start(exportedState);
         voter = node;
         publish();
     }
@@ -290,20 +298,20 @@ public final class GroupMember {
             publish(); // it may have been elected
         }
         boolean isKnownToLeader = client.session() != 0 || voter != null || tokenFloor != 0;
-        if (isKnownToLeader && (ticks % TICKS_BETWEEN_KEEP_ALIVES == 0 || departure != null)) {
+        if (isKnownToLeader && (ticks % TICKS_BETWEEN_KEEP_ALIVES == 0 || gracefulLeave != null)) {
             sendKeepAlive();
         }
         ticks++;
         client.tick();
-        troubledTicks = view().trouble() == null ? 0 : troubledTicks + 1;
-        client.endSilentSession(2 * settings.sessionMillis() / TICK_MILLIS);
+        unavailableTicks = view().trouble() == null ? 0 : unavailableTicks + 1;
+        client.endSilentSession(2 * settings.leaseMillis() / TICK_MILLIS);
         closeSessionIfDue(); // also one that was still being opened when this member began to leave
         stopIfReleased();
     }
 
     private void stopIfReleased() {
         boolean isReleased = (voter == null || peers.live().isEmpty()) && client.session() == 0;
-        if (departure != null && (isReleased || departure.isOverdue(environment.nanoTime(), client))) {
+        if (gracefulLeave != null && (isReleased || gracefulLeave.isOverdue(environment.nanoTime(), client))) {
             hasLeaveTimedOut = !isReleased;
             stop();
         }
@@ -320,18 +328,18 @@ public final class GroupMember {
         long session = client.session();
         long floor = tokenFloor;
         String sentIn = group;
-        client.callUrgently(Command.presence(self, admission, departure != null, locks.heldCount(), floor))
-                .thenAccept(answer -> {
-                    if (answer.isDone()) {
-                        locks.keepAliveAnswered(session, answer);
+        client.callUrgently(Command.keepAlive(self, admission, gracefulLeave != null, locks.heldCount(), floor))
+                .thenAccept(response -> {
+                    if (response.isDone()) {
+                        locks.keepAliveCompleted(session, response);
                     } else {
                         client.endSession(session);
                     }
                     if (floor == tokenFloor && Objects.equals(sentIn, group)) {
                         tokenFloor = 0;
                     }
-                    if (answer.number() == 0 && node != null && node == voter) {
-                        stopVoting(); // it was removed without hearing of it
+                    if (response.number() == 0 && node != null && node == voter) {
+                        stopVoting(); // it was removed without being notified
                     }
                 });
     }
@@ -346,19 +354,22 @@ public final class GroupMember {
         }
     }
 
-    /** {@return the group's answer} Fails with a {@link Rejection} or another {@link IllegalStateException} that says why. */
+    /**
+     * Submits a command. The future fails with a {@link Rejection} or another {@link IllegalStateException} that gives
+     * the reason.
+     */
     public CompletableFuture<Answer> call(Command command) {
-        return unlessRefused(() -> client.submit(command, GroupClient.TIMEOUT_NANOS).answer);
+        return unlessUnavailable(() -> client.submit(command, GroupClient.TIMEOUT_NANOS).response);
     }
 
-    /** {@return the entries of a map at one moment} With {@code isKeysOnly}, the values may be empty. */
+    /** {@return the entries of a map at one point in time} With {@code isKeysOnly}, the values may be empty. */
     public CompletableFuture<Map<String, String>> entries(String map, boolean isKeysOnly) {
-        return unlessRefused(() -> MapReader.read(client, map, isKeysOnly));
+        return unlessUnavailable(() -> MapReader.read(client, map, isKeysOnly));
     }
 
-    /** {@return the lock, when it is this member's turn} Fails after {@code timeoutMillis}. Cancel it to leave the queue. */
+    /** Requests a lock. The future fails after {@code timeoutMillis}, and cancelling it withdraws the request. */
     public CompletableFuture<HeldLock> acquire(String lock, long timeoutMillis) {
-        return unlessRefused(() -> locks.acquire(lock, timeoutMillis));
+        return unlessUnavailable(() -> locks.acquire(lock, timeoutMillis));
     }
 
     /** {@return the time until this member's locks are lost, unless the lease is renewed; 0 or less if it has expired} */
@@ -371,8 +382,8 @@ public final class GroupMember {
         return lease.effectiveMillis();
     }
 
-    private <T> CompletableFuture<T> unlessRefused(Supplier<CompletableFuture<T>> operation) {
-        String reason = refusal();
+    private <T> CompletableFuture<T> unlessUnavailable(Supplier<CompletableFuture<T>> operation) {
+        String reason = unavailableReason();
         CompletableFuture<T> result =
                 reason == null ? operation.get() : CompletableFuture.failedFuture(new IllegalStateException(reason));
         result.whenComplete((value, failure) -> {
@@ -382,7 +393,7 @@ public final class GroupMember {
         return result;
     }
 
-    private @Nullable String refusal() {
+    private @Nullable String unavailableReason() {
         if (hasLeft()) {
             return Reasons.LEFT;
         }
@@ -396,7 +407,7 @@ public final class GroupMember {
         if (leader == null && client.isForwarding()) {
             leader = client.leader();
         }
-        String trouble = refusal();
+        String trouble = unavailableReason();
         if (trouble == null && (leader == null || client.isSilentFor(GroupClient.TIMEOUT_NANOS))) {
             trouble = group == null ? bootstrap.describeWait() : Reasons.NO_QUORUM;
         }
@@ -404,7 +415,7 @@ public final class GroupMember {
         return new GroupView(group, leader, voters, node != null, otherGroup, refused, trouble);
     }
 
-    /** {@return sentences about risks that do not stop operations} */
+    /** {@return warnings about risks that do not stop operations} */
     public List<String> warnings() {
         String zone = new Placement(environment::describe).zoneWithQuorum(view().voters());
         return zone == null
@@ -413,15 +424,17 @@ public final class GroupMember {
                         + " Run members in three zones");
     }
 
-    /** Frees this member's locks, hands its vote over, and stops. {@return completes when it has stopped} */
+    /**
+     * Releases this member's locks, hands its vote over, and stops. The future completes when the member has stopped.
+     */
     public CompletableFuture<Void> leave() {
-        Departure left = departure;
+        Departure left = gracefulLeave;
         if (left == null && isStopped) {
             return CompletableFuture.completedFuture(null);
         }
         if (left == null) {
             left = new Departure(environment.nanoTime(), locks.hasWatchedLocks());
-            departure = left;
+            gracefulLeave = left;
             locks.failAll(Reasons.LEFT);
             closeSessionIfDue();
             if (voter != null) {
@@ -435,15 +448,17 @@ public final class GroupMember {
     /** Frees the locks. The request is queued, so that the operations that were started before it are applied first. */
     private void closeSessionIfDue() {
         long session = client.session();
-        if (departure != null && departure.startsClosing(session, environment.nanoTime())) {
-            client.submit(Command.end(session), Departure.MAX_NANOS).answer.thenAccept(ended -> {
-                client.endSession(session);
-                stopIfReleased();
-            });
+        if (gracefulLeave != null && gracefulLeave.startsClosing(session, environment.nanoTime())) {
+            client.submit(Command.endSession(session), Departure.MAX_NANOS)
+                    .response
+                    .thenAccept(ended -> {
+                        client.endSession(session);
+                        stopIfReleased();
+                    });
         }
     }
 
-    /** Stops at once, as a process that ends does. */
+    /** Stops immediately, without leaving the group. */
     public void stop() {
         if (!isStopped) {
             isStopped = true;
@@ -452,8 +467,8 @@ public final class GroupMember {
             locks.failAll(Reasons.LEFT);
             client.stop();
         }
-        if (departure != null) {
-            departure.done.complete(null);
+        if (gracefulLeave != null) {
+            gracefulLeave.done.complete(null);
         }
     }
 }

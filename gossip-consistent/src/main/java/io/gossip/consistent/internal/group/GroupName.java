@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.group;
 
 import java.util.random.RandomGenerator;
 
-/** Names of groups: how often an operator has made the group anew, a dash, and what nobody else has chosen. */
+/** Creates and parses the names of Raft groups. A name is the restart count, a dash and a random suffix. */
 final class GroupName {
     private static final int MAX_DIGITS = 6;
 

@@ -5,19 +5,20 @@ package io.gossip.consistent.internal.group;
  * The settings of one group member.
  *
  * @param expectedMembers the number of members at the first start
- * @param mayFound whether this member may begin a bootstrap
- * @param voters the number of voters to keep, odd
- * @param sessionMillis the length of this member's lease: the silence after which the leader frees its locks
+ * @param mayBootstrap whether this member may start a bootstrap
+ * @param voters the number of voters to maintain, which must be odd
+ * @param leaseMillis the length of this member's lease, which is the silence after which the leader frees its locks
  * @param snapshotEntries the number of log entries after which a snapshot is due
- * @param bootstrapTimeoutMillis how long the bootstrap waits for silent seeds
- * @param recoveryTimeoutMillis how long the quorum must be missing before a recovery that may lose data; {@link #NEVER} for none
+ * @param bootstrapTimeoutMillis how long the bootstrap waits for unreachable seed nodes
+ * @param recoveryTimeoutMillis how long the quorum must be missing before a recovery that may lose data, or
+ *     {@link #NEVER}
  * @param maxStateBytes the size of maps and counters above which this member, as the leader, rejects growth
  */
 public record GroupSettings(
         int expectedMembers,
-        boolean mayFound,
+        boolean mayBootstrap,
         int voters,
-        long sessionMillis,
+        long leaseMillis,
         int snapshotEntries,
         long bootstrapTimeoutMillis,
         long recoveryTimeoutMillis,
@@ -26,7 +27,7 @@ public record GroupSettings(
     public static final long NEVER = Long.MAX_VALUE;
 
     /** Creates settings with a bootstrap timeout of a minute, safe recovery only, and no limit on the state. */
-    public GroupSettings(int expectedMembers, boolean mayFound, int voters, long sessionMillis, int snapshotEntries) {
-        this(expectedMembers, mayFound, voters, sessionMillis, snapshotEntries, 60_000, NEVER, Long.MAX_VALUE);
+    public GroupSettings(int expectedMembers, boolean mayBootstrap, int voters, long leaseMillis, int snapshotEntries) {
+        this(expectedMembers, mayBootstrap, voters, leaseMillis, snapshotEntries, 60_000, NEVER, Long.MAX_VALUE);
     }
 }

@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a group looks to one member.
+ * The state of the Raft group as one member sees it.
  *
- * @param group its name; null if the member has found none yet
- * @param leader who leads; null if that is not known now
- * @param voters who votes; by what gossip says if this member does not
- * @param votes whether this member does
- * @param otherGroup another group in the same cluster, which must not be; null if there is none
- * @param refused how many operations had no answer
- * @param trouble why operations cannot succeed now; null if they can
+ * @param group the name of the group, or null if the member has not joined one yet
+ * @param leader the leader, or null if it is unknown
+ * @param voters the voters, according to Raft on a voter and according to gossip on other members
+ * @param votes whether this member is a voter
+ * @param otherGroup a rival group in the same cluster, which is a split brain; normally null
+ * @param refused the number of operations that were rejected or got no response
+ * @param trouble why operations cannot succeed now, or null if they can
  */
 public record GroupView(
         @Nullable String group,
@@ -23,11 +23,14 @@ public record GroupView(
         @Nullable String otherGroup,
         long refused,
         @Nullable String trouble) {
-    /** An election is over sooner, and a member that starts has heard of its group. */
-    private static final long LASTING_MILLIS = 5_000;
+    /**
+     * The shortest outage that allows a restart. An election ends sooner, and a starting member discovers its group
+     * sooner.
+     */
+    private static final long MIN_OUTAGE_MILLIS = 5_000;
 
-    /** Throws {@link IllegalStateException} where a new group would only lose what the present one has. */
-    void requireRestartable(long troubledMillis, boolean allowEmpty) {
+    /** Throws {@link IllegalStateException} if a restart would lose data needlessly. */
+    void requireRestartable(long outageMillis, boolean allowEmpty) {
         if (trouble == null) {
             throw new IllegalStateException("the group works, " + leader + " leads it: there is nothing to restart");
         }
@@ -36,8 +39,8 @@ public record GroupView(
                     "this member does not vote, so all data would be lost: restart the group at "
                             + String.join(" or ", voters));
         }
-        if (otherGroup == null && troubledMillis < LASTING_MILLIS) {
-            throw new IllegalStateException("operations have failed here for less than " + LASTING_MILLIS / 1_000
+        if (otherGroup == null && outageMillis < MIN_OUTAGE_MILLIS) {
+            throw new IllegalStateException("operations have failed here for less than " + MIN_OUTAGE_MILLIS / 1_000
                     + " s, as they do in any election or start: try again if it lasts");
         }
         if (!votes && !allowEmpty) {

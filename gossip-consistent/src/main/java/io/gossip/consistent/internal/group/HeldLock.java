@@ -5,12 +5,15 @@ import java.util.concurrent.CompletableFuture;
 
 /** A lock that this member holds. */
 public interface HeldLock {
-    /** {@return a number above 0 that is greater than that of every earlier holder of this lock} */
+    /** {@return the fencing token: above 0, and greater than that of every earlier holder of this lock} */
     long token();
 
-    /** Gives it up; does nothing the second time. */
+    /** Releases the lock. Further calls have no effect. */
     void release();
 
-    /** {@return completes when the lease has expired or the session has ended; at a running member, before the next grant} */
+    /**
+     * {@return a future that completes when the lease expires or the session ends} On a running member, that precedes
+     * the next grant.
+     */
     CompletableFuture<Void> lost();
 }

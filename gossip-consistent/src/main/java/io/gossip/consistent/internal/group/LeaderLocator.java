@@ -6,17 +6,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the leader and a working route to it. Confined.
+ * Finds the leader and a working route to it. Not thread-safe.
  *
- * <p>While the leader is unknown, one voter is probed per tick. Its hint is followed at once, unless it names a leader that has just
- * been silent. That leader has either died, or only the link to it is down, so the probe is repeated through the voter that gave the
- * hint. Requests take that route only after a probe has come back on it, so a dead leader does not delay the failover.
+ * <p>While the leader is unknown, one voter is probed per tick. Its hint is followed at once, unless it names a leader
+ * that has just been silent. That leader has either died, or only the link to it is down, so the probe is repeated
+ * through the voter that gave the hint. Requests take that route only after a probe has come back on it, so a dead
+ * leader does not delay the failover.
  */
 final class LeaderLocator {
     /** The request number of probes. No call has it. */
     static final long PROBE_NUMBER = 0;
 
-    /** Two members may each take the other for the leader. */
+    /** Ends the loop that results if two members each name the other as the leader. */
     private static final int MAX_REDIRECTIONS_PER_TICK = 3;
 
     private static final int TICKS_BETWEEN_DIRECT_PROBES = 10;
@@ -85,7 +86,7 @@ final class LeaderLocator {
         }
     }
 
-    /** Notes that a member has not served a request, and whom it takes for the leader. */
+    /** Notes that a member has not served a request. {@code hint} is the leader that it named. */
     void redirected(Route from, @Nullable String hint) {
         if (from.member().equals(hint)) {
             confirmed(from);
@@ -108,6 +109,6 @@ final class LeaderLocator {
     }
 
     private boolean canForward(String member) {
-        return !member.equals(self) && environment.describe(member).isCurrent();
+        return !member.equals(self) && environment.describe(member).supportsRaftV2();
     }
 }

@@ -4,11 +4,11 @@ package io.gossip.consistent.internal.group;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A member's own view of how long its locks are safe. Confined.
+ * A member's own view of how long its locks are safe. Not thread-safe.
  *
- * <p>The leader counts a lease from when it received a request, or from its election ({@link SessionExpiry}). The holder counts
- * from when it sent the request, which is earlier, and stops a tenth of the lease early. That margin covers timer delays, clock
- * drift and the application's handler.
+ * <p>The leader counts a lease from when it received a request, or from its election ({@link SessionExpiry}). The
+ * holder counts from when it sent the request, which is earlier, and stops a tenth of the lease early. That margin
+ * covers timer delays, clock drift and the application's handler.
  *
  * <p><b>Source:</b> Burrows, <i>The Chubby lock service for loosely-coupled distributed systems</i>, 2006, §2.8.
  */
@@ -21,7 +21,7 @@ final class Lease {
     private long renewedNanos;
     private long endNanos;
 
-    /** Starts expired. {@code leaseMillis} is the length of the lease at the leader. */
+    /** Creates an expired lease. {@code leaseMillis} is its length at the leader. */
     Lease(long leaseMillis, long nowNanos) {
         this.configuredMillis = leaseMillis;
         this.effectiveMillis = leaseMillis;

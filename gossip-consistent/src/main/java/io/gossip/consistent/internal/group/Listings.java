@@ -13,10 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's open listings of maps that do not fit into one response. Confined.
+ * Splits the listing of a large map into pages, on the leader. Not thread-safe.
  *
- * <p>A listing keeps references to the keys and values of one moment, so all its pages together are one linearizable read. It is
- * dropped with its last page, or when its reader stops asking. A reader whose listing is gone starts again.
+ * <p>A listing keeps references to the keys and values of one point in time, so all its pages together are one
+ * linearizable read. It is dropped with its last page, or when its reader stops requesting pages. A reader whose
+ * listing was dropped starts again.
  */
 final class Listings {
     static final int PAGE_BYTES = 256 * 1024;
@@ -46,7 +47,7 @@ final class Listings {
         this.environment = environment;
     }
 
-    /** {@return the first page; null if too many listings are open} */
+    /** {@return the first page, or null if too many listings are open} */
     @Nullable
     Answer first(Command command) {
         boolean isFull = open.size() >= MAX_OPEN;
@@ -66,7 +67,7 @@ final class Listings {
         return page(1 + environment.random().nextLong(Long.MAX_VALUE), listing, 0);
     }
 
-    /** {@return a later page, or an answer without text if the listing is gone} */
+    /** {@return a later page, or a response without text if the listing was dropped} */
     Answer next(Command command) {
         Listing listing = open.get(command.number());
         long offset = command.pageOffset();

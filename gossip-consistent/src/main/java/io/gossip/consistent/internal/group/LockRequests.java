@@ -15,20 +15,24 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This member's requests for locks, from the call to the release. Confined.
+ * Tracks this member's lock requests, from the call to the release. Not thread-safe.
  *
- * <p>Waiting costs nothing: the leader pushes each grant. If that message is lost, the next keep-alive shows the leader that the
- * member holds more locks than it knows of, and the response lists them. Only a leader that runs 0.2.0 is polled.
+ * <p>Waiting costs nothing, because the leader pushes each grant. If that message is lost, the next keep-alive shows
+ * the leader that the member holds more locks than it knows of, and the response lists them. Only a leader that runs
+ * 0.2.0 is polled.
  *
- * <p>The caller's timeout is the only one. A request outlasts elections, and is queued again when its session ends. An acquire that
- * was sent is never abandoned, because a late copy of it could otherwise follow its release.
+ * <p>The caller's timeout is the only one. A request outlasts elections, and is queued again when its session ends. An
+ * acquire that was sent is never abandoned, because a late copy of it could otherwise follow its release.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks
 final class LockRequests {
     static final int MAX_WAITING = 20_000;
     private static final long MAX_WAITING_CHARACTERS = 4_000_000;
 
-    /** However short the timeout is, a free lock is granted: the group gets this long to say whether it is free. */
+    /**
+     * The time that the group gets to report whether a lock is free, so that a free lock is granted however short the
+     * timeout is.
+     */
     private static final long FIRST_RESPONSE_MILLIS = 2_000;
 
     private static final int TICKS_BETWEEN_POLLS = 10;
@@ -36,14 +40,14 @@ final class LockRequests {
     private final GroupClient client;
     private final Lease lease;
     private final Environment environment;
-    private final Map<Long, Claim> waiting = new LinkedHashMap<>();
-    private final Set<Claim> held = new LinkedHashSet<>();
+    private final Map<Long, LockRequest> waiting = new LinkedHashMap<>();
+    private final Set<LockRequest> held = new LinkedHashSet<>();
 
-    /** Waiting claims that were granted while too little of the lease was left to hand them to the application. */
-    private final Set<Claim> deferred = new LinkedHashSet<>();
+    /** Waiting requests that were granted while too little of the lease was left to hand them to the application. */
+    private final Set<LockRequest> deferred = new LinkedHashSet<>();
 
     private long waitingCharacters;
-    private long nextClaim = 1;
+    private long nextRequestId = 1;
     private long highestToken;
     private int ticks;
     private int openPolls;
@@ -54,16 +58,16 @@ final class LockRequests {
         this.environment = environment;
     }
 
-    private final class Claim implements HeldLock {
+    private final class LockRequest implements HeldLock {
         final String lock;
-        final long number = nextClaim++;
+        final long number = nextRequestId++;
         final CompletableFuture<HeldLock> result = new CompletableFuture<>();
         final CompletableFuture<Void> lost = new CompletableFuture<>();
 
-        /** The acquire, until it is answered. */
+        /** The acquire call, until its response arrives. */
         GroupClient.@Nullable Call call;
 
-        /** The session in which the group has recorded this claim; 0 if it is not known to have. */
+        /** The session in which the group has recorded this request, or 0 if it is not known to have done so. */
         long session;
 
         long token;
@@ -72,7 +76,7 @@ final class LockRequests {
         boolean isWatched;
         TimerHandle timer = TimerHandle.NONE;
 
-        Claim(String lock) {
+        LockRequest(String lock) {
             this.lock = lock;
         }
 
@@ -93,22 +97,22 @@ final class LockRequests {
             Command command = isOverdue ? Command.tryAcquire(lock, number) : Command.acquire(lock, number);
             GroupClient.Call submitted = client.submit(command, GroupClient.NO_TIMEOUT);
             call = submitted;
-            submitted.answer.whenComplete((answer, failure) -> {
+            submitted.response.whenComplete((response, failure) -> {
                 call = null;
                 if (failure == null) {
-                    answered(submitted.session(), answer);
+                    completed(submitted.session(), response);
                 } else if (isWaiting()) {
                     submit(); // the session has ended
                 }
             });
         }
 
-        private void answered(long inSession, Answer answer) {
-            session = answer.isDone() ? inSession : 0;
+        private void completed(long inSession, Answer response) {
+            session = response.isDone() ? inSession : 0;
             if (isReleased) {
                 sendRelease();
-            } else if (answer.number() > 0) {
-                granted(answer.number());
+            } else if (response.number() > 0) {
+                granted(response.number());
             } else if (isOverdue && token == 0) {
                 timeOut();
             }
@@ -186,7 +190,7 @@ final class LockRequests {
             if (call == null) {
                 sendRelease();
             } else if (call.isQueued()) {
-                call.answer.cancel(false);
+                call.response.cancel(false);
             }
         }
 
@@ -209,44 +213,48 @@ final class LockRequests {
             return CompletableFuture.failedFuture(
                     Reasons.overloaded(waiting.size() + " lock requests of this member are already waiting"));
         }
-        Claim claim = new Claim(lock);
-        claim.start(timeoutMillis);
-        claim.result.whenComplete((held, failure) -> {
-            if (claim.result.isCancelled()) {
-                claim.stopWaiting();
-                claim.release();
+        LockRequest request = new LockRequest(lock);
+        request.start(timeoutMillis);
+        request.result.whenComplete((held, failure) -> {
+            if (request.result.isCancelled()) {
+                request.stopWaiting();
+                request.release();
             }
         });
-        return claim.result;
+        return request.result;
     }
 
-    void granted(long session, long claimNumber, long token) {
-        Claim claim = waiting.get(claimNumber);
-        if (claim != null && session == client.session()) {
-            claim.session = session;
-            claim.granted(token);
+    void granted(long session, long requestId, long token) {
+        LockRequest request = waiting.get(requestId);
+        if (request != null && session == client.session()) {
+            request.session = session;
+            request.granted(token);
         }
     }
 
-    /** {@return the number of locks for the next keep-alive; -1 if nothing waits, so that no grant can have been missed} */
+    /**
+     * {@return the number of locks for the next keep-alive, or -1 if nothing waits, so that no grant can have been
+     * missed}
+     */
     long heldCount() {
         return waiting.isEmpty() ? -1 : held.size() + deferred.size();
     }
 
-    /** Takes the grants in the response to a keep-alive of a session. */
-    void keepAliveAnswered(long session, Answer answer) {
-        answer.entries().forEach((claim, token) -> granted(session, Long.parseLong(claim), Long.parseLong(token)));
+    /** Handles the grants that are listed in the response to a session's keep-alive. */
+    void keepAliveCompleted(long session, Answer response) {
+        response.entries()
+                .forEach((request, token) -> granted(session, Long.parseLong(request), Long.parseLong(token)));
         if (lease.isFresh(environment.nanoTime())) {
-            List.copyOf(deferred).forEach(claim -> claim.granted(claim.token));
+            List.copyOf(deferred).forEach(request -> request.granted(request.token));
         }
     }
 
-    /** {@return whether the application is waiting to hear that one of the held locks is lost} */
+    /** {@return whether the application has called {@link HeldLock#lost} on a held lock} */
     boolean hasWatchedLocks() {
-        return held.stream().anyMatch(claim -> claim.isWatched);
+        return held.stream().anyMatch(request -> request.isWatched);
     }
 
-    /** {@return the highest token that this member was granted; 0 for none} */
+    /** {@return the highest token that this member was granted, or 0 for none} */
     long highestToken() {
         return highestToken;
     }
@@ -258,7 +266,7 @@ final class LockRequests {
         if (++ticks % TICKS_BETWEEN_POLLS == 0
                 && openPolls == 0
                 && leader != null
-                && !environment.describe(leader).isCurrent()) {
+                && !environment.describe(leader).supportsRaftV2()) {
             List.copyOf(waiting.values()).forEach(this::poll);
         }
     }
@@ -271,49 +279,49 @@ final class LockRequests {
         if (held.isEmpty() || !lease.isExpired(environment.nanoTime())) {
             return;
         }
-        for (Claim claim : List.copyOf(held)) {
-            if (claim.lost.complete(null)) {
-                environment.setTimer(Math.max(1, lease.marginMillis()), claim::release);
+        for (LockRequest request : List.copyOf(held)) {
+            if (request.lost.complete(null)) {
+                environment.setTimer(Math.max(1, lease.marginMillis()), request::release);
             }
         }
     }
 
-    private void poll(Claim claim) {
-        long session = claim.session;
+    private void poll(LockRequest request) {
+        long session = request.session;
         if (session != 0) {
             openPolls++;
-            client.submit(Command.claim(claim.lock, claim.number), GroupClient.TIMEOUT_NANOS)
-                    .answer
-                    .whenComplete((answer, failure) -> {
+            client.submit(Command.lockStatus(request.lock, request.number), GroupClient.TIMEOUT_NANOS)
+                    .response
+                    .whenComplete((response, failure) -> {
                         openPolls--;
-                        if (failure == null && answer.number() > 0) {
-                            granted(session, claim.number, answer.number());
+                        if (failure == null && response.number() > 0) {
+                            granted(session, request.number, response.number());
                         }
                     });
         }
     }
 
-    /** Reports the held locks as lost, and queues the waiting claims of a session that has ended again. */
+    /** Reports the held locks as lost, and resubmits the waiting requests of a session that has ended. */
     void sessionEnded(long session) {
         loseHeldLocks();
-        for (Claim claim : List.copyOf(waiting.values())) {
-            if (claim.isWaiting() && claim.call == null && claim.session == session) {
-                claim.submit();
+        for (LockRequest request : List.copyOf(waiting.values())) {
+            if (request.isWaiting() && request.call == null && request.session == session) {
+                request.submit();
             }
         }
     }
 
-    /** Reports the held locks as lost, and fails the waiting claims. */
+    /** Reports the held locks as lost, and fails the waiting requests. */
     void failAll(String reason) {
         loseHeldLocks();
         IllegalStateException failure = new IllegalStateException(reason);
-        List<Claim> claims = List.copyOf(waiting.values());
-        claims.forEach(claim -> claim.giveUp(failure));
+        List<LockRequest> requests = List.copyOf(waiting.values());
+        requests.forEach(request -> request.giveUp(failure));
     }
 
     private void loseHeldLocks() {
-        List<Claim> claims = List.copyOf(held);
+        List<LockRequest> requests = List.copyOf(held);
         held.clear();
-        claims.forEach(claim -> claim.lost.complete(null));
+        requests.forEach(request -> request.lost.complete(null));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Reads a whole map page by page from the leader's {@link Listings}. Confined. */
+/** Reads a whole map from the leader, page by page. Not thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // the outcome goes to the result
 final class MapReader {
     private static final int MAX_STARTS = 5;
@@ -24,7 +24,7 @@ final class MapReader {
         this.firstPage = firstPage;
     }
 
-    /** {@return the entries of a map at one moment} With {@code isKeysOnly}, the values may be empty. */
+    /** {@return the entries of a map at one point in time} With {@code isKeysOnly}, the values may be empty. */
     static CompletableFuture<Map<String, String>> read(GroupClient client, String map, boolean isKeysOnly) {
         MapReader reader = new MapReader(client, Command.firstPage(map, isKeysOnly));
         reader.start();
@@ -37,7 +37,7 @@ final class MapReader {
             result.completeExceptionally(new IllegalStateException("Reading the whole map was interrupted " + MAX_STARTS
                     + " times by a change of the Raft leader or a slow connection. Try again"));
         } else {
-            await(client.submit(firstPage, GroupClient.TIMEOUT_NANOS).answer, this::add);
+            await(client.submit(firstPage, GroupClient.TIMEOUT_NANOS).response, this::add);
         }
     }
 
@@ -57,8 +57,8 @@ final class MapReader {
         });
     }
 
-    private void await(CompletableFuture<Answer> answer, Consumer<Answer> action) {
-        answer.thenAccept(action).whenComplete((done, failure) -> {
+    private void await(CompletableFuture<Answer> response, Consumer<Answer> action) {
+        response.thenAccept(action).whenComplete((done, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(failure);
             }

@@ -2,11 +2,11 @@
 package io.gossip.consistent.internal.group;
 
 /**
- * What gossip has announced about a member.
+ * The facts about a member that gossip provides.
  *
- * @param zone its zone; empty if it has none
+ * @param zone its zone, or empty if it has none
  * @param host the host of its gossip address
- * @param isCurrent false for a member that runs 0.2.0, or that is unknown
+ * @param supportsRaftV2 whether it supports the Raft features added after 0.2.0; false for an unknown member
  * @param wasRestarted whether a later generation has been live at its address, which proves that its process has ended
  */
-public record MemberInfo(String zone, String host, boolean isCurrent, boolean wasRestarted) {}
+public record MemberInfo(String zone, String host, boolean supportsRaftV2, boolean wasRestarted) {}

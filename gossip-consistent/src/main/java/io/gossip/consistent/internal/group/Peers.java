@@ -9,13 +9,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other members, as gossip reports them.
+ * The groups and roles that the other members announce through gossip.
  *
- * @param live the live members that take part in consistent data, and the text that each has published
- * @param gone the members that are certainly gone, and not only silent
+ * @param live the live members that use consistent data, each with its announcement
+ * @param gone the members that are known to be gone, rather than just unreachable
  */
 record Peers(Map<String, String> live, Set<String> gone) {
-    /** {@return the groups that they belong to} */
+    /** {@return the groups that the live members belong to} */
     List<String> groups() {
         return live.values().stream()
                 .map(RaftGroupKey::groupOf)
@@ -24,7 +24,7 @@ record Peers(Map<String, String> live, Set<String> gone) {
                 .toList();
     }
 
-    /** {@return another group that will not give way to this one; null if there is none} */
+    /** {@return another group whose restart count is at least that of {@code group}, or null if there is none} */
     @Nullable
     String rivalOf(String group) {
         return groups().stream()
@@ -38,7 +38,7 @@ record Peers(Map<String, String> live, Set<String> gone) {
         return announcing(group, " ");
     }
 
-    /** {@return a member that announces that it leads a group; null if none does} */
+    /** {@return a member that announces that it leads a group, or null if none does} */
     @Nullable
     String leader(@Nullable String group) {
         return announcing(group, RaftGroupKey.LEADER).stream().findFirst().orElse(null);

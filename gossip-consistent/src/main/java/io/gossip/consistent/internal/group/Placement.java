@@ -60,7 +60,7 @@ final class Placement {
         return cost > 0 && voters.stream().anyMatch(voter -> costWithout(all, voter) < cost);
     }
 
-    /** {@return the zone that holds a quorum of the voters; null if no zone does} */
+    /** {@return the zone that holds a quorum of the voters, or null if no zone does} */
     @Nullable
     String zoneWithQuorum(List<String> voters) {
         List<String> zones = voters.stream().map(members).map(MemberInfo::zone).toList();

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.group;
 
-/** The messages with which operations fail. */
+/**
+ * The messages and exceptions with which operations fail. The messages are clauses, because status reports embed them.
+ */
 final class Reasons {
     static final String LEFT = "this member has left the group";
     static final String SESSION_ENDED =
@@ -39,7 +41,10 @@ final class Reasons {
                         + ". The operation was not applied. Retry later, or start fewer operations at once");
     }
 
-    /** {@code isCertain} is false if an earlier attempt went unanswered. */
+    /**
+     * Returns the failure of a write at the state limit. {@code isCertain} is false if an earlier attempt got no
+     * response.
+     */
     static IllegalStateException stateLimit(long limitBytes, boolean isCertain) {
         String message = "Consistent maps and counters have reached their limit of " + limitBytes + " bytes. "
                 + (isCertain ? "The write was not applied" : "An earlier attempt of this write may have been applied")

@@ -7,15 +7,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when this member replaces a group that has lost its quorum with a new group. Confined.
+ * Decides when this member replaces a group that has lost its quorum with a new group. Not thread-safe.
  *
- * <p><b>Lossless:</b> of two voters, the other one was restarted. Every commit needed both, so this member's log has every
- * acknowledged write. No third member appears in the log, and one of two voters is removed only at its own request
- * ({@link VoterRules}), so no other side can have a quorum. 0.2.0 does not keep that rule, so the lost voter must not have run it.
+ * <p><b>Lossless recovery</b> applies if the other one of two voters was restarted. Every commit needed both, so this
+ * member's log has every acknowledged write. No third member appears in the log, and one of two voters is removed only
+ * at its own request ({@link VoterRules}), so no other side can have a quorum. 0.2.0 does not follow that rule, so the
+ * lost voter must not have run 0.2.0.
  *
- * <p><b>Lossy</b>, only with {@code quorum-recovery=available}: no leader has been seen for a timeout, and more than half of the
- * expected members are live. Members take turns, those with the best data first, so that normally only one of them acts. A member
- * without data acts only if no voter can be alive, because its empty group would replace theirs when a partition heals.
+ * <p><b>Lossy recovery</b> requires {@code quorum-recovery=available}. It applies if no leader has been seen for a
+ * timeout, and more than half of the expected members are live. Members take turns, those with the best data first, so
+ * that normally only one of them acts. A member without data acts only if no voter can be alive, because its empty
+ * group would replace theirs when a partition heals.
  */
 final class Recovery {
     /** The time for one member's recovery to become known, before the next member's turn. */
@@ -26,7 +28,7 @@ final class Recovery {
     /** When a partition heals, members are seen live before their leader is. */
     private static final long MAJORITY_MILLIS = 3_000;
 
-    /** How this member recovers. */
+    /** The kinds of recovery. */
     enum Kind {
         NONE,
         LOSSLESS,
@@ -40,7 +42,7 @@ final class Recovery {
     private final GroupSettings settings;
     private final Environment environment;
 
-    /** Counted in ticks, because a paused process hears nothing. */
+    /** Counted in ticks, because a paused process receives nothing. */
     private long leaderlessMillis;
 
     private long majorityMillis;
@@ -55,7 +57,10 @@ final class Recovery {
         leaderlessMillis = 0;
     }
 
-    /** {@return what to do now} Must be called every {@link GroupMember#TICK_MILLIS} while this member belongs to a group. */
+    /**
+     * {@return the recovery that is due now} Must be called every {@link GroupMember#TICK_MILLIS} while this member
+     * belongs to a group.
+     */
     Kind tick(String group, @Nullable VoterNode node, Peers peers, GroupClient client) {
         VoterNode voter = node != null && node.votes() ? node : null;
         boolean isLeaderless = voter == null || voter.leader() == null;
@@ -82,12 +87,12 @@ final class Recovery {
             return false;
         }
         MemberInfo info = environment.describe(member);
-        return info.wasRestarted() && info.isCurrent();
+        return info.wasRestarted() && info.supportsRaftV2();
     }
 
     private boolean isMyTurn(String group, @Nullable VoterNode node, Peers peers) {
         // Waiting for at least a lease lets the locks of a group that has really ended run out.
-        long timeoutMillis = Math.max(settings.recoveryTimeoutMillis(), settings.sessionMillis());
+        long timeoutMillis = Math.max(settings.recoveryTimeoutMillis(), settings.leaseMillis());
         long overdueMillis = Math.min(leaderlessMillis - timeoutMillis, majorityMillis - MAJORITY_MILLIS);
         if (overdueMillis < 0) {
             return false;
@@ -97,7 +102,7 @@ final class Recovery {
             return overdueMillis >= TURN_MILLIS * rank(liveVoters);
         }
         if (!liveVoters.isEmpty()
-                || !new Peers(environment.silentMembers(), Set.of())
+                || !new Peers(environment.unreachableMembers(), Set.of())
                         .voters(group)
                         .isEmpty()) {
             return false;

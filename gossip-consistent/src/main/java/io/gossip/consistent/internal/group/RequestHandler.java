@@ -22,13 +22,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the members' requests on the leader, and ends the sessions whose leases have expired. Confined.
+ * Serves the members' requests on the leader, and ends the sessions whose leases have expired. Not thread-safe.
  *
- * <p>Every limit is checked here, before a request enters the log. Replicas therefore apply the log as 0.2.0 does, and a group may mix
- * both versions in either direction without a step that enables features. Clients that run 0.2.0 cannot be told of a rejection, so
- * the state limit does not apply to them.
+ * <p>Every limit is checked here, before a request enters the log. Replicas therefore apply the log as 0.2.0 does, and
+ * a group may mix both versions during an upgrade or a rollback, without a step that enables features. Clients that run
+ * 0.2.0 do not understand rejections, so the state limit does not apply to them.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks, and own entries are repeated
+@SuppressWarnings(
+        "FutureReturnValueIgnored") // outcomes are handled in callbacks, and the leader's own entries are retried
 final class RequestHandler {
     /** Leaves room in MicroRaft's limits for keep-alives and for opening and ending sessions. */
     private static final int MAX_PENDING = RaftReplica.MAX_PENDING * 4 / 5;
@@ -82,10 +83,10 @@ final class RequestHandler {
     /** The lease of a session that passed through 0.2.0 is unknown. Its member most likely has this member's setting. */
     private long leaseMillis(long session) {
         long recorded = state.leaseMillis(session);
-        return recorded > 0 ? recorded : Math.max(Lease.FIXED_MILLIS, settings.sessionMillis());
+        return recorded > 0 ? recorded : Math.max(Lease.FIXED_MILLIS, settings.leaseMillis());
     }
 
-    /** Restarts all leases. */
+    /** Restarts all leases. Must be called when this replica has gained or lost the leadership. */
     void roleChanged(boolean isNowLeader) {
         isLeader = isNowLeader;
         expiry.clear();
@@ -102,7 +103,7 @@ final class RequestHandler {
         listings.dropIdle();
         order.retain(state.sessions());
         if (leads) {
-            expiry.silent(state.sessions(), environment.nanoTime()).forEach(this::endSession);
+            expiry.findExpired(state.sessions(), environment.nanoTime()).forEach(this::endSession);
             boolean isTimeOld = state.hasExpiringEntries() && clock.millis() - state.timeMillis() > MAX_TIME_AGE_MILLIS;
             if (isTimeOld || state.isBehind(clock.millis())) {
                 advanceTime();
@@ -112,17 +113,18 @@ final class RequestHandler {
 
     private void endSession(long session) {
         relayedMembers.remove(state.owner(session));
-        raft.replicate(Entry.own(clock.millis(), Command.end(session)));
+        raft.replicate(Entry.byLeader(clock.millis(), Command.endSession(session)));
     }
 
     /** Appends the current time to the log. */
     CompletableFuture<?> advanceTime() {
-        return raft.replicate(Entry.own(clock.millis(), Command.tick()));
+        return raft.replicate(Entry.byLeader(clock.millis(), Command.tick()));
     }
 
-    void notifyGranted(String member, long session, long claim, long token) {
+    void notifyGranted(String member, long session, long requestId, long token) {
         sender.accept(
-                relayedMembers.getOrDefault(member, Route.direct(member)), new Message.Granted(session, claim, token));
+                relayedMembers.getOrDefault(member, Route.direct(member)),
+                new Message.LockGranted(session, requestId, token));
     }
 
     void serve(Route from, Request request) {
@@ -131,11 +133,11 @@ final class RequestHandler {
             decline(from, request);
             return;
         }
-        if (command.verb() == Verb.PRESENCE) {
+        if (command.verb() == Verb.KEEP_ALIVE) {
             noteRoute(from);
         }
         boolean isControl = switch (command.verb()) {
-            case PRESENCE, OPEN, END -> true;
+            case KEEP_ALIVE, OPEN_SESSION, END_SESSION -> true;
             default -> request.number() == LeaderLocator.PROBE_NUMBER;
         };
         if ((isOrdered(command) && !order.isNext(request)) || (!isControl && pending >= MAX_PENDING)) {
@@ -152,7 +154,7 @@ final class RequestHandler {
     }
 
     private static boolean isOrdered(Command command) {
-        return command.verb().needsSession() || command.verb() == Verb.END;
+        return command.verb().needsSession() || command.verb() == Verb.END_SESSION;
     }
 
     private void noteRoute(Route from) {
@@ -185,9 +187,9 @@ final class RequestHandler {
         Command command = request.command();
         long growth = state.growth(command);
         long free = settings.maxStateBytes() - state.bytes();
-        if (growth > 0 && growth > free - pendingGrowth && !state.isSettled(request) && isCurrent(from)) {
+        if (growth > 0 && growth > free - pendingGrowth && !state.isSettled(request) && supportsRaftV2(from)) {
             if (growth > free) {
-                reply(from, request, Outcome.FULL, Answer.of(false, settings.maxStateBytes()));
+                reply(from, request, Outcome.STATE_FULL, Answer.of(false, settings.maxStateBytes()));
             } else {
                 decline(from, request); // the pending writes may overlap, and grow the state by less
             }
@@ -207,18 +209,18 @@ final class RequestHandler {
             pending--;
             pendingBytes -= bytes;
             pendingGrowth -= growth;
-            Answer answer = failure == null ? result.getResult() : null;
+            Answer response = failure == null ? result.getResult() : null;
             if (failure instanceof CannotReplicateException) {
                 decline(from, request);
             } else if (failure != null) {
-                reply(from, request, Outcome.ASK_AGAIN, null);
-            } else if (answer == null) {
+                reply(from, request, Outcome.RETRY, null);
+            } else if (response == null) {
                 reply(from, request, Outcome.SESSION_ENDED, null);
             } else {
                 // Only remove, which is a put without a value, returns the former value to the application.
                 boolean isPut = request.command().verb() == Verb.PUT
                         && request.command().value() != null;
-                respond(from, request, isPut ? Answer.of(answer.isDone(), 0) : answer);
+                respond(from, request, isPut ? Answer.of(response.isDone(), 0) : response);
             }
         });
     }
@@ -233,11 +235,11 @@ final class RequestHandler {
         (preparation == null ? raft.read(reader) : preparation.thenCompose(done -> raft.read(reader)))
                 .whenComplete((result, failure) -> {
                     pending--;
-                    Answer answer = failure == null ? result.getResult().orElse(null) : null;
-                    if (answer == null) {
+                    Answer response = failure == null ? result.getResult().orElse(null) : null;
+                    if (response == null) {
                         decline(from, request);
                     } else {
-                        respond(from, request, answer);
+                        respond(from, request, response);
                     }
                 });
     }
@@ -251,10 +253,10 @@ final class RequestHandler {
         if (command.isNextPage()) {
             return listings.next(command);
         }
-        Answer answer = state.read(request);
-        return command.verb() == Verb.PRESENCE && isInGroup(new Voter(command.name(), command.number()))
-                ? new Answer(answer.isDone(), 1, null, answer.entries())
-                : answer;
+        Answer response = state.read(request);
+        return command.verb() == Verb.KEEP_ALIVE && isInGroup(new Voter(command.name(), command.number()))
+                ? new Answer(response.isDone(), 1, null, response.entries())
+                : response;
     }
 
     private boolean isInGroup(Voter voter) {
@@ -262,18 +264,18 @@ final class RequestHandler {
                 || raft.node().getEffectiveMembers().getMembers().contains(voter);
     }
 
-    private void respond(Route from, Request request, Answer answer) {
+    private void respond(Route from, Request request, Answer response) {
         Command command = request.command();
-        // A listing has one page in flight, and a keep-alive must not be held up.
-        boolean isExempt = command.verb() == Verb.PRESENCE
+        // A listing has only one page in flight, and a keep-alive must not be delayed.
+        boolean isExempt = command.verb() == Verb.KEEP_ALIVE
                 || command.isNextPage()
-                || (command.isFirstPage() && answer.number() != 0);
-        long bytes = isExempt ? 0 : answer.length();
+                || (command.isFirstPage() && response.number() != 0);
+        long bytes = isExempt ? 0 : response.length();
         if (bytes > LARGE_RESPONSE_BYTES
                 && responseBytes.merge(from.member(), bytes, Long::sum) - bytes > MAX_RESPONSE_BYTES_PER_TICK) {
-            reply(from, request, Outcome.ASK_AGAIN, null);
+            reply(from, request, Outcome.RETRY, null);
         } else {
-            reply(from, request, Outcome.ANSWERED, answer);
+            reply(from, request, Outcome.SUCCESS, response);
         }
     }
 
@@ -282,14 +284,14 @@ final class RequestHandler {
         if (isOrdered(request.command()) && isLeader) {
             order.declined(request);
         }
-        reply(from, request, isCurrent(from) ? Outcome.DECLINED : Outcome.ASK_AGAIN, null);
+        reply(from, request, supportsRaftV2(from) ? Outcome.DECLINED : Outcome.RETRY, null);
     }
 
-    private boolean isCurrent(Route from) {
-        return from.relay() != null || environment.describe(from.member()).isCurrent();
+    private boolean supportsRaftV2(Route from) {
+        return from.relay() != null || environment.describe(from.member()).supportsRaftV2();
     }
 
-    private void reply(Route to, Request request, Outcome outcome, @Nullable Answer answer) {
-        sender.accept(to, new Message.Reply(request.number(), outcome, leader.get(), answer));
+    private void reply(Route to, Request request, Outcome outcome, @Nullable Answer response) {
+        sender.accept(to, new Message.Reply(request.number(), outcome, leader.get(), response));
     }
 }

@@ -4,10 +4,10 @@ package io.gossip.consistent.internal.group;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to a member.
+ * The path that messages take to a member, either direct or through a relay.
  *
  * @param member the destination
- * @param relay the member that forwards messages in both directions; null for the direct connection
+ * @param relay the member that forwards messages in both directions, or null for the direct connection
  */
 record Route(String member, @Nullable String relay) {
     static Route direct(String member) {

@@ -5,13 +5,15 @@ import io.gossip.consistent.internal.message.Message;
 import io.gossip.consistent.internal.message.MessageCodec;
 import java.util.function.BiConsumer;
 
-/** Sends messages directly or through a relay, and forwards those of other members. It keeps no state. Confined. */
+/**
+ * Sends messages directly or through a relay, and forwards those of other members. It keeps no state. Not thread-safe.
+ */
 final class Router {
     private final String self;
     private final Environment environment;
     private final BiConsumer<Route, Message> receiver;
 
-    /** {@code receiver} is given each message for this member, with the route back to its sender. */
+    /** Creates a router. {@code receiver} is given each message for this member, with the route back to its sender. */
     Router(String self, Environment environment, BiConsumer<Route, Message> receiver) {
         this.self = self;
         this.environment = environment;
@@ -30,7 +32,7 @@ final class Router {
         }
     }
 
-    /** Takes the bytes of another member, and drops them if they are malformed. */
+    /** Decodes a message from another member, and delivers or forwards it. Malformed messages are dropped. */
     void received(String from, byte[] bytes) {
         Message message = MessageCodec.read(bytes);
         if (message instanceof Message.Forward forward) {

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
 
-/** The leader's record of when it last heard from each session. Confined. */
+/** The leader's record of when it last heard from each session. Not thread-safe. */
 final class SessionExpiry {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -21,7 +21,7 @@ final class SessionExpiry {
 
     private long checkedNanos;
 
-    /** {@code leaseMillis} returns the silence after which a session ends. */
+    /** Creates an empty record. {@code leaseMillis} returns the silence after which a session ends. */
     SessionExpiry(LongUnaryOperator leaseMillis) {
         this.leaseMillis = leaseMillis;
     }
@@ -42,8 +42,8 @@ final class SessionExpiry {
         heardNanos.clear();
     }
 
-    /** {@return those of the sessions whose lease has expired} Must be called several times a second. */
-    Set<Long> silent(Set<Long> sessions, long nowNanos) {
+    /** {@return the sessions whose lease has expired} Must be called several times a second. */
+    Set<Long> findExpired(Set<Long> sessions, long nowNanos) {
         if (nowNanos - checkedNanos > PAUSE_NANOS) {
             clear(); // the leader itself was paused
         }

@@ -10,7 +10,10 @@ import io.gossip.consistent.internal.state.SharedState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the replicated state and its clock to a Raft replica. Log operations are entries, or chunks of facts. Confined. */
+/**
+ * Connects the state machine and its clock to a Raft replica. A log operation is a request or a chunk of snapshot
+ * records. Not thread-safe.
+ */
 final class StateHost implements RaftReplica.Host {
     private final SharedState state;
     private final GroupClock clock;
@@ -22,14 +25,14 @@ final class StateHost implements RaftReplica.Host {
 
     @Override
     public @Nullable Object apply(long index, Object operation) {
-        Answer answer = null;
+        Answer response = null;
         if (operation instanceof Entry entry) {
-            answer = state.apply(index, entry);
+            response = state.apply(index, entry);
         } else {
-            state.inherit(index, facts(operation));
+            state.importChunk(index, records(operation));
         }
         clock.observe(state.timeMillis());
-        return answer;
+        return response;
     }
 
     @Override
@@ -39,12 +42,12 @@ final class StateHost implements RaftReplica.Host {
 
     @Override
     public void install(long index, List<Object> chunks) {
-        state.install(index, chunks.stream().map(StateHost::facts).toList());
+        state.install(index, chunks.stream().map(StateHost::records).toList());
         clock.observe(state.timeMillis());
     }
 
     @SuppressWarnings("unchecked") // the codec reads no other lists
-    private static List<Fact> facts(Object chunk) {
+    private static List<Fact> records(Object chunk) {
         return (List<Fact>) chunk;
     }
 
@@ -58,7 +61,7 @@ final class StateHost implements RaftReplica.Host {
         if (unapplied instanceof Entry entry) {
             clock.advanceTo(entry.timeMillis());
         }
-        return Entry.own(clock.millis(), Command.tick());
+        return Entry.byLeader(clock.millis(), Command.tick());
     }
 
     @Override
@@ -67,8 +70,8 @@ final class StateHost implements RaftReplica.Host {
             return entry.request().command().length();
         }
         return operation instanceof List<?>
-                ? facts(operation).stream()
-                        .mapToLong(fact -> SharedState.ENTRY_OVERHEAD_BYTES + fact.length())
+                ? records(operation).stream()
+                        .mapToLong(item -> SharedState.ENTRY_OVERHEAD_BYTES + item.length())
                         .sum()
                 : 0;
     }

@@ -2,7 +2,7 @@
 package io.gossip.consistent.internal.group;
 
 import io.gossip.consistent.internal.group.VoterRules.Change;
-import io.gossip.consistent.internal.group.VoterRules.Standing;
+import io.gossip.consistent.internal.group.VoterRules.ReplicaStatus;
 import io.gossip.consistent.internal.message.Voter;
 import io.gossip.consistent.internal.microraft.MembershipChanges;
 import io.gossip.consistent.internal.microraft.RaftReplica;
@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the membership changes that {@link VoterRules} decide on the leader, one at a time. Confined. */
+/** Carries out the membership changes that {@link VoterRules} decide on the leader, one at a time. Not thread-safe. */
 final class VoterManager {
     private static final long LEARNER_POLL_MILLIS = 20;
 
@@ -35,7 +35,10 @@ final class VoterManager {
     private boolean isConfirmingQuorum;
     private boolean isQuorumConfirmed;
 
-    /** {@code review} is run when the next change may be due, and {@code afterChange} when one was committed. */
+    /**
+     * Creates a manager. {@code review} is run when the next change may be due, and {@code afterChange} when one was
+     * committed.
+     */
     VoterManager(RaftReplica raft, int wantedVoters, Environment environment, Runnable review, Runnable afterChange) {
         this.raft = raft;
         this.changes = new MembershipChanges(raft.node(), environment, () -> {
@@ -52,7 +55,9 @@ final class VoterManager {
         leaving.add(member);
     }
 
-    /** Notes the live members. Followers do so too, so that they know who is stable when they are elected. */
+    /**
+     * Notes the live members. Followers do so too, so that they know which members are stable when they are elected.
+     */
     void observe(Set<String> live) {
         long nowNanos = environment.nanoTime();
         liveSinceNanos.keySet().retainAll(live);
@@ -61,7 +66,7 @@ final class VoterManager {
     }
 
     /** Begins the next change, unless one is under way. */
-    void manage(List<Standing> group, Set<String> gone) {
+    void manage(List<ReplicaStatus> group, Set<String> gone) {
         if (changes.isPending() || isConfirmingQuorum) {
             return;
         }
@@ -101,13 +106,13 @@ final class VoterManager {
         });
     }
 
-    private VoterRules.Members members(List<Standing> group, Set<String> gone) {
+    private VoterRules.Members members(List<ReplicaStatus> group, Set<String> gone) {
         long nowNanos = environment.nanoTime();
         leaving.removeIf(member -> !liveSinceNanos.containsKey(member)
-                && group.stream().noneMatch(standing -> standing.member().equals(member)));
-        for (Standing standing : group) {
-            if (standing.silentMillis() >= VoterRules.SILENCE_MILLIS && liveSinceNanos.containsKey(standing.member())) {
-                unreachableSinceNanos.put(standing.member(), nowNanos);
+                && group.stream().noneMatch(replica -> replica.member().equals(member)));
+        for (ReplicaStatus replica : group) {
+            if (replica.silentMillis() >= VoterRules.SILENCE_MILLIS && liveSinceNanos.containsKey(replica.member())) {
+                unreachableSinceNanos.put(replica.member(), nowNanos);
             }
         }
         Set<String> staying = new HashSet<>();
@@ -123,10 +128,10 @@ final class VoterManager {
         return new VoterRules.Members(staying, stable, unreachableSinceNanos.keySet(), gone, leaving);
     }
 
-    private static @Nullable Voter successorOf(Voter voter, List<Standing> group, VoterRules.Members members) {
+    private static @Nullable Voter successorOf(Voter voter, List<ReplicaStatus> group, VoterRules.Members members) {
         return group.stream()
-                .filter(other -> other.votes() && other.responds() && other.hasCaughtUp() && members.lives(other))
-                .map(Standing::voter)
+                .filter(other -> other.votes() && other.responds() && other.hasCaughtUp() && members.isLive(other))
+                .map(ReplicaStatus::voter)
                 .filter(other -> !other.equals(voter))
                 .findFirst()
                 .orElse(null);

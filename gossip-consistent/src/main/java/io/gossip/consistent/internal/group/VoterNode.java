@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.group;
 
-import io.gossip.consistent.internal.group.VoterRules.Standing;
+import io.gossip.consistent.internal.group.VoterRules.ReplicaStatus;
 import io.gossip.consistent.internal.message.Founders;
 import io.gossip.consistent.internal.message.Message;
 import io.gossip.consistent.internal.message.Voter;
@@ -20,8 +20,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One voter or learner: a Raft replica with its copy of the state. While it leads, it serves requests through a {@link RequestHandler}
- * and keeps up the voters through a {@link VoterManager}. Confined.
+ * One voter or learner, which is a Raft replica with its copy of the state. While it leads, it serves requests through
+ * a {@link RequestHandler} and maintains the set of voters through a {@link VoterManager}. Not thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a group of one commits at once
 final class VoterNode {
@@ -31,7 +31,7 @@ final class VoterNode {
     /** How long a recovered group waits for a second voter before it serves alone. */
     private static final long SECOND_VOTER_NANOS = TimeUnit.SECONDS.toNanos(4);
 
-    private final Founders founders;
+    private final Founders initialVoters;
     private final Voter self;
     private final Environment environment;
     private final BiConsumer<Route, Message> sender;
@@ -50,21 +50,21 @@ final class VoterNode {
     private long startNanos;
 
     VoterNode(
-            Founders founders,
+            Founders initialVoters,
             Voter self,
             GroupSettings settings,
             Environment environment,
             BiConsumer<Route, Message> sender) {
-        this.founders = founders;
+        this.initialVoters = initialVoters;
         this.self = self;
         this.environment = environment;
         this.sender = sender;
         this.clock = new GroupClock(environment);
         this.state = new SharedState(this::granted);
         this.raft = new RaftReplica(
-                founders.group(),
+                initialVoters.group(),
                 self,
-                List.copyOf(founders.voters()),
+                List.copyOf(initialVoters.voters()),
                 settings.snapshotEntries(),
                 new StateHost(state, clock),
                 new RaftReplica.Wiring(
@@ -79,11 +79,14 @@ final class VoterNode {
         this.manager = new VoterManager(raft, settings.voters(), environment, this::review, requests::advanceTime);
     }
 
-    /** Starts the replica. {@code legacy} is the state of a former group, and only for a member that is the only initial voter. */
-    void start(List<List<Fact>> legacy) {
+    /**
+     * Starts the replica. {@code exportedState} is the state of a previous group, and must be empty unless this is the only
+     * initial voter.
+     */
+    void start(List<List<Fact>> exportedState) {
         startNanos = environment.nanoTime();
         raft.start();
-        legacy.forEach(raft::replicate);
+        exportedState.forEach(raft::replicate);
     }
 
     /** Keeps the group unavailable for a moment, so that it is not reported as working while only this member has the data. */
@@ -96,11 +99,11 @@ final class VoterNode {
         raft.stop();
     }
 
-    /** Stops the replica. {@return the state after its whole log, for a new group} */
+    /** Stops the replica, and returns the state after its whole log, from which a new group can continue. */
     List<List<Fact>> stopAndExport() {
         stop();
         raft.applyWholeLog();
-        return state.legacy(clock.millis());
+        return state.exportedState(clock.millis());
     }
 
     /** {@return a bound on all tokens that this group has granted} */
@@ -170,9 +173,9 @@ final class VoterNode {
         }
     }
 
-    private void granted(String member, long session, long claim, long token) {
+    private void granted(String member, long session, long requestId, long token) {
         if (leads) {
-            requests.notifyGranted(member, session, claim, token);
+            requests.notifyGranted(member, session, requestId, token);
         }
     }
 
@@ -203,10 +206,10 @@ final class VoterNode {
         review();
         requests.tick(serves());
         if (raft.lastIndex() == 0 && self.admission() == 0 && !isRemoved()) {
-            // The member that was to tell the other initial voters may have died first.
-            founders.members().stream()
+            // The member that was to notify the other initial voters may have crashed first.
+            initialVoters.members().stream()
                     .filter(member -> !member.equals(self.member()))
-                    .forEach(member -> sender.accept(Route.direct(member), new Message.Vote(founders, 0)));
+                    .forEach(member -> sender.accept(Route.direct(member), new Message.StartReplica(initialVoters, 0)));
         }
     }
 
@@ -215,8 +218,8 @@ final class VoterNode {
         if (progress.isEmpty()) {
             return;
         }
-        List<Standing> group = progress.stream().map(this::standing).toList();
-        leads = VoterRules.hasQuorum(group.stream().filter(Standing::votes).toList());
+        List<ReplicaStatus> group = progress.stream().map(this::replica).toList();
+        leads = VoterRules.hasQuorum(group.stream().filter(ReplicaStatus::votes).toList());
         awaitsSecondVoter =
                 awaitsSecondVoter && voters().size() == 1 && environment.nanoTime() - startNanos < SECOND_VOTER_NANOS;
         if (leads) {
@@ -224,14 +227,14 @@ final class VoterNode {
         }
     }
 
-    private Standing standing(RaftReplica.Progress progress) {
+    private ReplicaStatus replica(RaftReplica.Progress progress) {
         Voter voter = (Voter) progress.member();
         if (!progress.hasAcknowledged()) {
             // It may not know yet that it was added. If it does, it ignores this.
-            sender.accept(Route.direct(voter.member()), new Message.Vote(founders, voter.admission()));
+            sender.accept(Route.direct(voter.member()), new Message.StartReplica(initialVoters, voter.admission()));
         }
         boolean hasEnded = environment.describe(voter.member()).wasRestarted();
-        return new Standing(
+        return new ReplicaStatus(
                 voter, progress.votes(), hasEnded ? Long.MAX_VALUE : progress.silentMillis(), progress.lag() < MAX_LAG);
     }
 }

@@ -8,15 +8,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the leader's next membership change, so that the group keeps its number of live voters, spread over zones and hosts.
+ * Decides the leader's next membership change, so that the group keeps its number of live voters, spread over zones and
+ * hosts.
  *
  * <ul>
- *   <li>A new member is a learner first. It is promoted when it has the state, and only then is the voter that it replaces removed.
- *       In the other order, two failures within seconds would end the group.
- *   <li>Nothing changes unless a quorum of the voters responds, before and after the change.
- *   <li>A silent voter stays until it can be replaced, because it may come back. One that is gone does not stay.
- *   <li>One of two voters is removed only at its own request. Otherwise the other could commit alone without its knowledge, and
- *       {@link Recovery} could not trust its log.
+ * <li>A new member is a learner first. It is promoted when it has the state, and only then is the voter that it
+ * replaces removed. In the other order, two failures within seconds would cost the quorum.
+ * <li>Nothing changes unless a quorum of the voters responds, before and after the change.
+ * <li>An unreachable voter stays until it can be replaced, because it may come back. A voter that is known to be gone
+ * is removed.
+ * <li>One of two voters is removed only at its own request. Otherwise the other could commit alone without its
+ * knowledge, and lossless quorum recovery could not trust its log.
  * </ul>
  */
 final class VoterRules {
@@ -27,7 +29,7 @@ final class VoterRules {
     static final long RESPONSE_MILLIS = 1_000;
 
     /** A voter or a learner as the leader sees it. */
-    record Standing(Voter voter, boolean votes, long silentMillis, boolean hasCaughtUp) {
+    record ReplicaStatus(Voter voter, boolean votes, long silentMillis, boolean hasCaughtUp) {
         boolean responds() {
             return silentMillis < RESPONSE_MILLIS;
         }
@@ -38,18 +40,18 @@ final class VoterRules {
     }
 
     /**
-     * The members of the cluster, by what they may be used for.
+     * The members of the cluster, classified by their eligibility as voters.
      *
      * @param staying live members that are not leaving
      * @param stable staying members that have been live for a while, and may replace a working voter
-     * @param unreachable members that have lately failed to respond as learners or voters
-     * @param gone members that are certainly gone
+     * @param unreachable members that have recently failed to respond as learners or voters
+     * @param gone members that are known to be gone
      * @param leaving members that have asked to be removed
      */
     record Members(
             Set<String> staying, Set<String> stable, Set<String> unreachable, Set<String> gone, Set<String> leaving) {
-        boolean lives(Standing standing) {
-            return staying.contains(standing.member()) && standing.silentMillis < SILENCE_MILLIS;
+        boolean isLive(ReplicaStatus replica) {
+            return staying.contains(replica.member()) && replica.silentMillis < SILENCE_MILLIS;
         }
     }
 
@@ -61,7 +63,7 @@ final class VoterRules {
         REMOVE
     }
 
-    /** {@code voter} is null for {@link Step#NOTHING}. */
+    /** One membership change. {@code voter} is null for {@link Step#NOTHING}. */
     record Change(Step step, @Nullable Voter voter) {
         static final Change NOTHING = new Change(Step.NOTHING, null);
     }
@@ -82,44 +84,46 @@ final class VoterRules {
      * @param group the voters and learners, including the leader
      * @param admission the number for a member that is added now
      */
-    Change next(List<Standing> group, Members members, long admission) {
-        List<Standing> voters = group.stream().filter(Standing::votes).toList();
+    Change next(List<ReplicaStatus> group, Members members, long admission) {
+        List<ReplicaStatus> voters = group.stream().filter(ReplicaStatus::votes).toList();
         if (!hasQuorum(voters)) {
             return Change.NOTHING;
         }
-        List<String> living =
-                voters.stream().filter(members::lives).map(Standing::member).toList();
-        for (Standing learner : group) {
+        List<String> liveVoters = voters.stream()
+                .filter(members::isLive)
+                .map(ReplicaStatus::member)
+                .toList();
+        for (ReplicaStatus learner : group) {
             if (!learner.votes) {
-                if (!members.lives(learner) || !isWanted(learner.member(), living)) {
+                if (!members.isLive(learner) || !isWanted(learner.member(), liveVoters)) {
                     return new Change(Step.REMOVE, learner.voter);
                 }
                 return new Change(learner.hasCaughtUp ? Step.PROMOTE : Step.AWAIT_LEARNER, learner.voter);
             }
         }
-        List<String> candidates = placement.best(living, candidates(voters, living, members));
+        List<String> candidates = placement.best(liveVoters, candidates(voters, liveVoters, members));
         if (!candidates.isEmpty()) {
             String candidate = candidates.get((int) (admission % candidates.size()));
             return new Change(Step.ADD_LEARNER, new Voter(candidate, admission));
         }
-        return removal(voters, living, members);
+        return removal(voters, liveVoters, members);
     }
 
-    private boolean isWanted(String candidate, List<String> living) {
-        return living.size() < wanted || (living.size() == wanted && placement.improves(living, candidate));
+    private boolean isWanted(String candidate, List<String> liveVoters) {
+        return liveVoters.size() < wanted || (liveVoters.size() == wanted && placement.improves(liveVoters, candidate));
     }
 
-    private List<String> candidates(List<Standing> voters, List<String> living, Members members) {
-        boolean isMissing = living.size() < wanted;
-        boolean isHealthy = voters.size() == wanted && voters.stream().allMatch(Standing::responds);
-        if (!isMissing && (!isHealthy || placement.cost(living) == 0)) {
+    private List<String> candidates(List<ReplicaStatus> voters, List<String> liveVoters, Members members) {
+        boolean isMissing = liveVoters.size() < wanted;
+        boolean isHealthy = voters.size() == wanted && voters.stream().allMatch(ReplicaStatus::responds);
+        if (!isMissing && (!isHealthy || placement.cost(liveVoters) == 0)) {
             return List.of();
         }
         List<String> all = (isMissing ? members.staying : members.stable)
                 .stream()
                         .filter(member -> voters.stream()
                                 .noneMatch(voter -> voter.member().equals(member)))
-                        .filter(member -> isWanted(member, living))
+                        .filter(member -> isWanted(member, liveVoters))
                         .sorted()
                         .toList();
         List<String> reachable = all.stream()
@@ -128,20 +132,23 @@ final class VoterRules {
         return reachable.isEmpty() && isMissing ? all : reachable;
     }
 
-    private Change removal(List<Standing> voters, List<String> living, Members members) {
+    private Change removal(List<ReplicaStatus> voters, List<String> liveVoters, Members members) {
         return voters.stream()
-                .filter(voter -> isRemovable(voter, voters.size(), living.size(), members))
+                .filter(voter -> isRemovable(voter, voters.size(), liveVoters.size(), members))
                 .filter(voter -> hasQuorumWithout(voter, voters, members))
-                .min(Comparator.comparing(members::lives)
-                        .thenComparing(Standing::responds)
-                        .thenComparing(voter -> placement.costWithout(living, voter.member()))
+                .min(Comparator.comparing(members::isLive)
+                        .thenComparing(ReplicaStatus::responds)
+                        .thenComparing(voter -> placement.costWithout(liveVoters, voter.member()))
                         .thenComparing(voter -> voter.voter.equals(leader)))
                 .map(voter -> new Change(Step.REMOVE, voter.voter))
                 .orElse(Change.NOTHING);
     }
 
-    /** A new leader takes every voter to have just responded, so only those count that have acknowledged its log. */
-    private static boolean hasQuorumWithout(Standing removed, List<Standing> voters, Members members) {
+    /**
+     * A new leader assumes that every voter has just responded, so only the voters that have acknowledged its log
+     * count.
+     */
+    private static boolean hasQuorumWithout(ReplicaStatus removed, List<ReplicaStatus> voters, Members members) {
         long working = voters.stream()
                 .filter(voter -> !voter.equals(removed) && voter.responds() && voter.hasCaughtUp)
                 .filter(voter -> !members.gone.contains(voter.member()))
@@ -149,15 +156,15 @@ final class VoterRules {
         return 2 * working > voters.size() - 1;
     }
 
-    private boolean isRemovable(Standing voter, int voters, int living, Members members) {
-        if (living > wanted || members.leaving.contains(voter.member())) {
+    private boolean isRemovable(ReplicaStatus voter, int voters, int liveVoters, Members members) {
+        if (liveVoters > wanted || members.leaving.contains(voter.member())) {
             return true;
         }
-        return voters > 2 && !members.lives(voter) && (living == wanted || members.gone.contains(voter.member()));
+        return voters > 2 && !members.isLive(voter) && (liveVoters == wanted || members.gone.contains(voter.member()));
     }
 
-    /** {@return whether more than half of the voters have responded lately} */
-    static boolean hasQuorum(List<Standing> voters) {
-        return 2 * voters.stream().filter(Standing::responds).count() > voters.size();
+    /** {@return whether more than half of the voters have responded recently} */
+    static boolean hasQuorum(List<ReplicaStatus> voters) {
+        return 2 * voters.stream().filter(ReplicaStatus::responds).count() > voters.size();
     }
 }

@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Keeps each session's writes in order when the leader declines one of them: later writes are declined too, until the client has
- * repeated that one or given it up. Otherwise a release could overtake a write that was made under the lock. Confined.
+ * Keeps each session's writes in order when the leader declines one of them: later writes are declined too, until the
+ * client has repeated that one or given it up. Otherwise a release could overtake a write that was made under the lock.
+ * Not thread-safe.
  */
 final class WriteOrder {
     private final Map<Long, TreeSet<Long>> declined = new HashMap<>();
@@ -32,7 +33,7 @@ final class WriteOrder {
         return numbers.isEmpty() || numbers.first() > request.number();
     }
 
-    /** Forgets all sessions but these. */
+    /** Forgets all other sessions. */
     void retain(Set<Long> sessions) {
         declined.keySet().retainAll(sessions);
     }

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.message;
 
-/** One attempt to found a group; the later one counts. */
+/**
+ * A Paxos ballot, which identifies one attempt to bootstrap a group. Ballots are ordered by round, then by proposer.
+ */
 public record Ballot(long round, String member) implements Comparable<Ballot> {
-    /** Before all others. */
+    /** The ballot that precedes all others. */
     public static final Ballot NONE = new Ballot(0, "");
 
     @Override

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link ByteWriter} wrote; throws {@link IllegalArgumentException} for anything else. Confined. */
+/**
+ * Decodes the output of {@link ByteWriter}, and throws {@link IllegalArgumentException} for malformed input. Not
+ * thread-safe.
+ */
 final class ByteReader {
     private final byte[] bytes;
     private int position;
@@ -55,7 +58,7 @@ final class ByteReader {
         return (int) number;
     }
 
-    /** Of things that have one byte or more each. */
+    /** Reads a number of elements. Each takes at least one byte, so the remaining input bounds the allocation. */
     private int count() {
         int count = smallNumber();
         if (count > bytes.length - position) {

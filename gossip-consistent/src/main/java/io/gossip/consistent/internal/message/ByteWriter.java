@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers of variable length, 7 bits a byte, lowest first; texts as UTF-8 behind their length. Confined. */
+/** Encodes numbers as varints (7 bits per byte, lowest first) and strings as length-prefixed UTF-8. Not thread-safe. */
 final class ByteWriter {
     private byte[] bytes = new byte[64];
     private int length;

@@ -4,17 +4,17 @@ package io.gossip.consistent.internal.message;
 import java.util.List;
 
 /**
- * With whom a group began.
+ * The initial configuration of a Raft group.
  *
- * @param group its name, which no other has
- * @param members the first voters
+ * @param group the unique name of the group
+ * @param members the names of the initial voters
  */
 public record Founders(String group, List<String> members) {
     public Founders {
         members = List.copyOf(members);
     }
 
-    /** {@return the first voters} */
+    /** {@return the initial voters as Raft endpoints} */
     public List<Voter> voters() {
         return members.stream().map(member -> new Voter(member, 0)).toList();
     }

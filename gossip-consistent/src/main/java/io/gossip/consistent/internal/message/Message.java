@@ -6,76 +6,88 @@ import io.gossip.consistent.internal.state.Request;
 import io.microraft.model.message.RaftMessage;
 import org.jspecify.annotations.Nullable;
 
-/** What one member says to another. */
+/**
+ * A message between members of the Raft group: a bootstrap message, a Raft message, or a client's request or its
+ * response.
+ */
 public sealed interface Message {
-    /** Asks not to take part in earlier attempts to found a group any more. */
+    /** Paxos phase 1a: asks the receiver to ignore lower ballots from now on. */
     record Prepare(Ballot ballot) implements Message {}
 
     /**
-     * Says so.
+     * Paxos phase 1b: promises to ignore lower ballots.
      *
-     * @param accepted the last attempt that its sender has agreed to; {@link Ballot#NONE} if there is none
-     * @param founders what that one was about; null if there is none
+     * @param accepted the highest ballot that the sender has accepted, or {@link Ballot#NONE}
+     * @param initialVoters the value of that ballot, or null if there is none
      */
-    record Promise(Ballot ballot, Ballot accepted, @Nullable Founders founders) implements Message {}
+    record Promise(Ballot ballot, Ballot accepted, @Nullable Founders initialVoters) implements Message {}
 
-    /** Asks to agree to founders. */
-    record Propose(Ballot ballot, Founders founders) implements Message {}
+    /** Paxos phase 2a: asks the receiver to accept the initial voters. */
+    record Accept(Ballot ballot, Founders initialVoters) implements Message {}
 
-    /** Agrees. */
-    record Agree(Ballot ballot) implements Message {}
+    /** Paxos phase 2b: reports that the sender has accepted a ballot. */
+    record Accepted(Ballot ballot) implements Message {}
 
-    /** There is a group, and its sender belongs to it. */
-    record Belong(String group) implements Message {}
+    /** The response to a bootstrap attempt from a member that already belongs to a group. */
+    record GroupExists(String group) implements Message {}
 
-    /** Has a member vote. Who was a certain voter once must not become it again. */
-    record Vote(Founders founders, long admission) implements Message {}
+    /** Asks a member to start a Raft replica. A member must never start one twice with the same admission number. */
+    record StartReplica(Founders initialVoters, long admission) implements Message {}
 
-    /** From voter to voter; {@code admission} is that of the receiver. */
+    /** A Raft message between replicas. {@code admission} is the receiver's admission number. */
     record Raft(long admission, RaftMessage message) implements Message {}
 
     /** A request to the leader of a group. */
     record Call(String group, Request request) implements Message {}
 
     /**
-     * What came of a request.
+     * The response to a {@link Call}.
      *
-     * @param number of the request
-     * @param outcome what the rest means
-     * @param leader who leads, as far as its sender knows; null if it does not
-     * @param answer present for {@link Outcome#ANSWERED} and {@link Outcome#FULL}
+     * @param number the number of the request
+     * @param outcome determines how to read the other fields
+     * @param leader the leader as far as the sender knows, or null
+     * @param response present for {@link Outcome#SUCCESS} and {@link Outcome#STATE_FULL}
      */
     record Reply(
             long number,
             Outcome outcome,
             @Nullable String leader,
-            @Nullable Answer answer) implements Message {}
+            @Nullable Answer response) implements Message {}
 
-    /** What a reply means. Their order is that of the codes on the wire. */
+    /**
+     * The outcome of one attempt of a request. The ordinals are the codes on the wire, so new constants must be added
+     * at the end.
+     */
     enum Outcome {
-        /** It was done, once. */
-        ANSWERED,
-        /** Ask the leader, or ask again: whether it was done is open. */
-        ASK_AGAIN,
-        /** The session has ended; nothing was done now, but perhaps before it ended. */
+        /** The request was applied exactly once. */
+        SUCCESS,
+        /** The outcome is unknown. The client must retry, at the leader if this member is not the leader. */
+        RETRY,
+        /** The session has ended. This attempt had no effect, but an earlier one may have had one. */
         SESSION_ENDED,
 
-        /** This attempt had no effect and will have none: ask the leader, or ask again. Never sent to 0.2.0. */
+        /** This attempt had no effect and will have none. The client must retry, at the leader. Never sent to 0.2.0. */
         DECLINED,
 
-        /** This attempt was rejected, because the state would exceed the limit in the answer's number. Never sent to 0.2.0. */
-        FULL,
+        /**
+         * This attempt was rejected, because the state would exceed the limit that is given in the response's number.
+         * Never sent to 0.2.0.
+         */
+        STATE_FULL,
 
         /** This attempt to take a lock only if it is free was rejected. Never sent to 0.2.0. */
         LOCK_HELD
     }
 
-    /** A claim that waited has got its lock. */
-    record Granted(long session, long claim, long token) implements Message {}
+    /** Notifies a member that one of its waiting lock requests was granted. */
+    record LockGranted(long session, long requestId, long token) implements Message {}
 
-    /** Asks a member to pass a {@link Call}, a {@link Reply} or a {@link Granted} on to {@code target}. Never sent to 0.2.0. */
+    /**
+     * Asks a member to relay a {@link Call}, a {@link Reply} or a {@link LockGranted} to {@code target}. Never sent to
+     * 0.2.0.
+     */
     record Forward(String target, Message message) implements Message {}
 
-    /** A message of {@code origin} that its sender passes on. Never sent to 0.2.0. */
+    /** A message from {@code origin} that the sender relays. Never sent to 0.2.0. */
     record Forwarded(String origin, Message message) implements Message {}
 }

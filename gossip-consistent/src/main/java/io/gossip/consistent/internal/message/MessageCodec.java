@@ -4,14 +4,17 @@ package io.gossip.consistent.internal.message;
 import io.gossip.consistent.internal.state.Answer;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes of messages: a code, and the fields in their order. */
-@SuppressWarnings("EnumOrdinal") // the order of constants is that of their codes
+/**
+ * Encodes and decodes group messages. Each is a type code followed by its fields in order. The format is compatible
+ * with 0.2.0.
+ */
+@SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 public final class MessageCodec {
     private static final Message.Outcome[] OUTCOMES = Message.Outcome.values();
 
     private MessageCodec() {}
 
-    /** {@return the bytes of a message} */
+    /** {@return the encoded message} */
     public static byte[] write(Message message) {
         ByteWriter out = new ByteWriter();
         write(out, message);
@@ -32,15 +35,15 @@ public final class MessageCodec {
             out.number(reply.number());
             out.code(reply.outcome().ordinal());
             out.textOrNull(reply.leader());
-            Answer answer = reply.answer();
-            out.flag(answer != null);
-            if (answer != null) {
-                StateCodec.write(out, answer);
+            Answer response = reply.response();
+            out.flag(response != null);
+            if (response != null) {
+                StateCodec.write(out, response);
             }
-        } else if (message instanceof Message.Granted granted) {
+        } else if (message instanceof Message.LockGranted granted) {
             out.code(3);
             out.number(granted.session());
-            out.number(granted.claim());
+            out.number(granted.requestId());
             out.number(granted.token());
         } else if (message instanceof Message.Prepare prepare) {
             out.code(4);
@@ -49,25 +52,25 @@ public final class MessageCodec {
             out.code(5);
             write(out, promise.ballot());
             write(out, promise.accepted());
-            Founders founders = promise.founders();
-            out.flag(founders != null);
-            if (founders != null) {
-                write(out, founders);
+            Founders initialVoters = promise.initialVoters();
+            out.flag(initialVoters != null);
+            if (initialVoters != null) {
+                write(out, initialVoters);
             }
-        } else if (message instanceof Message.Propose propose) {
+        } else if (message instanceof Message.Accept accept) {
             out.code(6);
-            write(out, propose.ballot());
-            write(out, propose.founders());
-        } else if (message instanceof Message.Agree agree) {
+            write(out, accept.ballot());
+            write(out, accept.initialVoters());
+        } else if (message instanceof Message.Accepted accepted) {
             out.code(7);
-            write(out, agree.ballot());
-        } else if (message instanceof Message.Belong belong) {
+            write(out, accepted.ballot());
+        } else if (message instanceof Message.GroupExists existing) {
             out.code(8);
-            out.text(belong.group());
-        } else if (message instanceof Message.Vote vote) {
+            out.text(existing.group());
+        } else if (message instanceof Message.StartReplica start) {
             out.code(9);
-            write(out, vote.founders());
-            out.number(vote.admission());
+            write(out, start.initialVoters());
+            out.number(start.admission());
         } else if (message instanceof Message.Forward forward) {
             out.code(10);
             out.text(forward.target());
@@ -81,7 +84,7 @@ public final class MessageCodec {
         }
     }
 
-    /** {@return the message; null if the bytes are none} */
+    /** {@return the decoded message, or null if the bytes are malformed} */
     public static @Nullable Message read(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         try {
@@ -89,11 +92,11 @@ public final class MessageCodec {
             Message message = switch (code) {
                 case 0 -> new Message.Raft(in.number(), RaftCodec.read(in));
                 case 4 -> new Message.Prepare(readBallot(in));
-                case 5 -> new Message.Promise(readBallot(in), readBallot(in), in.flag() ? readFounders(in) : null);
-                case 6 -> new Message.Propose(readBallot(in), readFounders(in));
-                case 7 -> new Message.Agree(readBallot(in));
-                case 8 -> new Message.Belong(in.text());
-                case 9 -> new Message.Vote(readFounders(in), in.number());
+                case 5 -> new Message.Promise(readBallot(in), readBallot(in), in.flag() ? readInitialVoters(in) : null);
+                case 6 -> new Message.Accept(readBallot(in), readInitialVoters(in));
+                case 7 -> new Message.Accepted(readBallot(in));
+                case 8 -> new Message.GroupExists(in.text());
+                case 9 -> new Message.StartReplica(readInitialVoters(in), in.number());
                 case 10 -> new Message.Forward(in.text(), readClientMessage(in.code(), in));
                 case 11 -> new Message.Forwarded(in.text(), readClientMessage(in.code(), in));
                 default -> readClientMessage(code, in);
@@ -110,8 +113,11 @@ public final class MessageCodec {
             case 1 -> new Message.Call(in.text(), StateCodec.readRequest(in));
             case 2 ->
                 new Message.Reply(
-                        in.number(), in.code(OUTCOMES), in.textOrNull(), in.flag() ? StateCodec.readAnswer(in) : null);
-            case 3 -> new Message.Granted(in.number(), in.number(), in.number());
+                        in.number(),
+                        in.code(OUTCOMES),
+                        in.textOrNull(),
+                        in.flag() ? StateCodec.readResponse(in) : null);
+            case 3 -> new Message.LockGranted(in.number(), in.number(), in.number());
             default -> throw new IllegalArgumentException("unknown code " + code);
         };
     }
@@ -125,12 +131,12 @@ public final class MessageCodec {
         return new Ballot(in.number(), in.text());
     }
 
-    private static void write(ByteWriter out, Founders founders) {
-        out.text(founders.group());
-        out.all(founders.members(), out::text);
+    private static void write(ByteWriter out, Founders initialVoters) {
+        out.text(initialVoters.group());
+        out.all(initialVoters.members(), out::text);
     }
 
-    private static Founders readFounders(ByteReader in) {
+    private static Founders readInitialVoters(ByteReader in) {
         return new Founders(in.text(), in.all(in::text));
     }
 }

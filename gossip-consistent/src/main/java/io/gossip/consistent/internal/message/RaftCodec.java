@@ -26,8 +26,11 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes of MicroRaft's messages: a code, the group, the sender, the term, and what follows in the order of its getters. */
-@SuppressWarnings("EnumOrdinal") // the order of constants is that of their codes
+/**
+ * Encodes and decodes MicroRaft's messages. Each is a type code, the group, the sender and the term, followed by its
+ * other fields.
+ */
+@SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 final class RaftCodec {
     private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
     private static final MembershipChangeMode[] MODES = MembershipChangeMode.values();
@@ -238,17 +241,17 @@ final class RaftCodec {
             StateCodec.write(out, request);
         } else {
             out.code(2);
-            writeFacts(out, operation);
+            writeRecords(out, operation);
         }
     }
 
-    @SuppressWarnings("unchecked") // all lists here are pieces of a shared state
-    private static void writeFacts(ByteWriter out, Object facts) {
-        out.all((List<Fact>) facts, fact -> StateCodec.write(out, fact));
+    @SuppressWarnings("unchecked") // the only lists in the log are chunks of snapshot records
+    private static void writeRecords(ByteWriter out, Object records) {
+        out.all((List<Fact>) records, item -> StateCodec.write(out, item));
     }
 
-    private static List<Fact> readFacts(ByteReader in) {
-        return in.all(() -> StateCodec.readFact(in));
+    private static List<Fact> readRecords(ByteReader in) {
+        return in.all(() -> StateCodec.readRecord(in));
     }
 
     private static LogEntry readLogEntry(ByteReader in) {
@@ -264,7 +267,7 @@ final class RaftCodec {
         return switch (code) {
             case 0 -> StateCodec.readEntry(in);
             case 1 -> readChange(in);
-            case 2 -> readFacts(in);
+            case 2 -> readRecords(in);
             default -> throw new IllegalArgumentException("unknown code " + code);
         };
     }
@@ -292,7 +295,7 @@ final class RaftCodec {
                 .build();
     }
 
-    /** What a chunk holds, a piece of a snapshot, is turned into bytes no earlier than here. */
+    /** Snapshot chunks are kept as objects, and are encoded only here, when they are sent. */
     private static void writeChunk(ByteWriter out, @Nullable SnapshotChunk chunk) {
         out.flag(chunk != null);
         if (chunk != null) {
@@ -301,7 +304,7 @@ final class RaftCodec {
             out.number(chunk.getSnapshotChunkIndex());
             out.number(chunk.getSnapshotChunkCount());
             writeView(out, chunk.getGroupMembersView());
-            writeFacts(out, chunk.getOperation());
+            writeRecords(out, chunk.getOperation());
         }
     }
 
@@ -313,7 +316,7 @@ final class RaftCodec {
                         .setSnapshotChunkIndex(in.smallNumber())
                         .setSnapshotChunkCount(in.smallNumber())
                         .setGroupMembersView(readView(in))
-                        .setOperation(readFacts(in))
+                        .setOperation(readRecords(in))
                         .build()
                 : null;
     }

@@ -9,8 +9,8 @@ import io.gossip.consistent.internal.state.Request;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Bytes of what the shared state takes and gives. */
-@SuppressWarnings("EnumOrdinal") // the order of constants is that of their codes
+/** Encodes and decodes the requests, responses and snapshot records of the state machine. */
+@SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 final class StateCodec {
     private static final Command.Verb[] VERBS = Command.Verb.values();
     private static final Fact.Kind[] KINDS = Fact.Kind.values();
@@ -47,17 +47,17 @@ final class StateCodec {
         return new Entry(in.number(), readRequest(in));
     }
 
-    static void write(ByteWriter out, Answer answer) {
-        out.flag(answer.isDone());
-        out.number(answer.number());
-        out.textOrNull(answer.text());
-        out.all(answer.entries().entrySet(), entry -> {
+    static void write(ByteWriter out, Answer response) {
+        out.flag(response.isDone());
+        out.number(response.number());
+        out.textOrNull(response.text());
+        out.all(response.entries().entrySet(), entry -> {
             out.text(entry.getKey());
             out.text(entry.getValue());
         });
     }
 
-    static Answer readAnswer(ByteReader in) {
+    static Answer readResponse(ByteReader in) {
         boolean isDone = in.flag();
         long number = in.number();
         String text = in.textOrNull();
@@ -66,16 +66,16 @@ final class StateCodec {
         return new Answer(isDone, number, text, entries);
     }
 
-    static void write(ByteWriter out, Fact fact) {
-        out.code(fact.kind().ordinal());
-        out.text(fact.name());
-        out.text(fact.key());
-        out.textOrNull(fact.text());
-        out.number(fact.number());
-        out.number(fact.second());
+    static void write(ByteWriter out, Fact item) {
+        out.code(item.kind().ordinal());
+        out.text(item.name());
+        out.text(item.key());
+        out.textOrNull(item.text());
+        out.number(item.number());
+        out.number(item.second());
     }
 
-    static Fact readFact(ByteReader in) {
+    static Fact readRecord(ByteReader in) {
         return new Fact(in.code(KINDS), in.text(), in.text(), in.textOrNull(), in.number(), in.number());
     }
 }

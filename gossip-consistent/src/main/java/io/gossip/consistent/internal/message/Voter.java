@@ -4,11 +4,11 @@ package io.gossip.consistent.internal.message;
 import io.microraft.RaftEndpoint;
 
 /**
- * A member as a voter of a group. Each admission is another voter: one that was removed, knowing of it or not, must never be
- * taken for the same again.
+ * The Raft endpoint of a member. A member gets a new endpoint each time it is added to the group, so that it is never
+ * confused with an earlier replica that was removed, whether or not that replica knows of its removal.
  *
- * @param member its name
- * @param admission 0 for a founder
+ * @param member the name of the member
+ * @param admission distinguishes the endpoints of one member; 0 for an initial voter
  */
 public record Voter(String member, long admission) implements RaftEndpoint {
     @Override

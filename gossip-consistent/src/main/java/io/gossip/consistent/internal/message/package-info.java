@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What members of a group say to one another, and its bytes. What a stranger's bytes may do here is nothing but be refused. For
- * the modules of gossip.
+ * The messages between members of the Raft group, and their wire format. Malformed input is rejected and has no other
+ * effect.
  */
 @NullMarked
 package io.gossip.consistent.internal.message;

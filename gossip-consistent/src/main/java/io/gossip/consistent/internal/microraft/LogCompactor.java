@@ -24,17 +24,17 @@ import java.util.Set;
 /**
  * Takes snapshots and truncates the log, by bytes as well as by count, and lets a learner catch up under load.
  *
- * <p><b>Upstream behaviour:</b> a snapshot is taken at every multiple of a number of entries, and a tenth of that number stays in
- * the log, however large the entries are. Each snapshot restarts a running transfer. A learner receives entries no faster than the
- * voters do, so it never catches up with a saturated group.
+ * <p><b>Upstream behaviour:</b> a snapshot is taken at every multiple of a number of entries, and a tenth of that
+ * number stays in the log, however large the entries are. Each snapshot restarts a running transfer. A learner receives
+ * entries no faster than the voters do, so it never catches up with a saturated group.
  *
- * <p><b>Correction:</b> this class installs its own snapshots in the log. While a learner is catching up, the leader postpones a
- * due snapshot, and accepts only a quarter as many bytes as it sends to the learner. The learner's lag then shrinks geometrically,
- * and the log grows by at most a third of the state. A voter that has fallen behind the log is treated alike.
- * MicroRaft's own snapshots would move the start of the log back over entries
- * that are gone, so each of them is preempted by one at the same index.
+ * <p><b>Correction:</b> this class installs its own snapshots in the log. While a learner is catching up, the leader
+ * postpones a due snapshot, and accepts only a quarter as many bytes as it sends to the learner. The learner's lag then
+ * shrinks geometrically, and the log grows by at most a third of the state. A voter that has fallen behind the log is
+ * treated alike. MicroRaft's own snapshots would move the start of the log back over entries that are gone, so each of
+ * them is preempted by one at the same index.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 final class LogCompactor {
     /** The size of the entries after which a snapshot is due, and the most that stays in the log behind a snapshot. */
@@ -47,7 +47,7 @@ final class LogCompactor {
     private static final long CAUGHT_UP_ENTRIES = 100;
 
     /** A learner that is silent for longer must not slow the group down. In MicroRaft's time. */
-    private static final long SILENCE_MILLIS = 1_500L * RaftClock.PACE;
+    private static final long SILENCE_MILLIS = 1_500L * RaftClock.SPEED_FACTOR;
 
     private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
 

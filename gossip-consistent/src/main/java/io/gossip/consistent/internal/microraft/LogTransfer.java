@@ -23,7 +23,7 @@ final class LogTransfer {
     private LogTransfer() {}
 
     /**
-     * Cuts a batch to a size in bytes. The follower acknowledges what it received, and is then sent the rest.
+     * Truncates a batch to a size in bytes. The follower acknowledges what it received, and is then sent the rest.
      *
      * <p><b>Upstream behaviour:</b> batches are limited by the number of entries only.
      */

@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes a leader wait for a strict majority when the number of voters is even.
  *
- * <p><b>Upstream behaviour:</b> with an even number of voters above two, {@code RaftState.logReplicationQuorumSize} is half of
- * them, for commits and for linearizable reads. Two of four voters overlap every election quorum of those four, but not every
- * quorum of the three that remain after a removal. A leader that has appended the removal and one that has not seen it can
- * therefore both commit. Every voter replacement passes through four voters.
+ * <p><b>Upstream behaviour:</b> with an even number of voters above two, {@code RaftState.logReplicationQuorumSize} is
+ * half of them, for commits and for linearizable reads. Two of four voters overlap every election quorum of those four,
+ * but not every quorum of the three that remain after a removal. A leader that has appended the removal and one that
+ * has not seen it can therefore both commit. Every voter replacement passes through four voters.
  *
- * <p><b>Correction:</b> the quorum size cannot be configured, so the leader is never told that a follower has acknowledged more
- * than a majority has. The log index and the query sequence number of each response are capped, and the rest is delivered when
- * other followers catch up. Understating an acknowledgement is always safe in Raft. A capped response still counts as a
- * heartbeat. Nothing changes on the wire.
+ * <p><b>Correction:</b> the quorum size cannot be configured, so the leader is never told that a follower has
+ * acknowledged more than a majority has. The log index and the query sequence number of each response are capped, and
+ * the rest is delivered when other followers catch up. Understating an acknowledgement is always safe in Raft. A capped
+ * response still counts as a heartbeat. Nothing changes on the wire.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class MajorityQuorum {
     private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
@@ -111,7 +111,7 @@ public final class MajorityQuorum {
         return messages;
     }
 
-    /** {@return the read round that a response acknowledges; null if the message is no such response} */
+    /** {@return the read round that a response acknowledges, or null if the message is no such response} */
     private static @Nullable Long queryNumber(RaftMessage message) {
         if (message instanceof AppendEntriesSuccessResponse success) {
             return success.getQuerySequenceNumber();

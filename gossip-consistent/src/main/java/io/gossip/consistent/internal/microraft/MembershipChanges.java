@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts a leader's membership changes, one at a time.
  *
- * <p><b>Upstream behaviour:</b> a leader that removes itself is missed only after an election timeout, during which nobody is served.
- * The future of a leadership transfer may never complete.
+ * <p><b>Upstream behaviour:</b> a leader that removes itself is missed only after an election timeout, during which
+ * nobody is served. The future of a leadership transfer may never complete.
  *
- * <p><b>Correction:</b> once per term, the leader tries to hand the leadership over instead, so that its successor removes it.
+ * <p><b>Correction:</b> once per term, the leader tries to hand the leadership over instead, so that its successor
+ * removes it.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a change that fails is decided again by the caller
 public final class MembershipChanges {
@@ -27,7 +28,7 @@ public final class MembershipChanges {
     private boolean isChanging;
     private int transferTerm = -1;
 
-    /** {@code committed} is run after each change that succeeds. */
+    /** Creates an idle instance. {@code committed} is run after each change that succeeds. */
     public MembershipChanges(RaftNode node, Timers timers, Runnable committed) {
         this.node = node;
         this.timers = timers;

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 final class RaftClock extends Clock {
     /** MicroRaft's seconds per real second. Its election timeout of 5 s becomes 1 s. */
-    static final int PACE = 5;
+    static final int SPEED_FACTOR = 5;
 
     /** The epoch must lie further back than any of MicroRaft's timeouts. */
     private static final long BEGIN_MILLIS = TimeUnit.DAYS.toMillis(365);
@@ -30,7 +30,7 @@ final class RaftClock extends Clock {
 
     @Override
     public long millis() {
-        return BEGIN_MILLIS + PACE * (nanoTime.getAsLong() - originNanos) / 1_000_000;
+        return BEGIN_MILLIS + SPEED_FACTOR * (nanoTime.getAsLong() - originNanos) / 1_000_000;
     }
 
     @Override

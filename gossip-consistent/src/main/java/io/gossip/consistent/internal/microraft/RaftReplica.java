@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Reads never use MicroRaft's leader lease, which counts learners: each batch of reads is confirmed by a quorum.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // start and terminate complete at once
 public final class RaftReplica {
@@ -51,7 +51,7 @@ public final class RaftReplica {
 
     private static final int MAX_BATCH_ENTRIES = 200;
 
-    /** The state machine and the network of a replica. */
+    /** The state machine of a replica. */
     public interface Host {
         /** Applies a committed operation, and returns its result. */
         @Nullable
@@ -69,14 +69,17 @@ public final class RaftReplica {
         /** {@return the operation with which a leader begins its term} {@code unapplied} is the last one in its log, unless applied. */
         Object newTermOperation(@Nullable Object unapplied);
 
-        /** {@return the approximate size of an operation or a chunk in bytes; 0 for MicroRaft's own operations} */
+        /** {@return the approximate size of an operation or a chunk in bytes, or 0 for MicroRaft's own operations} */
         long sizeOf(Object operation);
 
         /** {@return the approximate size of the state in bytes} */
         long stateBytes();
     }
 
-    /** The surroundings of a replica. {@code roles} is told whether the replica leads, at least after each change. */
+    /**
+     * The timers, clock, network and listeners of a replica. {@code roles} is notified whether the replica leads, at
+     * least after each change.
+     */
     public record Wiring(
             Timers timers,
             LongSupplier nanoTime,
@@ -124,7 +127,7 @@ public final class RaftReplica {
                 .setInitialGroupMembers(initialVoters)
                 .setConfig(RaftConfig.newBuilder()
                         .setLeaderHeartbeatPeriodSecs(1)
-                        .setLeaderHeartbeatTimeoutSecs(RaftClock.PACE)
+                        .setLeaderHeartbeatTimeoutSecs(RaftClock.SPEED_FACTOR)
                         .setAppendEntriesRequestBatchSize(MAX_BATCH_ENTRIES)
                         .setCommitCountToTakeSnapshot(LogCompactor.upstreamInterval(snapshotEntries))
                         .setMaxPendingLogEntryCount(MAX_PENDING)
@@ -228,7 +231,7 @@ public final class RaftReplica {
         }
     }
 
-    /** {@return the index of the last entry, committed or not; 0 for an empty log} */
+    /** {@return the index of the last entry, committed or not, or 0 for an empty log} */
     public long lastIndex() {
         return state.log().lastLogOrSnapshotIndex();
     }
@@ -249,7 +252,7 @@ public final class RaftReplica {
             } else {
                 long match = follower.matchIndex();
                 long lag = match == 0 || match + 1 < lowestNextIndex ? Long.MAX_VALUE : state.commitIndex() - match;
-                long silentMillis = (clock.millis() - follower.responseTimestamp()) / RaftClock.PACE;
+                long silentMillis = (clock.millis() - follower.responseTimestamp()) / RaftClock.SPEED_FACTOR;
                 members.add(new Progress(member, votes, silentMillis, match > 0, lag));
             }
         }

@@ -8,7 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs the tasks of a Raft node on the calling thread, at once but never nested. Confined. */
+/** Runs the tasks of a Raft node on the calling thread, at once but never nested. Not thread-safe. */
 final class RaftTasks implements RaftNodeExecutor {
     /** Decides how long a scheduled task really waits, in MicroRaft's time. */
     interface Delays {
@@ -52,7 +52,7 @@ final class RaftTasks implements RaftNodeExecutor {
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        timers.setTimer(1 + delays.millis(task, unit.toMillis(delay)) / RaftClock.PACE, () -> {
+        timers.setTimer(1 + delays.millis(task, unit.toMillis(delay)) / RaftClock.SPEED_FACTOR, () -> {
             if (!isStopped) {
                 execute(task);
             }

@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Keeps MicroRaft's snapshot transfer going over a slow link. Confined. */
+/** Keeps MicroRaft's snapshot transfer going over a slow link. Not thread-safe. */
 final class SnapshotTransfer {
     private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
 
@@ -29,10 +29,10 @@ final class SnapshotTransfer {
     }
 
     /**
-     * {@return a late response as if it answered the latest request}
+     * {@return a late response, renumbered as if it belonged to the latest request}
      *
-     * <p><b>Upstream behaviour:</b> the leader repeats its request after at most two heartbeat periods, and ignores responses to
-     * earlier ones. A follower whose round trip is longer than that never gets a chunk.
+     * <p><b>Upstream behaviour:</b> the leader repeats its request after at most two heartbeat periods, and ignores
+     * responses to earlier ones. A follower whose round trip is longer than that never gets a chunk.
      */
     InstallSnapshotResponse renumbered(InstallSnapshotResponse response) {
         long latest = latestRequests.getOrDefault(response.getSender(), 0L);

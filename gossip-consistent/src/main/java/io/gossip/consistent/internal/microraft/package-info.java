@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Workarounds for MicroRaft 0.9. Each class describes the upstream behaviour that it corrects. Not API. */
+/**
+ * The adapter for MicroRaft 0.9, and the only user of its implementation classes. Each workaround describes the
+ * upstream behaviour that it corrects.
+ */
 @NullMarked
 package io.gossip.consistent.internal.microraft;
 

@@ -17,13 +17,18 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's part in one singleton: it queues for the lock, runs an instance while it holds it, and queues again. Confined.
+ * One member's candidacy for one singleton. It queues for the lock, runs an instance while it holds the lock, and
+ * queues again. Not thread-safe.
  *
- * <p>Lock queues are FIFO and cannot be reordered. So the preferred successor keeps its place, and the others queue again behind it.
+ * <p>Lock queues are FIFO and cannot be reordered. The preferred successor therefore keeps its place, and the others
+ * queue again behind it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks
 final class Candidate {
-    /** At the first start the lock is free, and the first request wins. Candidates that start together first hear of each other. */
+    /**
+     * At the first start the lock is free, and the first request wins. The delay lets candidates that start together
+     * discover each other.
+     */
     private static final long PREFERRED_DELAY_MILLIS = 500;
 
     private static final long OTHERS_DELAY_MILLIS = 1_500;
@@ -235,7 +240,7 @@ final class Candidate {
         }
     }
 
-    /** Leaves the queue, or stops the instance and then releases the lock. {@return {@link #closed}} */
+    /** Leaves the queue, or stops the instance and then releases the lock. Returns {@link #closed}. */
     CompletableFuture<Void> close() {
         isClosing = true;
         cancelRequest();

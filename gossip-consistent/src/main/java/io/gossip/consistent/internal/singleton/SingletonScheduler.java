@@ -42,7 +42,7 @@ public final class SingletonScheduler {
     private boolean isTicking;
     private boolean isClosed;
 
-    /** {@code announcer} sets or deletes this member's key for the singleton of a name. */
+    /** Creates a scheduler. {@code announcer} sets or deletes this member's gossip key for the named singleton. */
     public SingletonScheduler(
             NodeIdentity self,
             GroupMember member,
@@ -77,7 +77,7 @@ public final class SingletonScheduler {
         }
     }
 
-    /** Withdraws from a singleton. {@return completes when its instance has stopped, or its time is up} */
+    /** Withdraws from a singleton. The future completes when its instance has stopped, or at the stop timeout. */
     public CompletableFuture<Void> remove(String name) {
         Candidate candidate = candidates.get(name);
         return candidate == null ? CompletableFuture.completedFuture(null) : candidate.close();
@@ -90,7 +90,7 @@ public final class SingletonScheduler {
                 List.copyOf(candidates.values()).stream().map(Candidate::close).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Takes the announcements of all live members, including this one. */
+    /** Updates the plan from the announcements of all live members, including this one. */
     public void update(List<SingletonKey> announcements) {
         SuccessionPlan former = plan;
         plan = new SuccessionPlan(announcements);

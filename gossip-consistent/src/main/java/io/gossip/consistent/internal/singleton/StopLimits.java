@@ -2,7 +2,7 @@
 package io.gossip.consistent.internal.singleton;
 
 /**
- * How long an instance may take to stop.
+ * The time limits for stopping a singleton instance.
  *
  * @param timeoutMillis the limit while the lease is being renewed
  * @param marginMillis the part of the lease that is reserved for stopping when it cannot be renewed

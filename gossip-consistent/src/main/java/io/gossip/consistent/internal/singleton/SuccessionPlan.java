@@ -56,7 +56,7 @@ final class SuccessionPlan {
                 });
     }
 
-    /** {@return the announcement of the member that should be first in the queue; null if no member waits} */
+    /** {@return the announcement of the member that should be first in the queue, or null if no member waits} */
     @Nullable
     SingletonKey successor(String name) {
         return successors.get(name);

@@ -5,17 +5,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a command.
+ * The state machine's response to a command. The factory methods of {@link Command} define what the fields mean in each
+ * case.
  *
- * @param isDone whether it had an effect, or what was asked for is so
- * @param number a count, a token or the number of a session
- * @param text the value of an entry, before the command; null if there was none
- * @param entries those of a map
+ * @param isDone whether the command took effect, or whether the queried condition holds
+ * @param number a count, a fencing token or a session id
+ * @param text the value of a map entry before the command, or null if there was none
+ * @param entries the entries of a map, or the tokens of a session's locks
  */
 public record Answer(boolean isDone, long number, @Nullable String text, Map<String, String> entries) {
     static final Answer DONE = of(true, 0);
 
-    /** {@return an answer without text or entries} */
+    /** {@return a response without text or entries} */
     public static Answer of(boolean isDone, long number) {
         return new Answer(isDone, number, null, Map.of());
     }

@@ -4,17 +4,17 @@ package io.gossip.consistent.internal.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member has the group do, or tell.
+ * A read or a write of the replicated state.
  *
- * <p>The verbs and their effects are those of 0.2.0, so that replicas of both versions stay equal. Later additions are hints in
- * fields that 0.2.0 ignores for the verb, and only the leader acts on them.
+ * <p>The verbs and their effects are those of 0.2.0, so that replicas of both versions stay equal. Later additions are
+ * hints in fields that 0.2.0 ignores for the verb, and only the leader acts on them.
  *
- * @param verb what to do; the factory methods say what each one takes
- * @param name of a map, a counter or a lock, or of a member
- * @param key of an entry; empty elsewhere
- * @param expected what a value must be for the command to have an effect
- * @param value the new value of an entry; null removes it
- * @param number a time to live in ms (0 for ever), an amount, or which session or claim is meant
+ * @param verb the operation. The factory methods define which fields each one uses
+ * @param name the name of a map, a counter, a lock or a member
+ * @param key the key of a map entry; otherwise empty or a hint
+ * @param expected the value that a conditional write requires
+ * @param value the new value of a map entry; null removes the entry
+ * @param number a time to live in milliseconds (0 for no expiry), an amount, a session id or a lock request id
  */
 public record Command(
         Verb verb,
@@ -30,16 +30,16 @@ public record Command(
     private static final String PAGED_KEYS = "keys";
     private static final String NEXT_PAGE = "next";
 
-    /** What commands do. Their order is that of the codes on the wire: new ones come last. */
+    /** The operations. The ordinals are the codes on the wire, so new constants must be added at the end. */
     public enum Verb {
         GET,
         SIZE,
         ENTRIES,
-        COUNT,
-        CLAIM,
-        PRESENCE,
-        OPEN,
-        END,
+        GET_COUNTER,
+        LOCK_STATUS,
+        KEEP_ALIVE,
+        OPEN_SESSION,
+        END_SESSION,
         TICK,
         PUT,
         PUT_IF_ABSENT,
@@ -51,18 +51,18 @@ public record Command(
         ACQUIRE,
         RELEASE;
 
-        /** {@return whether it changes nothing, and may be done twice} */
+        /** {@return whether the operation changes nothing, so that it is safe to repeat} */
         public boolean isRead() {
-            return compareTo(OPEN) < 0;
+            return compareTo(OPEN_SESSION) < 0;
         }
 
-        /** {@return whether it needs a session, which keeps it from being done twice} */
+        /** {@return whether the operation needs a session, which deduplicates its retries} */
         public boolean needsSession() {
             return compareTo(PUT) >= 0;
         }
     }
 
-    /** {@return how many characters its texts have together} */
+    /** {@return the total number of characters in the command's strings} */
     public long length() {
         return (long) name.length() + key.length() + length(expected) + length(value);
     }
@@ -75,12 +75,12 @@ public record Command(
         return new Command(verb, name, "", null, null, number);
     }
 
-    /** Tells the value of an entry. */
+    /** Reads the value of a map entry. */
     public static Command get(String map, String key) {
         return new Command(Verb.GET, map, key, null, null, 0);
     }
 
-    /** Tells how many entries a map has. */
+    /** Reads the number of entries in a map. */
     public static Command size(String map) {
         return of(Verb.SIZE, map, 0);
     }
@@ -90,12 +90,17 @@ public record Command(
         return of(Verb.ENTRIES, map, 0);
     }
 
-    /** Reads the first page of a map. The answer's number identifies the listing, or is 0 if there are no more pages. */
+    /**
+     * Reads the first page of a map. The response's number identifies the listing, or is 0 if there are no more pages.
+     */
     public static Command firstPage(String map, boolean isKeysOnly) {
         return new Command(Verb.ENTRIES, map, isKeysOnly ? PAGED_KEYS : PAGED_ENTRIES, null, null, 0);
     }
 
-    /** Reads the page of a listing that begins after {@code offset} entries. The answer has a text unless the listing is gone. */
+    /**
+     * Reads the page of a listing that begins after {@code offset} entries. The response has a text unless the listing
+     * was dropped.
+     */
     public static Command nextPage(long listing, int offset) {
         return new Command(Verb.ENTRIES, "", NEXT_PAGE, Integer.toString(offset), null, listing);
     }
@@ -115,31 +120,35 @@ public record Command(
         return verb == Verb.ENTRIES && key.equals(NEXT_PAGE);
     }
 
-    /** {@return the offset of a {@link #nextPage}; -1 if it has none} */
+    /** {@return the offset of a {@link #nextPage}, or -1 if it has none} */
     public long pageOffset() {
         return parse(expected);
     }
 
-    /** Tells the value of a counter. */
-    public static Command count(String counter) {
-        return of(Verb.COUNT, counter, 0);
-    }
-
-    /** Tells what became of a claim on a lock: its token, 0 while it waits, -1 if there is none. */
-    public static Command claim(String lock, long claim) {
-        return of(Verb.CLAIM, lock, claim);
+    /** Reads the value of a counter. */
+    public static Command getCounter(String counter) {
+        return of(Verb.GET_COUNTER, counter, 0);
     }
 
     /**
-     * A keep-alive. The answer says whether the session is alive, and its number is 1 while the member is still this voter.
-     *
-     * @param heldLocks how many locks the member believes it holds, or -1 if it waits for none. If the group counts differently,
-     *     the answer lists the token of each claim that holds a lock
-     * @param tokenFloor a bound on the tokens of a former group, which later tokens must exceed; 0 for none
+     * Reads the status of a lock request. The response's number is the token, 0 while the request waits, or -1 if it is
+     * unknown.
      */
-    public static Command presence(String member, long admission, boolean isLeaving, long heldLocks, long tokenFloor) {
+    public static Command lockStatus(String lock, long requestId) {
+        return of(Verb.LOCK_STATUS, lock, requestId);
+    }
+
+    /**
+     * Renews a lease. The response says whether the session is alive, and its number is 1 while the member is a replica
+     * with this admission number.
+     *
+     * @param heldLocks the number of locks that the member knows it holds, or -1 if it waits for none. If the group
+     *     counts differently, the response lists the token of each request that holds a lock
+     * @param tokenFloor a bound on the tokens of a previous group, which later tokens must exceed; 0 for none
+     */
+    public static Command keepAlive(String member, long admission, boolean isLeaving, long heldLocks, long tokenFloor) {
         return new Command(
-                Verb.PRESENCE,
+                Verb.KEEP_ALIVE,
                 member,
                 isLeaving ? LEAVING : "",
                 heldLocks < 0 ? null : Long.toString(heldLocks),
@@ -149,17 +158,17 @@ public record Command(
 
     /** {@return whether this is the keep-alive of a member that is leaving} */
     public boolean isLeaving() {
-        return verb == Verb.PRESENCE && !key.isEmpty();
+        return verb == Verb.KEEP_ALIVE && !key.isEmpty();
     }
 
-    /** {@return the number of locks in a keep-alive; -1 if it has none} */
+    /** {@return the number of locks in a keep-alive, or -1 if it has none} */
     public long heldLocks() {
         return parse(expected);
     }
 
-    /** {@return the token floor of a keep-alive; -1 if this command has none} */
+    /** {@return the token floor of a keep-alive, or -1 if this command has none} */
     public long tokenFloor() {
-        return verb == Verb.PRESENCE ? parse(value) : -1;
+        return verb == Verb.KEEP_ALIVE ? parse(value) : -1;
     }
 
     private static long parse(@Nullable String number) {
@@ -170,22 +179,25 @@ public record Command(
         }
     }
 
-    /** Opens a session with a lease; the answer is its number. 0.2.0 sends a lease of 0. */
-    public static Command open(String member, long leaseMillis) {
-        return of(Verb.OPEN, member, leaseMillis);
+    /** Opens a session with a lease. The response's number is the session id. 0.2.0 sends a lease of 0. */
+    public static Command openSession(String member, long leaseMillis) {
+        return of(Verb.OPEN_SESSION, member, leaseMillis);
     }
 
-    /** Ends a session, and releases what it holds. */
-    public static Command end(long session) {
-        return of(Verb.END, "", session);
+    /** Ends a session, and releases its locks. */
+    public static Command endSession(long session) {
+        return of(Verb.END_SESSION, "", session);
     }
 
-    /** Lets time go on. */
+    /** Advances the time of the state machine, and has no other effect. */
     public static Command tick() {
         return of(Verb.TICK, "", 0);
     }
 
-    /** Writes an entry, or removes it ({@code value} null), if {@code verb} allows; the answer has the former value. */
+    /**
+     * Writes a map entry if the condition of {@code verb} holds. A null value removes the entry. The response has the
+     * previous value.
+     */
     public static Command put(
             Verb verb, String map, String key, @Nullable String expected, @Nullable String value, long ttlMillis) {
         return new Command(verb, map, key, expected, value, ttlMillis);
@@ -196,24 +208,27 @@ public record Command(
         return of(Verb.CLEAR, map, 0);
     }
 
-    /** Adds to a counter; the answer has the sum. */
+    /** Adds to a counter. The response's number is the new value. */
     public static Command add(String counter, long amount) {
         return of(Verb.ADD, counter, amount);
     }
 
-    /** Sets a counter if it has a certain value. */
+    /** Sets a counter if it has the expected value. */
     public static Command setIfEqual(String counter, long expected, long value) {
         return new Command(Verb.SET_IF_EQUAL, counter, "", Long.toString(expected), null, value);
     }
 
-    /** Claims a lock; a session uses each number for one claim. The answer has the token, 0 if it waits in the queue. */
-    public static Command acquire(String lock, long claim) {
-        return of(Verb.ACQUIRE, lock, claim);
+    /**
+     * Requests a lock, with an id that is unique in the session. The response's number is the token, or 0 if the
+     * request was queued.
+     */
+    public static Command acquire(String lock, long requestId) {
+        return of(Verb.ACQUIRE, lock, requestId);
     }
 
     /** Like {@link #acquire}, but the leader may reject it without a log entry if the lock is held. */
-    public static Command tryAcquire(String lock, long claim) {
-        return new Command(Verb.ACQUIRE, lock, ONLY_IF_FREE, null, null, claim);
+    public static Command tryAcquire(String lock, long requestId) {
+        return new Command(Verb.ACQUIRE, lock, ONLY_IF_FREE, null, null, requestId);
     }
 
     /** {@return whether this is a {@link #tryAcquire}} */
@@ -221,9 +236,9 @@ public record Command(
         return verb == Verb.ACQUIRE && key.equals(ONLY_IF_FREE);
     }
 
-    /** Gives up a claim, whether it holds the lock or waits for it. */
-    public static Command release(String lock, long claim) {
-        return of(Verb.RELEASE, lock, claim);
+    /** Releases a lock, or withdraws a request that is still waiting for it. */
+    public static Command release(String lock, long requestId) {
+        return of(Verb.RELEASE, lock, requestId);
     }
 
     /** Omits keys and values, because MicroRaft logs operations at level DEBUG. */

@@ -2,14 +2,14 @@
 package io.gossip.consistent.internal.state;
 
 /**
- * One entry of the log.
+ * A request as it is stored in the Raft log.
  *
- * @param timeMillis the time of the leader that took the request in
- * @param request what to do
+ * @param timeMillis the leader's time when it appended the request
+ * @param request the request
  */
 public record Entry(long timeMillis, Request request) {
-    /** {@return an entry of the group's own, of no session} */
-    public static Entry own(long timeMillis, Command command) {
+    /** {@return an entry that the leader creates itself, outside any session} */
+    public static Entry byLeader(long timeMillis, Command command) {
         return new Entry(timeMillis, new Request(0, 0, 0, command));
     }
 }

@@ -4,34 +4,46 @@ package io.gossip.consistent.internal.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a snapshot. What belongs together, as a session and its answers, stands together.
+ * One record of a snapshot of the state machine. Related records, such as a session and its responses, are adjacent.
  *
- * @param kind what it is about
- * @param name of a map, a counter, a lock or a member
- * @param key of an entry; empty elsewhere
+ * @param kind the type of the record, which defines the meaning of the other fields
+ * @param name the name of a map, a counter, a lock or a member
+ * @param key the key of a map entry, or as defined by the kind
  * @param text a value
- * @param number first number, by kind
- * @param second second number, by kind
+ * @param number the first number, as defined by the kind
+ * @param second the second number, as defined by the kind
  */
 public record Fact(
         Kind kind, String name, String key, @Nullable String text, long number, long second) {
-    /** What facts are about. Their order is that of the codes on the wire. */
+    /** The record types. The ordinals are the codes on the wire, so new constants must be added at the end. */
     public enum Kind {
-        /** {@code number}: the time in ms; {@code second}: what is added to each index of the log. */
+        /**
+         * The clock. {@code number} is the time in milliseconds, and {@code second} is the offset that is added to each
+         * log index.
+         */
         TIME,
-        /** {@code number}: when it expires, 0 for never. */
+        /** A map entry. {@code number} is its expiry time, or 0 for none. */
         ENTRY,
-        /** {@code number}: its value. */
+        /** A counter. {@code number} is its value. */
         COUNTER,
-        /** In the order of the queue. {@code number}, {@code second}: session and claim; {@code key}: the token. */
-        CLAIM,
-        /** {@code number}: its own; {@code second}: below which its requests are settled; {@code key}: its lease in ms, if known. */
+        /**
+         * A lock request, in queue order. {@code number} is the session, {@code second} the request id, and {@code key}
+         * the token.
+         */
+        LOCK_REQUEST,
+        /**
+         * A session. {@code number} is its id, requests below {@code second} are settled, and {@code key} is its lease
+         * in milliseconds, if known.
+         */
         SESSION,
-        /** To a request of the session before it. {@code number}: of the request; {@code second}: of the answer; {@code key}: if done. */
-        ANSWER
+        /**
+         * A cached response of the preceding session. {@code number} is the request number, {@code second} the
+         * response's number, and {@code key} whether the command took effect.
+         */
+        RESPONSE
     }
 
-    /** {@return how many characters it takes, roughly} */
+    /** {@return the approximate size in characters} */
     public int length() {
         return 32 + name.length() + key.length() + (text == null ? 0 : text.length());
     }

@@ -9,7 +9,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Maps whose entries may expire. Confined. Its order is that of the writes, the same everywhere. */
+/**
+ * The replicated maps, whose entries may expire. They iterate in insertion order, which is the same on every replica.
+ * Not thread-safe.
+ */
 final class Maps {
     private record Value(String text, long expiresAtMillis) {}
 

@@ -2,11 +2,11 @@
 package io.gossip.consistent.internal.state;
 
 /**
- * A command with what keeps it from being done twice.
+ * A command with the session and sequence number that deduplicate its retries.
  *
- * @param session whose it is; 0 for none
- * @param number its number there; each is used once
- * @param settledBelow no answer to a request with a lower number is needed any more
- * @param command what to do
+ * @param session the id of the client's session, or 0 for none
+ * @param number the sequence number, which the client uses only once
+ * @param settledBelow the client no longer needs the responses to requests below this number
+ * @param command the command
  */
 public record Request(long session, long number, long settledBelow, Command command) {}

@@ -11,32 +11,40 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that the voters of a group share. Each has a copy, and each applies the same entries in the same order.
+ * The replicated state machine, with maps, counters, locks and client sessions. Every replica applies the same log
+ * entries in the same order.
  *
- * <p>A member repeats a request until it has an answer. The answers that it may still need are kept with its session, so
- * that nothing is done twice. A session is named by the index of the entry that opened it: who asks twice for one gets two, and a
- * session that has ended can never come back. Indexes, and the tokens of locks with them, go on from the time at which the group was
- * founded, in microseconds: so they grow also from one group to the next, which knows nothing of it.
+ * <p>A client retries a request until it has a response. The responses that it may still need are cached in its
+ * session, so that no request is applied twice. A session's id is the index of the entry that opened it. A retried open
+ * therefore creates a second session, and a session that has ended can never come back.
  *
- * <p>Confined.
+ * <p>Indexes, which also serve as fencing tokens, are offset by the time of the group's bootstrap in microseconds.
+ * Tokens therefore keep growing even if a new group knows nothing about the previous one.
+ *
+ * <p>Not thread-safe.
  */
 public final class SharedState {
     /** The heap that an entry, a counter or a map takes beside its text, in the state and in a snapshot, roughly. */
     public static final long ENTRY_OVERHEAD_BYTES = 200;
 
-    /** In characters; whoever comes late gets a snapshot in pieces of this size. */
-    private static final int PIECE_LENGTH = 128 * 1024;
+    /** The approximate size of a snapshot chunk, in characters. */
+    private static final int CHUNK_LENGTH = 128 * 1024;
 
-    /** More entries than a group can have in a millisecond: so one that is founded later begins above all that others had. */
+    /**
+     * More entries than a group can commit in a millisecond, so a later group starts above all indexes of earlier ones.
+     */
     private static final long INDEXES_PER_MILLI = 1_000;
 
-    /** Entries that a voter may lack when the others are lost, should clocks not show that time has passed since. */
+    /**
+     * A bound on the entries that a surviving voter may lack. It keeps tokens growing even if the clocks show no
+     * elapsed time.
+     */
     private static final long MAX_MISSING = 1_000_000;
 
     private static final class Session {
         private final String member;
         private final long leaseMillis;
-        private final TreeMap<Long, Answer> answers = new TreeMap<>();
+        private final TreeMap<Long, Answer> responses = new TreeMap<>();
         private long settledBelow;
 
         Session(String member, long leaseMillis, long settledBelow) {
@@ -48,17 +56,17 @@ public final class SharedState {
         void settleBelow(long number) {
             if (number > settledBelow) {
                 settledBelow = number;
-                while (!answers.isEmpty() && answers.firstKey() < number) {
-                    answers.pollFirstEntry();
+                while (!responses.isEmpty() && responses.firstKey() < number) {
+                    responses.pollFirstEntry();
                 }
             }
         }
     }
 
-    /** Who is told that a claim which had to wait has got its lock. */
+    /** A listener that is notified when a waiting request is granted its lock. */
     public interface GrantListener {
-        /** Called in the middle of an entry: must not change the state. */
-        void granted(String member, long session, long claim, long token);
+        /** Handles a grant. It is called while an entry is being applied, and must not change the state. */
+        void granted(String member, long session, long requestId, long token);
     }
 
     private final GrantListener listener;
@@ -66,35 +74,35 @@ public final class SharedState {
     private Locks locks = newLocks();
     private final Map<String, Long> counters = new LinkedHashMap<>();
     private final Map<Long, Session> sessions = new LinkedHashMap<>();
-    /** The one whose answers follow in a snapshot. */
+    /** The session to which the following response records of a snapshot belong. */
     private Session restored = new Session("", 0, 0);
 
     private long nowMillis;
-    /** What is added to each index of the log; 0 before the first entry. */
+    /** The offset that is added to each log index, or 0 before the first entry. */
     private long offset;
 
     private long lastIndex;
     private long counterBytes;
 
-    /** Empty. */
+    /** Creates an empty state machine. */
     public SharedState(GrantListener listener) {
         this.listener = listener;
     }
 
     private Locks newLocks() {
-        return new Locks((session, claim, token) -> {
+        return new Locks((session, requestId, token) -> {
             Session owner = sessions.get(session);
             if (owner != null) {
-                listener.granted(owner.member, session, claim, token);
+                listener.granted(owner.member, session, requestId, token);
             }
         });
     }
 
     /**
-     * Applies an entry of the log.
+     * Applies a log entry.
      *
-     * @param index its index, greater than that of all before
-     * @return the answer; null if the session has ended, and nothing was done
+     * @param index the index of the entry, which is greater than all earlier ones
+     * @return the response, or null if the session has ended and the entry had no effect
      */
     public @Nullable Answer apply(long index, Entry entry) {
         if (offset == 0) {
@@ -114,11 +122,11 @@ public final class SharedState {
             return session == null ? null : applyOnce(index, request, session);
         }
         return switch (command.verb()) {
-            case OPEN -> {
+            case OPEN_SESSION -> {
                 sessions.put(index, new Session(command.name(), command.number(), 0));
                 yield Answer.of(true, index);
             }
-            case END -> {
+            case END_SESSION -> {
                 if (sessions.remove(command.number()) != null) {
                     locks.releaseAll(command.number(), index);
                 }
@@ -129,17 +137,17 @@ public final class SharedState {
     }
 
     private Answer applyOnce(long index, Request request, Session session) {
-        Answer known = session.answers.get(request.number());
+        Answer known = session.responses.get(request.number());
         if (known != null) {
             return known;
         }
         if (request.number() < session.settledBelow) {
-            return Answer.DONE; // a late copy, to whose answer nobody listens
+            return Answer.DONE; // a late duplicate, whose response the client ignores
         }
         session.settleBelow(request.settledBelow());
-        Answer answer = perform(index, request);
-        session.answers.put(request.number(), answer);
-        return answer;
+        Answer response = perform(index, request);
+        session.responses.put(request.number(), response);
+        return response;
     }
 
     private Answer perform(long index, Request request) {
@@ -164,7 +172,7 @@ public final class SharedState {
                 locks.release(name, request.session(), command.number(), index);
                 yield Answer.DONE;
             }
-            case GET, SIZE, ENTRIES, COUNT, CLAIM, PRESENCE, OPEN, END, TICK ->
+            case GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK ->
                 throw new IllegalArgumentException("needs no session: " + command.verb());
         };
     }
@@ -176,7 +184,7 @@ public final class SharedState {
         return value;
     }
 
-    /** {@return what a command that changes nothing asks for} */
+    /** {@return the response to a read-only command} */
     public Answer read(Request request) {
         Command command = request.command();
         String name = command.name();
@@ -188,8 +196,8 @@ public final class SharedState {
                 maps.forEach(name, entries::put);
                 yield new Answer(true, 0, null, entries);
             }
-            case COUNT -> Answer.of(true, counters.getOrDefault(name, 0L));
-            case CLAIM -> Answer.of(true, locks.token(name, request.session(), command.number()));
+            case GET_COUNTER -> Answer.of(true, counters.getOrDefault(name, 0L));
+            case LOCK_STATUS -> Answer.of(true, locks.token(name, request.session(), command.number()));
             default -> {
                 long held = command.heldLocks();
                 Map<String, String> tokens = held < 0 ? Map.of() : locks.tokensUnlessCountIs(request.session(), held);
@@ -218,7 +226,7 @@ public final class SharedState {
         Session session = sessions.get(request.session());
         return session == null
                 || request.number() < session.settledBelow
-                || session.answers.containsKey(request.number());
+                || session.responses.containsKey(request.number());
     }
 
     /** {@return the approximate size of all maps and counters, counting one byte per character} */
@@ -226,7 +234,7 @@ public final class SharedState {
         return maps.bytes() + counterBytes;
     }
 
-    /** {@return by how much a command would increase {@link #bytes()} now; 0 if it would not} */
+    /** {@return by how much a command would increase {@link #bytes()} now, or 0 if it would not} */
     public long growth(Command command) {
         return switch (command.verb()) {
             case PUT, PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL -> Math.max(0, maps.growth(command));
@@ -258,13 +266,15 @@ public final class SharedState {
         return List.of(new Fact(Fact.Kind.TIME, "", "", null, timeMillis, floor));
     }
 
-    /** {@return the lease with which a session was opened; 0 if 0.2.0 opened it or took a snapshot of it} */
+    /** {@return the lease with which a session was opened, or 0 if 0.2.0 opened it or took a snapshot of it} */
     public long leaseMillis(long session) {
         Session known = sessions.get(session);
         return known == null ? 0 : known.leaseMillis;
     }
 
-    /** {@return whether time has to go on before anything is read: an entry would have expired} */
+    /**
+     * {@return whether an entry has expired by the leader's time, so that the state's time must advance before a read}
+     */
     public boolean isBehind(long leaderMillis) {
         return maps.hasExpired(leaderMillis);
     }
@@ -274,12 +284,12 @@ public final class SharedState {
         return maps.hasExpiringEntries();
     }
 
-    /** {@return all sessions, not to be changed} */
+    /** {@return the ids of all sessions, as a live view that the caller must not change} */
     public Set<Long> sessions() {
         return sessions.keySet();
     }
 
-    /** {@return whose session it is; null if it has ended} */
+    /** {@return the member that owns a session, or null if the session has ended} */
     public @Nullable String owner(long session) {
         Session known = sessions.get(session);
         return known == null ? null : known.member;
@@ -291,16 +301,16 @@ public final class SharedState {
      *
      * @param timeMillis the time at which the new group continues
      */
-    public List<List<Fact>> legacy(long timeMillis) {
+    public List<List<Fact>> exportedState(long timeMillis) {
         List<Fact> all = new ArrayList<>(raiseTokens(timeMillis, tokenBound()));
         addValues(all);
         addSessions(all);
-        return pieces(all);
+        return chunks(all);
     }
 
-    /** Applies a log entry that holds a chunk of a {@link #legacy} or of {@link #raiseTokens}. */
-    public void inherit(long index, List<Fact> piece) {
-        restore(piece);
+    /** Applies a log entry that holds a chunk of a {@link #exportedState} or of {@link #raiseTokens}. */
+    public void importChunk(long index, List<Fact> chunk) {
+        restore(chunk);
         lastIndex = offset + index;
     }
 
@@ -309,71 +319,76 @@ public final class SharedState {
         counters.forEach((name, value) -> all.add(new Fact(Fact.Kind.COUNTER, name, "", null, value, 0)));
     }
 
-    /** {@return the whole state in pieces, the same everywhere; they are not changed by what follows} */
+    /** {@return the whole state in chunks, which are equal on all replicas and unaffected by later entries} */
     public List<List<Fact>> snapshot() {
         List<Fact> all = new ArrayList<>();
         all.add(new Fact(Fact.Kind.TIME, "", "", null, nowMillis, offset));
         addValues(all);
         addSessions(all);
-        return pieces(all);
+        return chunks(all);
     }
 
     private void addSessions(List<Fact> all) {
         sessions.forEach((number, session) -> {
             String lease = Long.toString(session.leaseMillis);
             all.add(new Fact(Fact.Kind.SESSION, session.member, lease, null, number, session.settledBelow));
-            session.answers.forEach((request, answer) -> all.add(new Fact(
-                    Fact.Kind.ANSWER, "", Boolean.toString(answer.isDone()), answer.text(), request, answer.number())));
+            session.responses.forEach((request, response) -> all.add(new Fact(
+                    Fact.Kind.RESPONSE,
+                    "",
+                    Boolean.toString(response.isDone()),
+                    response.text(),
+                    request,
+                    response.number())));
         });
         locks.snapshot(all::add);
     }
 
-    private static List<List<Fact>> pieces(List<Fact> all) {
-        List<List<Fact>> pieces = new ArrayList<>();
+    private static List<List<Fact>> chunks(List<Fact> all) {
+        List<List<Fact>> chunks = new ArrayList<>();
         int begin = 0;
         int length = 0;
         for (int i = 0; i < all.size(); i++) {
             length += all.get(i).length();
-            if (length >= PIECE_LENGTH || i == all.size() - 1) {
-                pieces.add(all.subList(begin, i + 1));
+            if (length >= CHUNK_LENGTH || i == all.size() - 1) {
+                chunks.add(all.subList(begin, i + 1));
                 begin = i + 1;
                 length = 0;
             }
         }
-        return pieces;
+        return chunks;
     }
 
-    /** Takes over a snapshot, taken at an index of the log, in place of all that was here. */
-    public void install(long index, List<List<Fact>> pieces) {
+    /** Replaces the state with a snapshot that was taken at a log index. */
+    public void install(long index, List<List<Fact>> chunks) {
         offset = 0;
         maps = new Maps();
         locks = newLocks();
         counters.clear();
         counterBytes = 0;
         sessions.clear();
-        pieces.forEach(this::restore);
+        chunks.forEach(this::restore);
         lastIndex = offset + index;
     }
 
-    private void restore(List<Fact> piece) {
-        for (Fact fact : piece) {
-            switch (fact.kind()) {
+    private void restore(List<Fact> chunk) {
+        for (Fact item : chunk) {
+            switch (item.kind()) {
                 case TIME -> {
-                    nowMillis = fact.number();
-                    offset = Math.max(offset, fact.second());
+                    nowMillis = item.number();
+                    offset = Math.max(offset, item.second());
                 }
-                case ENTRY -> maps.restore(fact);
-                case COUNTER -> setCounter(fact.name(), fact.number());
-                case CLAIM -> locks.restore(fact);
+                case ENTRY -> maps.restore(item);
+                case COUNTER -> setCounter(item.name(), item.number());
+                case LOCK_REQUEST -> locks.restore(item);
                 case SESSION -> {
                     restored = new Session(
-                            fact.name(), fact.key().isEmpty() ? 0 : Long.parseLong(fact.key()), fact.second());
-                    sessions.put(fact.number(), restored);
+                            item.name(), item.key().isEmpty() ? 0 : Long.parseLong(item.key()), item.second());
+                    sessions.put(item.number(), restored);
                 }
-                case ANSWER ->
-                    restored.answers.put(
-                            fact.number(),
-                            new Answer(Boolean.parseBoolean(fact.key()), fact.second(), fact.text(), Map.of()));
+                case RESPONSE ->
+                    restored.responses.put(
+                            item.number(),
+                            new Answer(Boolean.parseBoolean(item.key()), item.second(), item.text(), Map.of()));
             }
         }
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What the members of a group agree on: maps, counters, locks and sessions. Pure: the same entries of the log give the same
- * state everywhere. It knows nothing of Raft, of messages or of time but what the entries say. For the modules of gossip.
+ * The deterministic state machine that Raft replicates, with maps, counters, locks and sessions. It depends on neither
+ * Raft nor the network, and takes its time from the log entries.
  */
 @NullMarked
 package io.gossip.consistent.internal.state;

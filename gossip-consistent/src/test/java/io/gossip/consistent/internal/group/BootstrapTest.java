@@ -35,7 +35,7 @@ class BootstrapTest {
             world.kill(leaving);
         }
         added = Stream.of("d", "e").map(world::start).toList();
-        world.cut(added);
+        world.partition(added);
     }
 
     private <T> T get(CompletableFuture<T> future) {
@@ -73,7 +73,7 @@ class BootstrapTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void goesOnAfterTheTimeoutAndLosesAllLocksWhenTheGroupsMeet(long randomSeed) {
+    void bootstrapsAfterTheTimeoutAndLosesAllLocksWhenTheGroupsMeet(long randomSeed) {
         scaleDownAndUp(randomSeed);
         added.forEach(machine -> machine.seed(survivor));
         world.run(60_000 + 2_000);

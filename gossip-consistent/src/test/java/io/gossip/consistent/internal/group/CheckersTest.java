@@ -174,7 +174,7 @@ class CheckersTest {
     void findsTwoGroups() {
         new GroupChecker(world, violations).start();
         world.start("a");
-        world.cut(List.of(world.start("b")));
+        world.partition(List.of(world.start("b")));
         world.run(1_000);
         assertFound(ONE_GROUP);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClocksTest extends Scenario {
     @ParameterizedTest
     @ValueSource(longs = {3_600_000, -3_600_000})
-    void expiresEntriesByElapsedTimeWhateverTheWallClocksSay(long offsetMillis) {
+    void expiresEntriesByElapsedTimeRegardlessOfWallClocks(long offsetMillis) {
         List<Machine> machines = start(1, settings(3), 4);
         Machine leader = world.leader();
         machines.remove(leader);
@@ -44,7 +44,7 @@ class ClocksTest extends Scenario {
         HeldLock held = await(holder.member.acquire("lock", 5_000));
         CompletableFuture<HeldLock> waiter = follower().member.acquire("lock", 60_000);
 
-        world.cut(List.of(holder, world.leader()));
+        world.partition(List.of(holder, world.leader()));
         world.run(17_000);
         assertThat(held.lost()).isNotDone();
         world.run(2_000);

@@ -29,7 +29,7 @@ final class Faults {
         return choices.get(world.random.nextInt(choices.size()));
     }
 
-    /** {@return a random member, but in half of the cases a voter if there is one} */
+    /** {@return a random member, which is a voter in at least half of the cases if there is one} */
     Machine victim() {
         List<Machine> voters = world.machines().stream()
                 .filter(machine -> machine.member.view().votes())
@@ -61,7 +61,7 @@ final class Faults {
     /** Injects a fault that interrupts what a member has just begun. */
     void interrupt(Moment moment, Machine sender) {
         trace.accept("interrupt " + moment + " at " + sender.name);
-        if (moment == Moment.ELECTION && world.isCut()) {
+        if (moment == Moment.ELECTION && world.isPartitioned()) {
             // A voter that has elected the new leader meets the former one again.
             List<String> voters = sender.member.view().voters();
             Machine moved = anyOf(world.machines().stream()
@@ -92,9 +92,9 @@ final class Faults {
         trace.accept((rejects ? "reject " : "partition ") + names(apart) + " for " + millis);
         world.endPartition();
         if (rejects) {
-            world.cutAndReject(apart);
+            world.partitionAndReject(apart);
         } else {
-            world.cut(apart);
+            world.partition(apart);
         }
         int number = ++partitions;
         world.later(millis, () -> {
@@ -112,7 +112,7 @@ final class Faults {
         }
     }
 
-    /** The members on neither side are bridges. */
+    /** Cuts the links between two sets of members. Members in neither set can still reach both. */
     private void cutLinks(List<Machine> senders, List<Machine> receivers, boolean isMutual) {
         long millis = duration();
         trace.accept("cut " + names(senders) + (isMutual ? " <-> " : " -> ") + names(receivers) + " for " + millis);

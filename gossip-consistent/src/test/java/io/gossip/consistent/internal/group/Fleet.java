@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Starts and stops the members of a simulation, as an orchestrator does. */
-@SuppressWarnings("FutureReturnValueIgnored") // a departure always completes
+@SuppressWarnings("FutureReturnValueIgnored") // a graceful leave always completes
 final class Fleet {
     private final World world;
     private final Load load;
@@ -17,7 +17,7 @@ final class Fleet {
     private final List<Machine> leaving = new ArrayList<>();
     private int started;
 
-    /** {@code zones} is 0 for members without a zone. */
+    /** Creates an empty fleet. {@code zones} is 0 for members without a zone. */
     Fleet(World world, Load load, GroupSettings settings, int zones, Consumer<String> trace) {
         this.world = world;
         this.load = load;
@@ -43,7 +43,7 @@ final class Fleet {
         return machine;
     }
 
-    /** Has a member leave gracefully once it runs, and then ends its process. */
+    /** Makes a member leave gracefully as soon as it is not frozen, and then ends its process. */
     void leave(Machine machine) {
         trace.accept("leave " + machine.name);
         leaving.add(machine);

@@ -19,78 +19,82 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members all try at once, messages are lost, late and out of order: never are there two groups. */
+/** At most one value is chosen, although all members propose at once and messages are lost, delayed and reordered. */
 class FoundingTest {
     private static final Placement ANYWHERE = new Placement(member -> new MemberInfo("", member, true, false));
 
-    private record Letter(String from, String to, Message message) {}
+    private record Envelope(String from, String to, Message message) {}
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
-    void neverFoundsTwoGroups(int expected) {
-        int founded = 0;
+    void neverChoosesTwoValues(int expected) {
+        int bootstrapped = 0;
         for (int seed = 0; seed < 300; seed++) {
             Set<Founders> chosen = run(expected, new SplittableRandom(seed));
             assertThat(chosen).as("random seed %d", seed).hasSizeLessThanOrEqualTo(1);
-            founded += chosen.size();
+            bootstrapped += chosen.size();
         }
-        assertThat(founded).isGreaterThan(150);
+        assertThat(bootstrapped).isGreaterThan(150);
     }
 
     @Test
-    void namesAThirdVoterThatHasNotAnsweredYet() {
-        Founding founding = new Founding("a", 3, 3, ANYWHERE, (to, message) -> {});
-        founding.attempt(Set.of("a", "b", "c"), "group");
+    void choosesAThirdVoterThatHasNotRespondedYet() {
+        Founding paxos = new Founding("a", 3, 3, ANYWHERE, (to, message) -> {});
+        paxos.startRound(Set.of("a", "b", "c"), "group");
         Ballot ballot = new Ballot(1, "a");
         for (String member : List.of("a", "b")) {
-            founding.promise(member, new Message.Promise(ballot, Ballot.NONE, null));
+            paxos.onPromise(member, new Message.Promise(ballot, Ballot.NONE, null));
         }
 
-        assertThat(founding.agree("a", new Message.Agree(ballot))).isNull();
-        assertThat(founding.agree("b", new Message.Agree(ballot)))
+        assertThat(paxos.onAccepted("a", new Message.Accepted(ballot))).isNull();
+        assertThat(paxos.onAccepted("b", new Message.Accepted(ballot)))
                 .isEqualTo(new Founders("group", List.of("a", "b", "c")));
     }
 
     private static Set<Founders> run(int expected, SplittableRandom random) {
-        List<Letter> post = new ArrayList<>();
+        List<Envelope> inFlight = new ArrayList<>();
         Map<String, Founding> members = new TreeMap<>();
         for (int i = 0; i < expected; i++) {
             String name = "m" + i;
             members.put(
                     name,
                     new Founding(
-                            name, expected, 3, ANYWHERE, (to, message) -> post.add(new Letter(name, to, message))));
+                            name,
+                            expected,
+                            3,
+                            ANYWHERE,
+                            (to, message) -> inFlight.add(new Envelope(name, to, message))));
         }
         Set<Founders> chosen = new HashSet<>();
         List<String> names = List.copyOf(members.keySet());
         for (int step = 0; step < 400; step++) {
-            if (post.isEmpty() || random.nextInt(30) == 0) {
+            if (inFlight.isEmpty() || random.nextInt(30) == 0) {
                 Objects.requireNonNull(members.get(names.get(random.nextInt(expected))))
-                        .attempt(members.keySet(), "group " + step);
+                        .startRound(members.keySet(), "group " + step);
             }
-            if (post.isEmpty()) {
+            if (inFlight.isEmpty()) {
                 continue;
             }
-            Letter letter = post.remove(random.nextInt(post.size()));
+            Envelope envelope = inFlight.remove(random.nextInt(inFlight.size()));
             if (random.nextInt(10) != 0) {
-                Founders founders = deliver(Objects.requireNonNull(members.get(letter.to)), letter);
-                if (founders != null) {
-                    chosen.add(founders);
+                Founders initialVoters = deliver(Objects.requireNonNull(members.get(envelope.to)), envelope);
+                if (initialVoters != null) {
+                    chosen.add(initialVoters);
                 }
             }
         }
         return chosen;
     }
 
-    private static @Nullable Founders deliver(Founding receiver, Letter letter) {
-        if (letter.message instanceof Message.Prepare prepare) {
-            receiver.prepare(letter.from, prepare);
-        } else if (letter.message instanceof Message.Promise promise) {
-            receiver.promise(letter.from, promise);
-        } else if (letter.message instanceof Message.Propose propose) {
-            receiver.propose(letter.from, propose);
-        } else if (letter.message instanceof Message.Agree agree) {
-            return receiver.agree(letter.from, agree);
+    private static @Nullable Founders deliver(Founding receiver, Envelope envelope) {
+        if (envelope.message instanceof Message.Prepare prepare) {
+            receiver.onPrepare(envelope.from, prepare);
+        } else if (envelope.message instanceof Message.Promise promise) {
+            receiver.onPromise(envelope.from, promise);
+        } else if (envelope.message instanceof Message.Accept propose) {
+            receiver.onAccept(envelope.from, propose);
+        } else if (envelope.message instanceof Message.Accepted agree) {
+            return receiver.onAccepted(envelope.from, agree);
         }
         return null;
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of a group when its members come, go and lose one another, in virtual time. */
+/** The life cycle of a group whose members join, leave, crash and are partitioned, in virtual time. */
 class GroupTest {
     private World world = world(3, 3);
 
@@ -27,7 +27,7 @@ class GroupTest {
     }
 
     @AfterEach
-    void nothingFailedInside() {
+    void reportedNoBugs() {
         assertThat(world.bugs).isEmpty();
     }
 
@@ -47,16 +47,16 @@ class GroupTest {
         return future.join();
     }
 
-    private long count(Machine machine) {
+    private long increment(Machine machine) {
         return get(machine.member.call(Command.add("counter", 1))).number();
     }
 
-    private void refuses(Machine machine, String reason) {
-        assertThatThrownBy(() -> count(machine)).hasMessageContaining(reason);
+    private void assertFails(Machine machine, String reason) {
+        assertThatThrownBy(() -> increment(machine)).hasMessageContaining(reason);
     }
 
     @Test
-    void isOneWhenAllStartInTheSameMoment() {
+    void bootstrapsOneGroupWhenAllStartSimultaneously() {
         for (int seed = 0; seed < 50; seed++) {
             world = world(seed, 3);
             List<Machine> machines = start(3);
@@ -67,24 +67,24 @@ class GroupTest {
                     .doesNotContainNull()
                     .containsOnly(machines.get(0).member.view().group());
             for (int i = 0; i < 3; i++) {
-                assertThat(count(machines.get(i))).isEqualTo(i + 1);
+                assertThat(increment(machines.get(i))).isEqualTo(i + 1);
             }
         }
     }
 
     @Test
-    void isNotFoundedByHalfOfTheExpectedMembers() {
+    void doesNotBootstrapWithHalfOfTheExpectedMembers() {
         world = world(1, 4);
         List<Machine> machines = start(2);
 
-        refuses(machines.get(0), "no group yet");
+        assertFails(machines.get(0), "no group yet");
         world.start("m3");
         world.run(2_000);
-        assertThat(count(machines.get(0))).isPositive();
+        assertThat(increment(machines.get(0))).isPositive();
     }
 
     @Test
-    void isFoundedByAMajorityWhenTheOthersDoNotCome() {
+    void bootstrapsWithAMajorityWhenTheOthersDoNotStart() {
         List<Machine> machines = start(2);
         world.run(1_000);
         assertThat(machines.get(0).member.view().group()).isNull();
@@ -93,7 +93,7 @@ class GroupTest {
     }
 
     @Test
-    void outlivesAFounderThatDiesAtOnce() {
+    void survivesTheImmediateCrashOfAnInitialVoter() {
         for (int dead = 0; dead < 3; dead++) {
             world = world(dead, 3);
             List<Machine> machines = start(3);
@@ -107,28 +107,28 @@ class GroupTest {
             world.run(10); // the others know that they vote
             world.kill(machines.remove(dead));
 
-            assertThat(count(machines.get(0))).isOne();
-            assertThat(count(machines.get(1))).isEqualTo(2);
+            assertThat(increment(machines.get(0))).isOne();
+            assertThat(increment(machines.get(1))).isEqualTo(2);
         }
     }
 
     @Test
-    void goesOnWhereTheMajorityIs() {
+    void keepsWorkingOnTheQuorumSideOfAPartition() {
         List<Machine> machines = start(3);
-        count(machines.get(0));
+        increment(machines.get(0));
         world.run(2_000);
-        world.cut(List.of(machines.get(0)));
+        world.partition(List.of(machines.get(0)));
 
-        assertThat(count(machines.get(1))).isEqualTo(2);
-        refuses(machines.get(0), "no majority");
+        assertThat(increment(machines.get(1))).isEqualTo(2);
+        assertFails(machines.get(0), "no majority");
         world.heal();
         world.run(1_000);
-        assertThat(count(machines.get(0))).isIn(3L, 4L); // what was under way may have been done
+        assertThat(increment(machines.get(0))).isIn(3L, 4L); // the increment that timed out may have been applied
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5})
-    void losesNothingWhenAllAreReplacedInGoodOrder(int members) {
+    void losesNothingInARollingReplacement(int members) {
         List<Machine> machines = new ArrayList<>(start(members));
         world.run(3_000);
         long expected = 0;
@@ -137,45 +137,45 @@ class GroupTest {
             get(leaving.member.leave());
             world.kill(leaving);
             for (Machine machine : machines) {
-                assertThat(count(machine)).isEqualTo(++expected);
+                assertThat(increment(machine)).isEqualTo(++expected);
             }
             machines.add(world.start("next" + i));
             world.run(1_500);
         }
-        assertThat(count(machines.get(0))).isEqualTo(expected + 1);
+        assertThat(increment(machines.get(0))).isEqualTo(expected + 1);
     }
 
     @Test
-    void teachesANewcomerALongLogInAFewSteps() {
+    void replicatesALongLogToANewMemberInFewRoundTrips() {
         world = new World(1, new GroupSettings(2, true, 3, 3_000, 10_000));
         List<Machine> machines = start(2);
         for (int i = 0; i < 3_000; i++) {
-            count(machines.get(0));
+            increment(machines.get(0));
         }
-        Machine newcomer = world.start("m2");
-        world.slow(newcomer, 100);
+        Machine newMember = world.start("m2");
+        world.slow(newMember, 100);
         world.run(5_000);
 
-        assertThat(newcomer.member.view().voters()).contains("m2");
-        assertThat(count(newcomer)).isEqualTo(3_001);
+        assertThat(newMember.member.view().voters()).contains("m2");
+        assertThat(increment(newMember)).isEqualTo(3_001);
     }
 
     @Test
-    void teachesANewcomerLongEntries() {
+    void replicatesLargeEntriesToANewMember() {
         List<Machine> machines = start(2);
         String value = "x".repeat(400_000);
         for (int i = 0; i < 20; i++) {
             get(machines.get(0).member.call(Command.put(Command.Verb.PUT, "map", "key " + i, null, value, 0)));
         }
-        Machine newcomer = world.start("m2");
+        Machine newMember = world.start("m2");
         world.run(3_000);
 
-        assertThat(newcomer.member.view().voters()).contains("m2");
-        assertThat(get(newcomer.member.call(Command.size("map"))).number()).isEqualTo(20);
+        assertThat(newMember.member.view().voters()).contains("m2");
+        assertThat(get(newMember.member.call(Command.size("map"))).number()).isEqualTo(20);
     }
 
     @Test
-    void freesTheLocksOfWhoLeavesOrDies() {
+    void freesTheLocksOfAMemberThatLeavesOrCrashes() {
         List<Machine> machines = start(3);
         HeldLock first = get(machines.get(0).member.acquire("lock", 5_000));
         CompletableFuture<HeldLock> second = machines.get(1).member.acquire("lock", 60_000);
@@ -195,10 +195,10 @@ class GroupTest {
     }
 
     @Test
-    void hasAMemberThatHearsNothingGiveItsLocksUp() {
+    void reportsLocksAsLostOnAnIsolatedMember() {
         List<Machine> machines = start(3);
         HeldLock held = get(machines.get(0).member.acquire("lock", 5_000));
-        world.cut(List.of(machines.get(0)));
+        world.partition(List.of(machines.get(0)));
         world.run(2_000);
         assertThat(held.lost()).isNotDone();
         world.run(900);
@@ -210,7 +210,7 @@ class GroupTest {
     }
 
     @Test
-    void leavesNothingUnansweredWhenAMemberStops() {
+    void failsPendingOperationsWhenAMemberStops() {
         List<Machine> machines = start(3);
         get(machines.get(0).member.acquire("lock", 5_000));
         GroupMember stopped = machines.get(1).member;
@@ -224,72 +224,72 @@ class GroupTest {
     }
 
     @Test
-    void isNotMadeAnewByAMemberThatHasLeft() {
+    void rejectsARestartOnAMemberThatHasLeft() {
         List<Machine> machines = start(3);
-        count(machines.get(0));
+        increment(machines.get(0));
         GroupMember former = machines.get(0).member;
         get(former.leave());
 
         assertThatThrownBy(() -> former.restart(true)).hasMessageContaining("has left");
         world.run(1_000);
-        assertThat(count(machines.get(1))).isEqualTo(2);
+        assertThat(increment(machines.get(1))).isEqualTo(2);
     }
 
     @Test
-    void tellsAMemberThatSleptThatItsLockIsGone() {
+    void reportsALockAsLostAfterAPause() {
         List<Machine> machines = start(3);
         world.run(1_000);
-        Machine sleeper = machines.get(2);
-        HeldLock lost = get(sleeper.member.acquire("lock", 5_000));
-        world.freeze(sleeper, 8_000);
+        Machine paused = machines.get(2);
+        HeldLock lost = get(paused.member.acquire("lock", 5_000));
+        world.freeze(paused, 8_000);
 
         HeldLock next = get(machines.get(0).member.acquire("lock", 7_000));
         assertThat(next.token()).isGreaterThan(lost.token());
         world.run(10_000);
         assertThat(lost.lost()).isCompleted();
-        lost.release(); // must not free what another one holds
+        lost.release(); // must not release the lock of the new holder
         assertThatThrownBy(() -> get(machines.get(1).member.acquire("lock", 1_000)))
                 .hasMessageContaining("Timed out");
     }
 
     @Test
-    void isMadeAnewOnlyByCommandWhenItsMajorityIsLost() {
+    void needsAnOperatorRestartAfterQuorumLoss() {
         List<Machine> machines = start(3);
         for (int i = 0; i < 10; i++) {
-            count(machines.get(0));
+            increment(machines.get(0));
         }
         world.run(2_000);
         HeldLock held = get(machines.get(0).member.acquire("lock", 5_000));
         world.kill(machines.get(1));
         world.kill(machines.get(2));
-        Machine newcomer = world.start("m3");
+        Machine newMember = world.start("m3");
         world.run(5_000);
-        refuses(machines.get(0), "no majority");
-        refuses(newcomer, "no majority");
+        assertFails(machines.get(0), "no majority");
+        assertFails(newMember, "no majority");
 
         assertThat(machines.get(0).member.restart(false)).isTrue();
         world.run(2_000);
 
-        assertThat(count(newcomer)).isBetween(11L, 13L);
-        assertThat(get(newcomer.member.acquire("lock", 5_000)).token()).isGreaterThan(held.token());
+        assertThat(increment(newMember)).isBetween(11L, 13L);
+        assertThat(get(newMember.member.acquire("lock", 5_000)).token()).isGreaterThan(held.token());
     }
 
     @Test
-    void refusesWhileThereAreTwo() {
-        world = world(1, 1); // each founds one of its own
+    void failsOperationsWhileThereAreTwoGroups() {
+        world = world(1, 1); // each member bootstraps its own group
         List<Machine> machines = start(2);
         world.run(1_000);
-        refuses(machines.get(0), "two groups");
-        refuses(machines.get(1), "two groups");
+        assertFails(machines.get(0), "two groups");
+        assertFails(machines.get(1), "two groups");
 
         machines.get(1).member.restart(false);
         world.run(2_000);
-        assertThat(count(machines.get(0))).isEqualTo(1);
-        assertThat(count(machines.get(1))).isEqualTo(2);
+        assertThat(increment(machines.get(0))).isEqualTo(1);
+        assertThat(increment(machines.get(1))).isEqualTo(2);
     }
 
     @Test
-    void isNotRestartedWhereThatOnlyLosesData() {
+    void rejectsARestartThatWouldLoseDataNeedlessly() {
         List<Machine> machines = start(4);
         world.run(3_000);
         assertThatThrownBy(() -> machines.get(0).member.restart(true)).hasMessageContaining("the group works");
@@ -310,25 +310,25 @@ class GroupTest {
         world.kill(voters.get(2));
         world.run(5_000);
         assertThat(client.restart(true)).isFalse();
-        assertThat(count(machines.get(0))).isOne();
+        assertThat(increment(machines.get(0))).isOne();
     }
 
     @Test
-    void isNotRestartedByANewcomerThatHasNotHeardOfIt() {
+    void rejectsARestartOnAMemberThatHasNotDiscoveredTheGroup() {
         List<Machine> machines = start(3);
-        count(machines.get(0));
-        Machine newcomer = world.start("m3");
-        world.cut(List.of(newcomer));
-        assertThatThrownBy(() -> newcomer.member.restart(true)).hasMessageContaining("less than 5 s");
+        increment(machines.get(0));
+        Machine newMember = world.start("m3");
+        world.partition(List.of(newMember));
+        assertThatThrownBy(() -> newMember.member.restart(true)).hasMessageContaining("less than 5 s");
 
         world.run(6_000);
-        assertThatThrownBy(() -> newcomer.member.restart(false)).hasMessageContaining("--allow-empty");
+        assertThatThrownBy(() -> newMember.member.restart(false)).hasMessageContaining("--allow-empty");
         world.heal();
-        assertThat(count(newcomer)).isEqualTo(2);
+        assertThat(increment(newMember)).isEqualTo(2);
     }
 
     @Test
-    void isNotRestartedDuringAnElection() {
+    void rejectsARestartDuringAnElection() {
         List<Machine> machines = start(3);
         world.run(10_000);
         Machine leader = machines.stream()
@@ -338,22 +338,22 @@ class GroupTest {
         machines.remove(leader);
         world.kill(leader);
 
-        Set<String> refusals = new HashSet<>();
+        Set<String> rejections = new HashSet<>();
         for (int i = 0; i < 3_000; i++) {
             world.run(1);
             for (Machine voter : machines) {
                 if (voter.member.view().trouble() != null) {
-                    refusals.add(assertThrows(IllegalStateException.class, () -> voter.member.restart(false))
+                    rejections.add(assertThrows(IllegalStateException.class, () -> voter.member.restart(false))
                             .toString());
                 }
             }
         }
-        assertThat(refusals).singleElement().asString().contains("less than 5 s");
-        assertThat(count(machines.get(0))).isOne();
+        assertThat(rejections).singleElement().asString().contains("less than 5 s");
+        assertThat(increment(machines.get(0))).isOne();
     }
 
     @Test
-    void givesAFreeLockToWhoWillNotWait() {
+    void grantsAFreeLockWithATimeoutOfZero() {
         List<Machine> machines = start(3);
         world.run(3_000);
         assertThat(get(machines.get(0).member.acquire("lock", 0)).token()).isPositive();
@@ -364,9 +364,9 @@ class GroupTest {
     }
 
     @Test
-    void tellsWhoIsAloneWhatIsMissing() {
+    void reportsHowManyMembersTheBootstrapNeeds() {
         Machine alone = world.start("m0");
-        refuses(alone, "there is no group yet");
+        assertFails(alone, "there is no group yet");
         assertThatThrownBy(() -> get(alone.member.acquire("lock", 100))).hasMessageContaining("expectedMembers");
         assertThat(alone.member.view().refused()).isEqualTo(2);
     }
@@ -384,9 +384,9 @@ class GroupTest {
             machines.remove(leader);
             CompletableFuture<Void> left = leader.member.leave().thenRun(() -> world.kill(leader));
             for (int i = 0; i < 5; i++) {
-                CompletableFuture<?> answer = machines.get(0).member.call(Command.add("counter", 1));
-                world.run(700); // a leader is missed after 1 s
-                assertThat(answer).as("random seed %d", seed).isCompleted();
+                CompletableFuture<?> response = machines.get(0).member.call(Command.add("counter", 1));
+                world.run(700); // an election would start only after 1 s
+                assertThat(response).as("random seed %d", seed).isCompleted();
             }
             assertThat(left).isCompleted();
         }
@@ -395,7 +395,7 @@ class GroupTest {
     @Test
     void reportsWhetherTheGroupConfirmedALeave() {
         List<Machine> machines = start(3);
-        count(machines.get(0));
+        increment(machines.get(0));
         get(machines.get(0).member.leave());
         assertThat(machines.get(0).member.hasLeaveTimedOut()).isFalse();
 
@@ -405,16 +405,16 @@ class GroupTest {
     }
 
     @Test
-    void keepsAVoterThatLeavesUntilASlowSuccessorHasLearned() {
+    void keepsALeavingVoterUntilASlowLearnerHasCaughtUp() {
         world = world(1, 2);
         List<Machine> machines = start(2);
-        count(machines.get(0));
+        increment(machines.get(0));
         world.slow(world.start("m2"), 700);
         world.run(100);
 
         get(machines.get(0).member.leave());
         world.kill(machines.get(0));
 
-        assertThat(count(machines.get(1))).isEqualTo(2);
+        assertThat(increment(machines.get(1))).isEqualTo(2);
     }
 }

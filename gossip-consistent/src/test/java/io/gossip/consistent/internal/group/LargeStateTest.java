@@ -36,7 +36,7 @@ class LargeStateTest extends Scenario {
     }
 
     private void keepOverwriting(Machine machine) {
-        put(machine, "hot", LARGE).whenComplete((answer, failure) -> {
+        put(machine, "hot", LARGE).whenComplete((response, failure) -> {
             writes += failure == null ? 1 : 0;
             if (isWriting) {
                 keepOverwriting(machine);
@@ -119,7 +119,7 @@ class LargeStateTest extends Scenario {
         start(1, settings(3), 3);
         Machine leader = world.leader();
         Machine behind = follower();
-        world.cut(List.of(behind));
+        world.partition(List.of(behind));
         fill(leader, 200, LARGE);
         world.limitBandwidth(20_000_000);
         IntStream.range(0, 4).forEach(i -> keepOverwriting(leader));
@@ -190,7 +190,7 @@ class LargeStateTest extends Scenario {
     }
 
     @Test
-    void doesNotKeepLargeAnswersInSnapshots() {
+    void doesNotKeepLargeResponsesInSnapshots() {
         List<Machine> machines = start(1, new GroupSettings(2, true, 3, LEASE_MILLIS, 20), 2);
         Machine idle = follower();
         await(put(idle, "key", LARGE));

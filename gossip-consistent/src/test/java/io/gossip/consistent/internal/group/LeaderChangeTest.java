@@ -88,7 +88,7 @@ class LeaderChangeTest {
         start(randomSeed, GroupSettings.NEVER, 0);
         get(leader.member.call(Command.add("counter", 1)));
         world.run(500);
-        world.cut(List.of(leader));
+        world.partition(List.of(leader));
         leader.member.call(Command.add("counter", 1));
         Machine candidate = intercept(
                 (sender, message) -> message instanceof VoteRequest,
@@ -107,10 +107,10 @@ class LeaderChangeTest {
         Machine learner = world.start("d", "west");
         intercept(
                 (sender, message) -> carries(message, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER),
-                sender -> world.cut(List.of(sender)));
+                sender -> world.partition(List.of(sender)));
         Machine successor = intercept(
                 (sender, message) -> sender != leader && message instanceof AppendEntriesRequest,
-                sender -> world.cut(List.of(sender, learner)));
+                sender -> world.partition(List.of(sender, learner)));
         world.run(500);
 
         world.kill(successor);
@@ -124,7 +124,7 @@ class LeaderChangeTest {
         start();
 
         world.vanish(followers.get(0));
-        world.cutAndReject(List.of(followers.get(1)));
+        world.partitionAndReject(List.of(followers.get(1)));
         world.run(3_000);
         world.heal();
 
@@ -149,7 +149,7 @@ class LeaderChangeTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void expiresNothingEarlyAfterALeaderWhoseClockWasLate(long randomSeed) {
         start(randomSeed, GroupSettings.NEVER, 80);
-        world.cut(List.of(leader));
+        world.partition(List.of(leader));
         world.run(3_000);
         world.heal();
         world.run(1_000);

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One member holds a lock and another waits for it. Depending on the seed, the holder leads, votes or only asks. */
+/**
+ * One member holds a lock and another waits for it. Depending on the random seed, the holder is the leader, a follower
+ * or a plain client.
+ */
 @SuppressWarnings({"FutureReturnValueIgnored", "NullAway.Init"}) // callbacks record events; start sets the fields
 class LeaseTest {
     private static final long LEASE_MILLIS = 5_000;
@@ -42,7 +45,7 @@ class LeaseTest {
     }
 
     @AfterEach
-    void nothingFailedInside() {
+    void reportedNoBugs() {
         assertThat(world.bugs).isEmpty();
     }
 
@@ -55,7 +58,7 @@ class LeaseTest {
     @MethodSource("seeds")
     void endsAtTheHolderFirstWhenPacketsAreDropped(long randomSeed) {
         start(randomSeed);
-        world.cut(List.of(holder));
+        world.partition(List.of(holder));
         assertLostBeforeGranted();
     }
 
@@ -63,7 +66,7 @@ class LeaseTest {
     @MethodSource("seeds")
     void endsAtTheHolderFirstWhenPacketsAreRejected(long randomSeed) {
         start(randomSeed);
-        world.cutAndReject(List.of(holder));
+        world.partitionAndReject(List.of(holder));
         assertLostBeforeGranted();
     }
 
@@ -92,7 +95,7 @@ class LeaseTest {
     @MethodSource("seeds")
     void freesALostLockWhoseSessionSurvives(long randomSeed) {
         start(randomSeed);
-        world.cut(List.of(holder));
+        world.partition(List.of(holder));
         world.runUntil(() -> events.contains("lost"), LEASE_MILLIS);
         world.heal();
         assertLostBeforeGranted();
@@ -106,7 +109,7 @@ class LeaseTest {
         if (leader == holder) {
             world.freeze(leader, 2_000);
         } else {
-            world.cut(List.of(leader));
+            world.partition(List.of(leader));
         }
         world.run(3 * LEASE_MILLIS);
         assertThat(events).isEmpty();

@@ -136,7 +136,7 @@ final class Load {
         return track(
                 machine,
                 machine.member.call(Command.add(checker.name, 1)),
-                answer -> checker.incremented(floor, answer.number()),
+                response -> checker.incremented(floor, response.number()),
                 checker::incrementRejected);
     }
 
@@ -144,8 +144,8 @@ final class Load {
         long floor = checker.floor();
         return track(
                 machine,
-                machine.member.call(Command.count(checker.name)),
-                answer -> checker.read(floor, answer.number()));
+                machine.member.call(Command.getCounter(checker.name)),
+                response -> checker.read(floor, response.number()));
     }
 
     private CompletableFuture<?> race(Machine machine) {
@@ -154,7 +154,7 @@ final class Load {
         return track(
                 machine,
                 machine.member.call(Command.put(Verb.PUT_IF_ABSENT, "races", key, null, value, 0)),
-                answer -> small.raced(key, answer.isDone() ? value : String.valueOf(answer.text())));
+                response -> small.raced(key, response.isDone() ? value : String.valueOf(response.text())));
     }
 
     private CompletableFuture<?> put(Machine machine, String map, MapChecker checker, int keys, int maxLength) {
@@ -166,7 +166,7 @@ final class Load {
         return track(
                 machine,
                 machine.member.call(Command.put(Verb.PUT, map, key, null, value, ttlMillis)),
-                answer -> checker.acknowledged(write),
+                response -> checker.acknowledged(write),
                 () -> checker.rejected(write));
     }
 
@@ -176,7 +176,7 @@ final class Load {
         return track(
                 machine,
                 machine.member.call(Command.get("small", key)),
-                answer -> small.read(key, beginNanos, answer.text()));
+                response -> small.read(key, beginNanos, response.text()));
     }
 
     private CompletableFuture<?> list(Machine machine, String map, MapChecker checker) {
@@ -188,7 +188,7 @@ final class Load {
         return LOCK_TIMEOUTS_MILLIS[world.random.nextInt(LOCK_TIMEOUTS_MILLIS.length)];
     }
 
-    /** {@return completes when the lock has been released} */
+    /** Takes and releases a lock. The future completes after the release. */
     private CompletableFuture<?> lock(Machine machine, LockChecker checker, long timeoutMillis, long maxHoldMillis) {
         long beginNanos = world.nanoTime();
         CompletableFuture<Boolean> released = new CompletableFuture<>();
@@ -249,7 +249,7 @@ final class Load {
     /** Checks that every member can write and take every lock. */
     void checkService() {
         Machine first = world.machines().get(0);
-        requireSuccess("making room", List.of(track(first, first.member.call(Command.clear("large")), answer -> {})));
+        requireSuccess("making room", List.of(track(first, first.member.call(Command.clear("large")), response -> {})));
         CounterChecker last = newCounter();
         List<CompletableFuture<?>> operations = new ArrayList<>();
         for (Machine machine : world.machines()) {

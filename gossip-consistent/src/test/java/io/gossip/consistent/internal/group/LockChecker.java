@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Checks one lock. A holder that is frozen cannot know that it lost the lock, so it is judged by its token alone. */
 final class LockChecker {
-    /** From the grant until the release or {@code lost()}. */
+    /** The holder of a lock, from the grant until the release or {@code lost()}. */
     record Holder(Machine machine, long token) {}
 
     final String name;

@@ -51,7 +51,7 @@ final class MapChecker {
         this.violations = violations;
     }
 
-    /** {@code ttlMillis} is 0 for no expiry. */
+    /** Records the start of a put. {@code ttlMillis} is 0 for no expiry. */
     Write putStarted(String key, long ttlMillis) {
         long now = violations.nowNanos();
         long expiryNanos = ttlMillis == 0 ? NEVER : now + TimeUnit.MILLISECONDS.toNanos(ttlMillis) - ROUNDING_NANOS;

@@ -144,7 +144,7 @@ class OverloadTest extends Scenario {
         CompletableFuture<HeldLock> second = late.member.acquire("lock", 60_000);
         world.run(100);
 
-        world.cut(List.of(late));
+        world.partition(List.of(late));
         world.run(20_000);
         held.release();
         world.heal();

@@ -28,7 +28,7 @@ class RecoveryTest extends Scenario {
             Machine victim = machines.remove(world.random.nextInt(2));
             // If the victim leads, the survivor has this entry but does not know that it is committed.
             CompletableFuture<Answer> last = victim.member.call(Command.add("counter", 1));
-            last.thenRun(() -> world.cut(List.of(victim)));
+            last.thenRun(() -> world.partition(List.of(victim)));
             assertThat(await(last).number()).isEqualTo(2L * round - 1);
             world.kill(victim);
             world.heal();
@@ -80,7 +80,7 @@ class RecoveryTest extends Scenario {
         List<Machine> machines = start(1, settings(2), 2);
         increment(machines.get(0));
 
-        world.cutAndReject(List.of(machines.get(0)));
+        world.partitionAndReject(List.of(machines.get(0)));
         world.run(30_000);
 
         machines.forEach(machine -> assertThatThrownBy(() -> increment(machine)).hasMessageContaining("no quorum"));
@@ -138,7 +138,7 @@ class RecoveryTest extends Scenario {
         Machine apart = follower();
         String group = apart.member.view().group();
 
-        world.cut(List.of(apart));
+        world.partition(List.of(apart));
         world.run(60_000);
         world.heal();
         world.run(10_000);
@@ -153,7 +153,7 @@ class RecoveryTest extends Scenario {
         machines.removeAll(voters);
         increment(machines.get(0));
 
-        world.cut(voters);
+        world.partition(voters);
         world.run(60_000);
         assertThat(world.errors).isEmpty();
 
@@ -175,12 +175,12 @@ class RecoveryTest extends Scenario {
                 .orElseThrow();
         Machine leader = world.leader();
         machines.forEach(machine -> world.setClockOffset(machine, -3_600_000));
-        world.cut(List.of(voter, client));
+        world.partition(List.of(voter, client));
         world.run(25_000);
         assertThat(increment(client)).isPositive();
         // Stands for millions of entries that the former group commits during the partition.
         long jump = await(leader.member.acquire("other", 1_000)).token() + 50_000_000;
-        await(leader.member.call(Command.presence(leader.name, -1, false, -1, jump)));
+        await(leader.member.call(Command.keepAlive(leader.name, -1, false, -1, jump)));
         HeldLock former = await(leader.member.acquire("lock", 1_000));
         assertThat(former.token()).isGreaterThan(jump);
 
@@ -199,7 +199,7 @@ class RecoveryTest extends Scenario {
         increment(voters.get(0));
         world.run(100);
         world.kill(voters.get(2));
-        world.cut(List.of(voters.get(0), machines.get(0)));
+        world.partition(List.of(voters.get(0), machines.get(0)));
         world.run(25_000);
         assertThat(world.errors).hasSize(2);
 

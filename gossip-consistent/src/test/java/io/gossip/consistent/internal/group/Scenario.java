@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 
-/** The common steps of the tests that run one scenario in virtual time. */
+/** The base class of tests that script one scenario in virtual time. */
 abstract class Scenario {
     static final long LEASE_MILLIS = 5_000;
 
@@ -24,7 +24,7 @@ abstract class Scenario {
     }
 
     @AfterEach
-    void nothingFailedInside() {
+    void reportedNoBugs() {
         assertThat(world.bugs).isEmpty();
     }
 

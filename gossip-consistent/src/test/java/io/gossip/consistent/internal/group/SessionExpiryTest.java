@@ -13,12 +13,12 @@ class SessionExpiryTest {
     void doesNotRenewASessionWhoseEndMayBeInTheLog() {
         SessionExpiry expiry = new SessionExpiry(session -> 500);
         assertThat(expiry.renew(7, 0)).isTrue();
-        assertThat(expiry.silent(SESSIONS, 600_000_000)).containsExactly(7L);
+        assertThat(expiry.findExpired(SESSIONS, 600_000_000)).containsExactly(7L);
 
         assertThat(expiry.renew(7, 700_000_000)).isFalse();
         expiry.clear();
         assertThat(expiry.renew(7, 800_000_000)).isFalse();
-        assertThat(expiry.silent(SESSIONS, 900_000_000)).containsExactly(7L);
+        assertThat(expiry.findExpired(SESSIONS, 900_000_000)).containsExactly(7L);
 
         expiry.leadershipLost();
         assertThat(expiry.renew(7, 1_000_000_000)).isTrue();

@@ -23,7 +23,7 @@ final class Simulation {
     private static final long RECOVERY_TIMEOUT_MILLIS = 4_000;
     private static final long SETTLING_MILLIS = 60_000;
 
-    /** What a recovery that has logged an error may have broken. */
+    /** The invariants that a lossy recovery may violate. Such a recovery logs an error. */
     private static final Set<Invariant> WAIVED_BY_LOSSY_RECOVERY = EnumSet.of(
             Invariant.NO_LOST_WRITE_OR_STALE_READ,
             Invariant.NO_EARLY_EXPIRY,
@@ -31,7 +31,7 @@ final class Simulation {
             Invariant.TOKENS_INCREASE,
             Invariant.ONE_GROUP);
 
-    /** How members come and go. */
+    /** The patterns in which members join and leave. */
     enum Scenario {
         /** Three to seven members in zones crash, vanish, restart and leave. */
         CHURN,
@@ -58,7 +58,7 @@ final class Simulation {
     private final Faults faults;
     private final VoterWatch voters;
     private final long durationMillis;
-    private boolean isCalm;
+    private boolean areFaultsPaused;
     private boolean isOver;
 
     @SuppressWarnings("EnumOrdinal") // only gives each scenario its own random numbers
@@ -127,7 +127,7 @@ final class Simulation {
             return;
         }
         world.later(world.random.nextLong(scenario == Scenario.VOTER_CHANGES ? 16_000 : 4_000), this::injectFaults);
-        if (!isCalm && world.random.nextInt(4) != 0) {
+        if (!areFaultsPaused && world.random.nextInt(4) != 0) {
             faults.inject();
         }
         Machine machine = faults.anyOf(world.machines());
@@ -143,10 +143,10 @@ final class Simulation {
                 ? 20
                 : switch (moment) {
                     case BOOTSTRAP, ADDITION -> 10;
-                    case ELECTION -> world.isCut() ? 90 : 10;
+                    case ELECTION -> world.isPartitioned() ? 90 : 10;
                     case REMOVAL -> 90;
                 };
-        if (!isCalm && !isOver && world.random.nextInt(100) < percent) {
+        if (!areFaultsPaused && !isOver && world.random.nextInt(100) < percent) {
             faults.interrupt(moment, sender);
         }
     }
@@ -208,7 +208,7 @@ final class Simulation {
         List<Machine> candidates = world.machines().stream()
                 .filter(machine -> machine.member.view().votes() && isDispensable(machine))
                 .toList();
-        if (!candidates.isEmpty() && !world.isCut()) {
+        if (!candidates.isEmpty() && !world.isPartitioned()) {
             fleet.leave(faults.anyOf(candidates));
             replenish();
         }
@@ -216,7 +216,7 @@ final class Simulation {
 
     /** A leave that takes the quorum is only safe while the group can confirm it, so faults pause for it. */
     private void scale() {
-        isCalm = true;
+        areFaultsPaused = true;
         faults.awaitEnd();
         await(this::isHealthy);
         while (fleet.staying().size() > 1) {
@@ -226,7 +226,7 @@ final class Simulation {
             }
         }
         await(() -> !fleet.isAnyLeaving());
-        isCalm = false;
+        areFaultsPaused = false;
         world.run(world.random.nextLong(1_000));
         List<Machine> added = Stream.generate(fleet::add).limit(2).toList();
         if (world.random.nextBoolean()) {
@@ -240,7 +240,7 @@ final class Simulation {
         List<Machine> victims = world.machines().stream()
                 .filter(machine -> machine.member.view().votes() && world.random.nextInt(4) != 0)
                 .toList();
-        // If no member remembers the group, the cluster simply starts again.
+        // If no surviving member knew of the group, the cluster would simply bootstrap again.
         if (world.machines().stream().anyMatch(machine -> !victims.contains(machine) && hasGroup(machine))) {
             victims.forEach(this::kill);
         }

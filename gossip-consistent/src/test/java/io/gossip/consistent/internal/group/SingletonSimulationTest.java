@@ -76,7 +76,7 @@ class SingletonSimulationTest {
                 switch (fault) {
                     case "kill" -> world.kill(holder.machine);
                     case "freeze" -> holder.freeze(20_000);
-                    default -> world.cut(List.of(holder.machine));
+                    default -> world.partition(List.of(holder.machine));
                 }
                 assertThat(awaitNextStart(holder.machine.nanoTime()))
                         .as("%s, leader: %s", fault, isLeader)
@@ -107,7 +107,7 @@ class SingletonSimulationTest {
         if (randomSeed % 2 == 0) {
             world.kill(world.leader());
         } else {
-            world.cut(List.of(world.leader()));
+            world.partition(List.of(world.leader()));
         }
         world.run(3 * LEASE_MILLIS);
         assertThat(run.isStopping).isFalse();
@@ -117,7 +117,7 @@ class SingletonSimulationTest {
     void queuesAgainAfterALostLease() {
         start(1, 3, ONE);
         Host first = cluster.last().host;
-        world.cut(List.of(first.machine));
+        world.partition(List.of(first.machine));
         world.run(4 * LEASE_MILLIS);
         world.heal();
         world.run(LEASE_MILLIS);
@@ -233,7 +233,7 @@ class SingletonSimulationTest {
                     world.runUntil(victim.shutDown()::isDone, 40_000);
                 }
                 case 2 -> victim.freeze(millis);
-                default -> world.cut();
+                default -> world.partition();
             }
             world.run(millis);
             world.heal();

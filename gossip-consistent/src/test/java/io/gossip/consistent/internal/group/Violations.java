@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 
 /** The violations of invariants that the checkers of one simulation have found. */
 final class Violations {
-    /** What the group promises. */
+    /** The guarantees of the group. */
     enum Invariant {
         /** An acknowledged write is seen by every later operation, until it is overwritten or its time to live has passed. */
         NO_LOST_WRITE_OR_STALE_READ,

@@ -80,7 +80,7 @@ class VoterReplacementTest {
                         && change.getMode() == MembershipChangeMode.REMOVE_MEMBER) {
                     change.getVotingMembers().forEach(voter -> remainingVoters.add(((Voter) voter).member()));
                     leaders.add(sender);
-                    world.cut(List.of(sender));
+                    world.partition(List.of(sender));
                 }
             });
         } else if (leaders.size() == 1 && !leaders.contains(sender)) {
@@ -89,7 +89,7 @@ class VoterReplacementTest {
                     .filter(machine -> remainingVoters.contains(machine.name) && !leaders.contains(machine))
                     .findFirst()
                     .orElseThrow();
-            world.cut(List.of(leaders.get(0), follower));
+            world.partition(List.of(leaders.get(0), follower));
         }
     }
 
@@ -99,9 +99,9 @@ class VoterReplacementTest {
                 .toList();
     }
 
-    private static boolean succeeded(CompletableFuture<Answer> answer) {
-        return answer.isDone()
-                && !answer.isCompletedExceptionally()
-                && answer.join().isDone();
+    private static boolean succeeded(CompletableFuture<Answer> response) {
+        return response.isDone()
+                && !response.isCompletedExceptionally()
+                && response.join().isDone();
     }
 }

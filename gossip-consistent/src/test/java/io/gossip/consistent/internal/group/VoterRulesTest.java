@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.group.VoterRules.Change;
-import io.gossip.consistent.internal.group.VoterRules.Standing;
+import io.gossip.consistent.internal.group.VoterRules.ReplicaStatus;
 import io.gossip.consistent.internal.group.VoterRules.Step;
 import io.gossip.consistent.internal.message.Voter;
 import java.util.ArrayList;
@@ -15,18 +15,18 @@ import org.junit.jupiter.api.Test;
 class VoterRulesTest {
     private static final Voter A = new Voter("a", 0);
 
-    private final List<Standing> group = new ArrayList<>();
+    private final List<ReplicaStatus> group = new ArrayList<>();
 
     VoterRulesTest() {
         votes("a", 0);
     }
 
     private void votes(String member, long silentMillis) {
-        group.add(new Standing(new Voter(member, 0), true, silentMillis, true));
+        group.add(new ReplicaStatus(new Voter(member, 0), true, silentMillis, true));
     }
 
     private void learns(String member, boolean hasCaughtUp) {
-        group.add(new Standing(new Voter(member, 7), false, 0, hasCaughtUp));
+        group.add(new ReplicaStatus(new Voter(member, 7), false, 0, hasCaughtUp));
     }
 
     private Change next(Set<String> staying, Set<String> gone) {
@@ -54,7 +54,7 @@ class VoterRulesTest {
     @Test
     void keepsALeavingVoterUntilTheOthersHaveAcknowledgedTheLog() {
         votes("b", 0);
-        group.add(new Standing(new Voter("c", 0), true, 0, false));
+        group.add(new ReplicaStatus(new Voter("c", 0), true, 0, false));
 
         assertThat(next(Set.of("a", "c"), Set.of(), Set.of("b"))).isEqualTo(Change.NOTHING);
     }
@@ -79,7 +79,7 @@ class VoterRulesTest {
     }
 
     @Test
-    void changesNothingWithoutAMajority() {
+    void changesNothingWithoutAQuorum() {
         votes("b", 2_000);
         votes("c", 2_000);
 
@@ -87,7 +87,7 @@ class VoterRulesTest {
     }
 
     @Test
-    void letsALeaderGoLast() {
+    void replacesALeavingLeaderBeforeItIsRemoved() {
         votes("b", 0);
         votes("c", 0);
 
@@ -96,7 +96,7 @@ class VoterRulesTest {
     }
 
     @Test
-    void removesOneTooMany() {
+    void removesASurplusVoterOtherThanTheLeader() {
         votes("b", 0);
         votes("c", 0);
         votes("d", 0);

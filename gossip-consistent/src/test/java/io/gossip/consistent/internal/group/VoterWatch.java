@@ -25,7 +25,7 @@ final class VoterWatch {
         REMOVAL
     }
 
-    /** Is called before the first message of a moment leaves its sender. */
+    /** A listener that is called before the first message of a moment leaves its sender. */
     interface Listener {
         void reached(Moment moment, Machine sender);
     }
@@ -46,11 +46,11 @@ final class VoterWatch {
     }
 
     void sent(Machine sender, Message message) {
-        if (message instanceof Message.Propose propose && group.isEmpty()) {
-            uncommitted.add(new Configuration(1, propose.founders().members()));
+        if (message instanceof Message.Accept propose && group.isEmpty()) {
+            uncommitted.add(new Configuration(1, propose.initialVoters().members()));
             notifyOnce("proposal " + propose.ballot(), Moment.BOOTSTRAP, sender);
-        } else if (message instanceof Message.Vote vote && vote.admission() == 0) {
-            notifyOnce("start " + vote.founders().group(), Moment.BOOTSTRAP, sender);
+        } else if (message instanceof Message.StartReplica vote && vote.admission() == 0) {
+            notifyOnce("start " + vote.initialVoters().group(), Moment.BOOTSTRAP, sender);
         } else if (message instanceof Message.Raft raft && raft.message() instanceof AppendEntriesRequest request) {
             appended(sender, request);
         }

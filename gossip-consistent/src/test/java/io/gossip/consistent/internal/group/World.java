@@ -22,13 +22,15 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Members of one cluster in virtual time: their clocks, their network, and what can happen to them. */
+/**
+ * A simulated cluster in virtual time, with its members' clocks, their network, and the faults that can be injected.
+ */
 final class World {
     private static final long GOSSIP_MILLIS = 100;
     private static final long HEARD_MILLIS = 1_000;
     private static final long LONG_AGO = -TimeUnit.DAYS.toNanos(1);
 
-    /** {@code owner} is null for what happens to the world itself. */
+    /** A scheduled task. {@code owner} is null for tasks of the simulation itself. */
     private record Event(
             long atNanos, long number, @Nullable Machine owner, Runnable task) implements Comparable<Event> {
         @Override
@@ -59,13 +61,13 @@ final class World {
     final List<String> errors = new ArrayList<>();
     private @Nullable BiConsumer<Machine, Message> sendObserver;
     private long bytesPerSecond = Long.MAX_VALUE;
-    private boolean isCut;
+    private boolean isPartitioned;
     private boolean isRejecting;
     private double lossRate;
     private long maxLatencyNanos = 2_000_000;
     private long slowMillis;
     private String slowMachine = "";
-    private long nowNanos = -5_000_000_000L; // as System.nanoTime may
+    private long nowNanos = -5_000_000_000L; // negative, as System.nanoTime may be
     private long nextNumber;
 
     World(long randomSeed, GroupSettings settings) {
@@ -91,7 +93,7 @@ final class World {
         private @Nullable Machine successor;
         private String address;
         private int generation = 1;
-        private boolean isCurrent = true;
+        private boolean supportsRaftV2 = true;
         private String published = "";
         private @Nullable Machine seed;
         private int side;
@@ -166,7 +168,7 @@ final class World {
             if (other == null) {
                 return new MemberInfo("", "", false, false);
             }
-            return new MemberInfo(other.zone, other.host, other.isCurrent, hasHeardSuccessorOf(other));
+            return new MemberInfo(other.zone, other.host, other.supportsRaftV2, hasHeardSuccessorOf(other));
         }
 
         private boolean hasHeardSuccessorOf(Machine other) {
@@ -175,7 +177,7 @@ final class World {
         }
 
         @Override
-        public Map<String, String> silentMembers() {
+        public Map<String, String> unreachableMembers() {
             return silent;
         }
 
@@ -220,19 +222,19 @@ final class World {
             seed = machine;
         }
 
-        /** Takes the present machines as seed nodes for as long as they exist, as with a headless service. */
+        /** Uses the current machines as seed nodes for as long as they exist, as with a headless service. */
         void discoverSeeds() {
             discovered = machines();
         }
 
-        private boolean hasHeardLately(Machine other) {
+        private boolean hasHeardRecently(Machine other) {
             return nowNanos - heardNanos.getOrDefault(other.name, LONG_AGO)
                     < TimeUnit.MILLISECONDS.toNanos(HEARD_MILLIS);
         }
 
         @Override
         public @Nullable String bootstrapObstacle() {
-            if (discovered.stream().anyMatch(other -> other != this && !other.isKilled && !hasHeardLately(other))) {
+            if (discovered.stream().anyMatch(other -> other != this && !other.isKilled && !hasHeardRecently(other))) {
                 return "a seed is silent";
             }
             return seed == null || heardNanos.containsKey(seed.name) ? null : "seed " + seed.name + " is silent";
@@ -268,9 +270,9 @@ final class World {
                     other, relayed, (known, offered) -> offered.atNanos > known.atNanos ? offered : known));
         }
 
-        private boolean takesForGone(Machine other) {
+        private boolean considersGone(Machine other) {
             return other.isKilled
-                    ? (!other.hasVanished && (!isCut || other.side == side)) || hasHeardSuccessorOf(other)
+                    ? (!other.hasVanished && (!isPartitioned || other.side == side)) || hasHeardSuccessorOf(other)
                     : isRejecting && other.side != side;
         }
 
@@ -281,14 +283,14 @@ final class World {
             Set<String> gone = new TreeSet<>();
             for (Machine other : everStarted.values()) {
                 Announcement known = announcements.get(other.name);
-                if (takesForGone(other)) {
+                if (considersGone(other)) {
                     gone.add(other.name);
                 } else if (known != null && other != this) {
-                    (hasHeardLately(other) ? live : unheard).put(other.name, known.text);
+                    (hasHeardRecently(other) ? live : unheard).put(other.name, known.text);
                 }
             }
             silent = unheard;
-            member.look(live, gone);
+            member.updateMembership(live, gone);
         }
     }
 
@@ -318,7 +320,7 @@ final class World {
     /** Starts a machine that announces itself as 0.2.0. It still runs the current code. */
     Machine startAsOldVersion(String name) {
         Machine machine = start(name);
-        machine.isCurrent = false;
+        machine.supportsRaftV2 = false;
         return machine;
     }
 
@@ -350,25 +352,25 @@ final class World {
         machine.frozenUntilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /** Each machine on a random side of two. */
-    void cut() {
-        isCut = true;
+    /** Partitions the network, with each machine on a random one of two sides. */
+    void partition() {
+        isPartitioned = true;
         machines.values().forEach(machine -> machine.side = random.nextInt(2));
     }
 
-    /** These on one side, all others on the other. */
-    void cut(List<Machine> apart) {
-        isCut = true;
+    /** Partitions these machines from all others. */
+    void partition(List<Machine> apart) {
+        isPartitioned = true;
         machines.values().forEach(machine -> machine.side = apart.contains(machine) ? 1 : 0);
     }
 
-    /** A partition that refuses connections, so that each side takes the other for gone. */
-    void cutAndReject(List<Machine> apart) {
-        cut(apart);
+    /** Creates a partition that refuses connections, so that each side considers the other gone. */
+    void partitionAndReject(List<Machine> apart) {
+        partition(apart);
         isRejecting = true;
     }
 
-    /** A one-way partition: the machine still receives. */
+    /** Creates a one-way partition, in which the machine still receives messages. */
     void dropMessagesFrom(Machine machine) {
         machine.isMuted = true;
     }
@@ -403,7 +405,7 @@ final class World {
 
     void endPartition() {
         isRejecting = false;
-        isCut = false;
+        isPartitioned = false;
         everStarted.values().forEach(machine -> machine.side = 0);
     }
 
@@ -427,7 +429,7 @@ final class World {
         machine.clockOffsetMillis = millis;
     }
 
-    /** Has messages from and to one machine take longer; 0 for no longer. */
+    /** Adds a random delay of up to {@code millis} to the messages from and to one machine. */
     void slow(Machine machine, long millis) {
         slowMachine = machine.name;
         slowMillis = millis;
@@ -467,8 +469,8 @@ final class World {
         return nowNanos;
     }
 
-    boolean isCut() {
-        return isCut;
+    boolean isPartitioned() {
+        return isPartitioned;
     }
 
     void later(long millis, Runnable task) {

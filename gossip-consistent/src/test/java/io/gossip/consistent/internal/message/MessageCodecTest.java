@@ -30,26 +30,23 @@ class MessageCodecTest {
             new Request(5, 6, 4, Command.put(Command.Verb.PUT_IF_EQUAL, "map", "k", "old", "new", Long.MAX_VALUE));
 
     static Stream<Message> messages() {
-        Founders founders = new Founders("group", List.of("a", "b"));
+        Founders initialVoters = new Founders("group", List.of("a", "b"));
         Ballot ballot = new Ballot(3, "a");
         return Stream.concat(
                 raft().map(message -> new Message.Raft(77, message)),
                 Stream.of(
                         new Message.Prepare(ballot),
                         new Message.Promise(ballot, Ballot.NONE, null),
-                        new Message.Promise(ballot, ballot, founders),
-                        new Message.Propose(ballot, founders),
-                        new Message.Agree(ballot),
-                        new Message.Belong("group"),
-                        new Message.Vote(founders, 12),
+                        new Message.Promise(ballot, ballot, initialVoters),
+                        new Message.Accept(ballot, initialVoters),
+                        new Message.Accepted(ballot),
+                        new Message.GroupExists("group"),
+                        new Message.StartReplica(initialVoters, 12),
                         new Message.Call("group", REQUEST),
-                        new Message.Reply(6, Message.Outcome.ASK_AGAIN, "b", null),
+                        new Message.Reply(6, Message.Outcome.RETRY, "b", null),
                         new Message.Reply(
-                                6,
-                                Message.Outcome.ANSWERED,
-                                null,
-                                new Answer(true, -1, "text", Map.of("key", "value"))),
-                        new Message.Granted(1, 2, 3)));
+                                6, Message.Outcome.SUCCESS, null, new Answer(true, -1, "text", Map.of("key", "value"))),
+                        new Message.LockGranted(1, 2, 3)));
     }
 
     private static Stream<RaftMessage> raft() {
@@ -118,16 +115,16 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void readsWhatItWrote(Message message) {
+    void decodesEachEncodedMessage(Message message) {
         byte[] bytes = MessageCodec.write(message);
 
-        // MicroRaft's messages do not compare, but tell all that they hold.
+        // MicroRaft's messages have no equals, but toString shows all their fields.
         assertThat(MessageCodec.read(bytes)).hasToString(message.toString());
     }
 
     @ParameterizedTest
     @MethodSource("messages")
-    void refusesWhatIsDamaged(Message message) {
+    void rejectsTruncatedInputAndSurvivesCorruption(Message message) {
         byte[] bytes = MessageCodec.write(message);
         SplittableRandom random = new SplittableRandom(1);
 

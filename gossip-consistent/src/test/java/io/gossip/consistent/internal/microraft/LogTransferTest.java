@@ -27,7 +27,7 @@ class LogTransferTest {
                 .mapToObj(i -> MODEL.createLogEntryBuilder()
                         .setTerm(2)
                         .setIndex(101 + i)
-                        .setOperation(Entry.own(1, Command.put(Command.Verb.PUT, "map", "key", null, value, 0)))
+                        .setOperation(Entry.byLeader(1, Command.put(Command.Verb.PUT, "map", "key", null, value, 0)))
                         .build())
                 .toList();
         return MODEL.createAppendEntriesRequestBuilder()
@@ -58,7 +58,7 @@ class LogTransferTest {
     }
 
     @Test
-    void leavesWhatIsShortAsItIs() {
+    void doesNotTruncateASmallBatch() {
         AppendEntriesRequest request = request(200, 100);
 
         assertThat(LogTransfer.shortened(request, LogTransferTest::size)).isSameAs(request);

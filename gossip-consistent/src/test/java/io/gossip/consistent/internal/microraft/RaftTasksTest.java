@@ -25,7 +25,7 @@ class RaftTasksTest {
     }
 
     @Test
-    void goesOnAfterAnError() {
+    void continuesAfterAnError() {
         tasks.execute(() -> {
             throw new OutOfMemoryError("a test");
         });

@@ -13,17 +13,17 @@ import org.junit.jupiter.api.Test;
 
 class SharedStateTest {
     private final List<String> grants = new ArrayList<>();
-    private final SharedState state =
-            new SharedState((member, session, claim, token) -> grants.add(member + " " + claim + " by " + token));
+    private final SharedState state = new SharedState(
+            (member, session, requestId, token) -> grants.add(member + " " + requestId + " by " + token));
     private long index;
     private long nowMillis = 1_000;
     private long nextNumber = 1;
 
-    private Answer own(Command command) {
-        return Objects.requireNonNull(state.apply(++index, Entry.own(nowMillis, command)));
+    private Answer applyAsLeader(Command command) {
+        return Objects.requireNonNull(state.apply(++index, Entry.byLeader(nowMillis, command)));
     }
 
-    private Answer ask(long session, Command command) {
+    private Answer submit(long session, Command command) {
         return apply(new Request(session, nextNumber, nextNumber++, command));
     }
 
@@ -36,12 +36,12 @@ class SharedStateTest {
     }
 
     private Answer put(long session, Verb verb, @Nullable String expected, @Nullable String value, long ttlMillis) {
-        return ask(session, Command.put(verb, "map", "key", expected, value, ttlMillis));
+        return submit(session, Command.put(verb, "map", "key", expected, value, ttlMillis));
     }
 
     @Test
     void comparesBeforeItSets() {
-        long session = own(Command.open("a", 5_000)).number();
+        long session = applyAsLeader(Command.openSession("a", 5_000)).number();
 
         assertThat(put(session, Verb.PUT_IF_PRESENT, null, "0", 0).isDone()).isFalse();
         assertThat(put(session, Verb.PUT_IF_ABSENT, null, "1", 0).isDone()).isTrue();
@@ -53,79 +53,80 @@ class SharedStateTest {
     }
 
     @Test
-    void doesNothingTwiceAndNothingForAnEndedSession() {
-        long session = own(Command.open("a", 5_000)).number();
+    void deduplicatesRequestsAndIgnoresEndedSessions() {
+        long session = applyAsLeader(Command.openSession("a", 5_000)).number();
         Request add = new Request(session, 1, 1, Command.add("counter", 5));
 
         assertThat(apply(add).number()).isEqualTo(5);
         assertThat(apply(add).number()).isEqualTo(5);
         apply(new Request(session, 2, 2, Command.add("counter", 1)));
-        apply(add); // nobody waits for it any more
-        assertThat(read(0, Command.count("counter")).number()).isEqualTo(6);
+        apply(add); // a late duplicate of a settled request
+        assertThat(read(0, Command.getCounter("counter")).number()).isEqualTo(6);
 
-        own(Command.end(session));
+        applyAsLeader(Command.endSession(session));
         Request late = new Request(session, 3, 3, Command.add("counter", 1));
         assertThat(state.apply(++index, new Entry(nowMillis, late))).isNull();
-        assertThat(read(session, Command.presence("a", 0, false, -1, 0)).isDone())
+        assertThat(read(session, Command.keepAlive("a", 0, false, -1, 0)).isDone())
                 .isFalse();
-        assertThat(read(0, Command.count("counter")).number()).isEqualTo(6);
+        assertThat(read(0, Command.getCounter("counter")).number()).isEqualTo(6);
     }
 
     @Test
     void handsALockToTheNextWithAGreaterToken() {
-        long a = own(Command.open("a", 5_000)).number();
-        long b = own(Command.open("b", 5_000)).number();
+        long a = applyAsLeader(Command.openSession("a", 5_000)).number();
+        long b = applyAsLeader(Command.openSession("b", 5_000)).number();
 
-        long first = ask(a, Command.acquire("lock", 1)).number();
+        long first = submit(a, Command.acquire("lock", 1)).number();
         assertThat(first).isPositive();
-        assertThat(ask(b, Command.acquire("lock", 1)).number()).isZero();
-        assertThat(ask(a, Command.acquire("lock", 2)).number()).isZero();
-        ask(a, Command.release("lock", 1));
-        long second = read(b, Command.claim("lock", 1)).number();
+        assertThat(submit(b, Command.acquire("lock", 1)).number()).isZero();
+        assertThat(submit(a, Command.acquire("lock", 2)).number()).isZero();
+        submit(a, Command.release("lock", 1));
+        long second = read(b, Command.lockStatus("lock", 1)).number();
         assertThat(second).isGreaterThan(first);
         assertThat(grants).containsExactly("b 1 by " + second);
 
-        own(Command.end(b));
-        assertThat(read(a, Command.claim("lock", 2)).number()).isGreaterThan(second);
-        assertThat(read(b, Command.claim("lock", 1)).number()).isEqualTo(-1);
-        ask(a, Command.release("lock", 2));
-        assertThat(state.snapshot().get(0)).noneMatch(fact -> fact.kind() == Fact.Kind.CLAIM);
+        applyAsLeader(Command.endSession(b));
+        assertThat(read(a, Command.lockStatus("lock", 2)).number()).isGreaterThan(second);
+        assertThat(read(b, Command.lockStatus("lock", 1)).number()).isEqualTo(-1);
+        submit(a, Command.release("lock", 2));
+        assertThat(state.snapshot().get(0)).noneMatch(item -> item.kind() == Fact.Kind.LOCK_REQUEST);
     }
 
     @Test
-    void letsEntriesExpireByTheTimeOfTheLeaders() {
-        long session = own(Command.open("a", 5_000)).number();
+    void expiresEntriesByTheTimeInTheLog() {
+        long session = applyAsLeader(Command.openSession("a", 5_000)).number();
         put(session, Verb.PUT, null, "1", 100);
 
         assertThat(state.isBehind(nowMillis + 99)).isFalse();
         assertThat(state.isBehind(nowMillis + 100)).isTrue();
         nowMillis -= 500; // another leader, whose clock is behind
-        own(Command.tick());
+        applyAsLeader(Command.tick());
         assertThat(read(0, Command.size("map")).number()).isOne();
         nowMillis += 600;
-        own(Command.tick());
+        applyAsLeader(Command.tick());
         assertThat(read(0, Command.entries("map")).entries()).isEmpty();
         put(session, Verb.PUT, null, "for ever", Long.MAX_VALUE);
         assertThat(read(0, Command.size("map")).number()).isOne();
     }
 
     @Test
-    void leavesAnotherGroupItsValuesAndGreaterTokens() {
-        long session = own(Command.open("a", 5_000)).number();
+    void exportsValuesAndATokenFloorToANewGroup() {
+        long session = applyAsLeader(Command.openSession("a", 5_000)).number();
         put(session, Verb.PUT, null, "kept", 0);
-        ask(session, Command.add("counter", 4));
-        long token = ask(session, Command.acquire("lock", 1)).number();
+        submit(session, Command.add("counter", 4));
+        long token = submit(session, Command.acquire("lock", 1)).number();
 
-        SharedState other = new SharedState((member, owner, claim, given) -> {});
-        state.legacy(nowMillis).forEach(piece -> other.inherit(0, piece));
+        SharedState other = new SharedState((member, owner, requestId, given) -> {});
+        state.exportedState(nowMillis).forEach(chunk -> other.importChunk(0, chunk));
 
         assertThat(other.read(new Request(0, 0, 0, Command.get("map", "key"))).text())
                 .isEqualTo("kept");
-        assertThat(other.read(new Request(0, 0, 0, Command.count("counter"))).number())
+        assertThat(other.read(new Request(0, 0, 0, Command.getCounter("counter")))
+                        .number())
                 .isEqualTo(4);
         assertThat(other.isHeld("lock")).as("until its lease ends").isTrue();
-        other.apply(1, Entry.own(nowMillis, Command.end(session)));
-        Answer opened = other.apply(1, Entry.own(nowMillis, Command.open("b", 5_000)));
+        other.apply(1, Entry.byLeader(nowMillis, Command.endSession(session)));
+        Answer opened = other.apply(1, Entry.byLeader(nowMillis, Command.openSession("b", 5_000)));
         assertThat(opened).isNotNull();
         Answer acquired =
                 other.apply(2, new Entry(nowMillis, new Request(opened.number(), 1, 1, Command.acquire("lock", 1))));
@@ -134,23 +135,23 @@ class SharedStateTest {
     }
 
     @Test
-    void isTheSameBehindASnapshot() {
-        long session = own(Command.open("a", 5_000)).number();
+    void behavesTheSameAfterInstallingASnapshot() {
+        long session = applyAsLeader(Command.openSession("a", 5_000)).number();
         for (int i = 0; i < 5_000; i++) {
-            ask(session, Command.put(Verb.PUT, "map", "key " + i, null, "x".repeat(100), i % 2));
+            submit(session, Command.put(Verb.PUT, "map", "key " + i, null, "x".repeat(100), i % 2));
         }
         Request add = new Request(session, nextNumber, nextNumber, Command.add("counter", 3));
         apply(add);
-        ask(session, Command.acquire("lock", 1));
-        ask(session, Command.acquire("lock", 2));
+        submit(session, Command.acquire("lock", 1));
+        submit(session, Command.acquire("lock", 2));
         List<List<Fact>> snapshot = state.snapshot();
         assertThat(snapshot).hasSizeGreaterThan(3);
 
-        SharedState other = new SharedState((member, owner, claim, token) -> {});
+        SharedState other = new SharedState((member, owner, requestId, token) -> {});
         other.install(index, snapshot);
 
         assertThat(other.snapshot()).isEqualTo(snapshot);
-        assertThat(other.legacy(nowMillis)).isEqualTo(state.legacy(nowMillis));
+        assertThat(other.exportedState(nowMillis)).isEqualTo(state.exportedState(nowMillis));
         Entry next = new Entry(nowMillis + 1, new Request(session, 9_999, 9_999, Command.release("lock", 1)));
         state.apply(index + 1, next);
         other.apply(index + 1, next);
@@ -158,16 +159,16 @@ class SharedStateTest {
     }
 
     @Test
-    void givesGreaterTokensThanAGroupThatIsForgotten() {
-        long session = own(Command.open("a", 5_000)).number();
+    void grantsGreaterTokensThanAnUnknownEarlierGroup() {
+        long session = applyAsLeader(Command.openSession("a", 5_000)).number();
         for (int i = 0; i < 1_000; i++) {
-            own(Command.tick());
+            applyAsLeader(Command.tick());
         }
-        long token = ask(session, Command.acquire("lock", 1)).number();
+        long token = submit(session, Command.acquire("lock", 1)).number();
 
         nowMillis += 2;
-        SharedState next = new SharedState((member, owner, claim, given) -> {});
-        Answer opened = next.apply(1, Entry.own(nowMillis, Command.open("b", 5_000)));
+        SharedState next = new SharedState((member, owner, requestId, given) -> {});
+        Answer opened = next.apply(1, Entry.byLeader(nowMillis, Command.openSession("b", 5_000)));
         assertThat(opened).isNotNull();
         Answer acquired =
                 next.apply(2, new Entry(nowMillis, new Request(opened.number(), 1, 1, Command.acquire("lock", 1))));
@@ -177,11 +178,11 @@ class SharedStateTest {
 
     @Test
     void printsNoKeysOrValues() {
-        long session = own(Command.open("a", 5_000)).number();
+        long session = applyAsLeader(Command.openSession("a", 5_000)).number();
         Command put = Command.put(Verb.PUT, "map", "secret key", "secret before", "secret value", 0);
-        ask(session, put);
+        submit(session, put);
 
-        assertThat(List.of(Entry.own(1, put), ask(session, put), state.snapshot())
+        assertThat(List.of(Entry.byLeader(1, put), submit(session, put), state.snapshot())
                         .toString())
                 .contains("PUT")
                 .doesNotContain("secret");
@@ -189,7 +190,7 @@ class SharedStateTest {
 
     @Test
     void countsTheSameBytesAsAReplicaThatInstallsItsSnapshot() {
-        long session = own(Command.open("a", 5_000)).number();
+        long session = applyAsLeader(Command.openSession("a", 5_000)).number();
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 2_000; i++) {
             String name = "name " + random.nextInt(3);
@@ -201,9 +202,9 @@ class SharedStateTest {
             };
             long before = state.bytes();
             long growth = state.growth(command);
-            ask(session, command);
+            submit(session, command);
 
-            SharedState copy = new SharedState((member, owner, claim, token) -> {});
+            SharedState copy = new SharedState((member, owner, requestId, token) -> {});
             copy.install(index, state.snapshot());
             assertThat(state.bytes()).isEqualTo(copy.bytes());
             assertThat(growth).isEqualTo(Math.max(0, state.bytes() - before));
