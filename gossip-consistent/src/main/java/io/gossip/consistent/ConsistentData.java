@@ -67,19 +67,19 @@ public final class ConsistentData implements GroupPart {
     /** The instance of each running node. A node that joined twice could cast two votes in one election. */
     private static final Map<GossipNode, Future<ConsistentData>> JOINED = new ConcurrentHashMap<>();
 
+    private final GroupSettings settings;
     private final NodeEnvironment environment;
     private final OperationQueue operations;
     private final GroupMember member;
     private final CallbackDispatcher callbacks;
     private final NodeSingletons singletons;
     private final SingletonDirectory directory;
-    private final long leaseMillis;
 
-    private ConsistentData(GossipNode node, NodeEnvironment environment) {
+    private ConsistentData(GossipNode node, GroupSettings settings, NodeEnvironment environment) {
         this.callbacks = NodeInternals.of(node).callbacks();
         this.singletons = new NodeSingletons(node, environment);
         this.directory = new SingletonDirectory(node);
-        this.leaseMillis = node.options().getLockLease().toMillis();
+        this.settings = settings;
         this.environment = environment;
         this.operations = new OperationQueue(environment.context(), callbacks);
         this.member = environment.member();
@@ -130,7 +130,7 @@ public final class ConsistentData implements GroupPart {
                         : GroupSettings.NEVER,
                 options.getMaxConsistentBytes());
         return NodeEnvironment.join(node, settings).map(joined -> {
-            ConsistentData data = new ConsistentData(node, joined);
+            ConsistentData data = new ConsistentData(node, settings, joined);
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
             NodeInternals.of(node).registerGroup(data);
             return data;
@@ -187,7 +187,7 @@ public final class ConsistentData implements GroupPart {
     }
 
     long leaseMillis() {
-        return leaseMillis;
+        return settings.leaseMillis();
     }
 
     /**

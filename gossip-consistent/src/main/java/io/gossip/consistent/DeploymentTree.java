@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.transport.internal.logging.Loggers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.internal.CloseFuture;
@@ -23,9 +22,8 @@ import java.util.concurrent.RejectedExecutionException;
  * child before it calls its {@code stop()}. So they are found by their private reference to the parent.
  */
 final class DeploymentTree {
-    private static final Logger LOG = Loggers.of(ClusterSingleton.class);
-
     private final String name;
+    private final Logger log;
     private final DeploymentContext root;
     private final ContextInternal caller;
 
@@ -33,8 +31,9 @@ final class DeploymentTree {
      * Creates the tree whose root runs on {@code verticle}. Undeployments complete on {@code caller}, which must
      * outlive the root.
      */
-    DeploymentTree(String name, Context verticle, Context caller) {
+    DeploymentTree(String name, Context verticle, Context caller, Logger log) {
         this.name = name;
+        this.log = log;
         this.root = ((ContextInternal) verticle).deployment();
         this.caller = (ContextInternal) caller;
     }
@@ -62,7 +61,7 @@ final class DeploymentTree {
                 .transform(done -> deployment.undeploy(caller))
                 .recover(failure -> {
                     if (!"Already undeployed".equals(failure.getMessage())) {
-                        LOG.log(Level.WARNING, "stop() of a child of the singleton '" + name + "' failed", failure);
+                        log.log(Level.WARNING, "stop() of a child of the singleton '" + name + "' failed", failure);
                     }
                     deployment.undeploy(caller); // has an effect only if a child that was not listed caused the failure
                     return Future.join(resources(deployment).stream()
@@ -112,7 +111,7 @@ final class DeploymentTree {
                 }
             }
         } catch (ReflectiveOperationException | InaccessibleObjectException failure) {
-            LOG.log(
+            log.log(
                     Level.WARNING,
                     "Cannot find the children of the singleton '" + name + "', so one that fails or hangs in stop() may"
                             + " keep running. On the module path, open io.vertx.core/io.vertx.core.impl.deployment to"

@@ -3,8 +3,9 @@ package io.gossip.consistent;
 
 import io.gossip.consistent.internal.group.HeldLock;
 import io.gossip.transport.internal.vertx.CallbackDispatcher;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.Vertx;
 import java.util.concurrent.CompletableFuture;
 
 /** The application's handle to a held lock. It hands the release over to the node's context. */
@@ -25,7 +26,7 @@ record GroupLock(OperationQueue operations, CallbackDispatcher callbacks, HeldLo
 
     @Override
     public Future<Void> lost() {
-        ContextInternal caller = ContextInternal.current();
+        Context caller = Vertx.currentContext();
         return caller == null
                 ? callbacks.relay(Future.fromCompletionStage(held.lost()))
                 : Future.fromCompletionStage(held.lost(), caller);

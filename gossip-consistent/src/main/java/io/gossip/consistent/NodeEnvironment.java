@@ -18,8 +18,9 @@ import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.PeerChannel;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.VertxTimers;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
@@ -36,21 +37,22 @@ import org.jspecify.annotations.Nullable;
  * channel. Confined to the node's context.
  */
 final class NodeEnvironment implements Environment {
-    private static final Logger LOG = Loggers.of(ConsistentData.class);
+    /** Named after the public class, which is the logger that operators configure. */
+    private static final Logger LOG = Loggers.named("io.gossip.consistent.ConsistentData");
 
     private final GossipNode node;
-    private final ContextInternal context;
+    private final Context context;
     private final Neighbours peers;
     private final GroupMember member;
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
-    private final TroubleLog availability = new TroubleLog(System.nanoTime());
+    private final TroubleLog availability = new TroubleLog(LOG, System.nanoTime());
     private final @Nullable LoneFounder seedless;
     private final SilentSeeds seeds;
     private final boolean requiresSignatures;
     private @Nullable PeerChannel channel;
     private boolean isLeaving;
 
-    private NodeEnvironment(GossipNode node, GroupSettings settings, ContextInternal context) {
+    private NodeEnvironment(GossipNode node, GroupSettings settings, Context context) {
         this.node = node;
         this.context = context;
         this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
@@ -62,8 +64,8 @@ final class NodeEnvironment implements Environment {
 
     /** Starts a group member on a node. The future completes when the member has announced itself. */
     static Future<NodeEnvironment> join(GossipNode node, GroupSettings settings) {
-        return node.withState(access ->
-                        new NodeEnvironment(node, settings, Objects.requireNonNull(ContextInternal.current())))
+        return node.withState(
+                        access -> new NodeEnvironment(node, settings, Objects.requireNonNull(Vertx.currentContext())))
                 .compose(environment -> NodeInternals.of(node)
                         .openChannel(environment::received)
                         .compose(channel -> node.withState(access -> {
@@ -97,7 +99,7 @@ final class NodeEnvironment implements Environment {
         access.setReserved(ReservedKeys.CAN, Optional.of(capabilities));
     }
 
-    ContextInternal context() {
+    Context context() {
         return context;
     }
 

@@ -2,16 +2,16 @@
 package io.gossip.consistent;
 
 import io.gossip.consistent.internal.group.Rejection;
+import io.gossip.consistent.internal.vertx.EventLoopTasks;
 import io.gossip.transport.internal.vertx.CallbackDispatcher;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,7 +32,7 @@ final class OperationQueue {
 
     private record Task(Runnable action, Promise<?> result) {}
 
-    private final ContextInternal context;
+    private final Context context;
     private final CallbackDispatcher callbacks;
     private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
@@ -40,7 +40,7 @@ final class OperationQueue {
     private final AtomicLong characters = new AtomicLong();
     private final AtomicLong rejected = new AtomicLong();
 
-    OperationQueue(ContextInternal context, CallbackDispatcher callbacks) {
+    OperationQueue(Context context, CallbackDispatcher callbacks) {
         this.context = context;
         this.callbacks = callbacks;
     }
@@ -129,7 +129,6 @@ final class OperationQueue {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the task cannot fail
     private void runBatch() {
         for (int i = 0; i < BATCH; i++) {
             Task task = tasks.poll();
@@ -140,7 +139,6 @@ final class OperationQueue {
             }
             task.action.run();
         }
-        // A plain task would run before the event loop reads its sockets again. A scheduled one runs after that.
-        onLoop(() -> context.nettyEventLoop().schedule(() -> context.emit(now -> runBatch()), 0, TimeUnit.NANOSECONDS));
+        onLoop(() -> EventLoopTasks.runAfterIo(context, this::runBatch));
     }
 }

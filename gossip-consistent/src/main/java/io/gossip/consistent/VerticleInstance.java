@@ -108,7 +108,7 @@ final class VerticleInstance implements Instance {
                 return startResult.future(); // it has failed
             }
             ownContext = context;
-            tree = new DeploymentTree(name, context, nodeContext);
+            tree = new DeploymentTree(name, context, nodeContext, LOG);
             // Vert.x reports a failed start only after the children have stopped, which may never happen.
             startResult.future().onFailure(failure -> {
                 reportStopping();

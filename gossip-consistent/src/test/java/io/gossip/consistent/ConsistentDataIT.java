@@ -4,7 +4,7 @@ package io.gossip.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.group.TestSettings;
 import io.gossip.consistent.internal.message.Message;
 import io.gossip.consistent.internal.message.MessageCodec;
 import io.gossip.core.identity.GossipAddress;
@@ -239,7 +239,7 @@ class ConsistentDataIT {
         Path key = directory.resolve("identity.pem");
         String signer = createSigner(key);
         GossipNode node = await(GossipNode.start(vertx, options().setTrustedSigners(List.of(signer))));
-        NodeEnvironment reader = await(NodeEnvironment.join(node, new GroupSettings(3, true, 3, 5_000, 100)));
+        NodeEnvironment reader = await(NodeEnvironment.join(node, TestSettings.of(3, 5_000, 100)));
         NodeIdentity unsigned = new NodeIdentity("unsigned", 1, GossipAddress.parse("127.0.0.1:1"));
 
         GroupStatus status = await(node.withState(access -> {

@@ -22,7 +22,7 @@ final class BootstrapGate {
     }
 
     void tick() {
-        waitedMillis += GroupMember.TICK_MILLIS;
+        waitedMillis += GroupSettings.TICK_MILLIS;
     }
 
     /** {@return why this member must neither propose nor accept a bootstrap now, or null if it may} */

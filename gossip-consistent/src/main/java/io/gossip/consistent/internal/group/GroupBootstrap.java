@@ -39,7 +39,7 @@ final class GroupBootstrap {
         this.gate = new BootstrapGate(environment, settings.bootstrapTimeoutMillis());
     }
 
-    /** Must be called every {@link GroupMember#TICK_MILLIS} while this member has no group. {@code members} includes it. */
+    /** Must be called every {@link GroupSettings#TICK_MILLIS} while this member has no group. {@code members} includes it. */
     void tick(SortedSet<String> members) {
         gate.tick();
         boolean isAttemptDue = ticks++ % TICKS_BETWEEN_ATTEMPTS == 0 || paxos.isInFirstRounds();

@@ -116,7 +116,7 @@ final class GroupClient {
     private long windowCharacters;
     private long unsettledCharacters;
     private String group = "";
-    private long nextNumber = LeaderLocator.PROBE_NUMBER + 1;
+    private long nextNumber = Request.PROBE_NUMBER + 1;
     private long session;
     private boolean isOpening;
     private boolean isFilling;
@@ -145,8 +145,7 @@ final class GroupClient {
         this.locator = new LeaderLocator(
                 self,
                 environment,
-                route -> sender.accept(
-                        route, new Message.Call(group, new Request(0, LeaderLocator.PROBE_NUMBER, 0, PROBE))));
+                route -> sender.accept(route, new Message.Call(group, new Request(0, Request.PROBE_NUMBER, 0, PROBE))));
     }
 
     /** Sets the group and the voters to ask for its leader. */
@@ -180,7 +179,7 @@ final class GroupClient {
 
     /** {@return whether calls are waiting, and none has completed while this member ran for this long} */
     boolean isSilentFor(long nanos) {
-        return hasCalls() && TimeUnit.MILLISECONDS.toNanos(silentTicks * GroupMember.TICK_MILLIS) > nanos;
+        return hasCalls() && TimeUnit.MILLISECONDS.toNanos(silentTicks * GroupSettings.TICK_MILLIS) > nanos;
     }
 
     /** {@return whether the leader has responded to a call recently} */
@@ -315,7 +314,7 @@ final class GroupClient {
 
     void replied(Route from, Message.Reply reply) {
         Call call = inFlight.get(reply.number());
-        boolean isProbe = reply.number() == LeaderLocator.PROBE_NUMBER;
+        boolean isProbe = reply.number() == Request.PROBE_NUMBER;
         if (call == null && !isProbe) {
             return;
         }
@@ -446,7 +445,7 @@ final class GroupClient {
                 group.isEmpty() ? Reasons.NO_GROUP : isCertain ? Reasons.NO_QUORUM : Reasons.NO_QUORUM_UNKNOWN_OUTCOME);
     }
 
-    /** Must be called every {@link GroupMember#TICK_MILLIS}. */
+    /** Must be called every {@link GroupSettings#TICK_MILLIS}. */
     void tick() {
         silentTicks = hasCalls() || session != 0 ? silentTicks + 1 : 0;
         long nowNanos = environment.nanoTime();

@@ -2,6 +2,7 @@
 package io.gossip.consistent.internal.group;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * The time by which entries expire. Not thread-safe.
@@ -16,14 +17,16 @@ import java.util.concurrent.TimeUnit;
  */
 final class GroupClock {
     private final Environment environment;
+    private final BooleanSupplier isElected;
     private boolean isSet;
-    private boolean isLeading;
+
     private boolean isOutdated;
     private long anchorMillis;
     private long anchorNanos;
     private long observedMillis;
 
-    GroupClock(Environment environment) {
+    GroupClock(Environment environment, BooleanSupplier isElected) {
+        this.isElected = isElected;
         this.environment = environment;
     }
 
@@ -31,10 +34,6 @@ final class GroupClock {
         return isSet
                 ? anchorMillis + TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - anchorNanos)
                 : environment.wallMillis();
-    }
-
-    void setLeading(boolean leads) {
-        isLeading = leads;
     }
 
     /** Makes the next time from the log replace the estimate. */
@@ -48,7 +47,7 @@ final class GroupClock {
      * lose the commit latency with each entry.
      */
     void observe(long stateMillis) {
-        isOutdated |= stateMillis < observedMillis || (stateMillis > observedMillis && !isLeading);
+        isOutdated |= stateMillis < observedMillis || (stateMillis > observedMillis && !isElected.getAsBoolean());
         observedMillis = stateMillis;
         advanceTo(stateMillis);
     }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a keep-alive that is lost is followed by another
 public final class GroupMember {
-    static final long TICK_MILLIS = 100;
+
     private static final int TICKS_BETWEEN_KEEP_ALIVES = 4;
 
     private final String self;
@@ -114,10 +114,8 @@ public final class GroupMember {
     }
 
     private boolean mayBeLedByOldVersion() {
-        return settings.leaseMillis() > Lease.FIXED_MILLIS
-                && Stream.concat(
-                                peers.live().keySet().stream(),
-                                new Peers(environment.unreachableMembers(), Set.of()).voters(group).stream())
+        return settings.leaseMillis() > GroupSettings.LEGACY_LEASE_MILLIS
+                && Stream.concat(peers.live().keySet().stream(), Peers.unreachableVoters(environment, group).stream())
                         .anyMatch(member -> !environment.describe(member).supportsRaftV2());
     }
 
@@ -211,7 +209,7 @@ public final class GroupMember {
         if (hasLeft()) {
             throw new IllegalStateException(Reasons.LEFT);
         }
-        view().requireRestartable(unavailableTicks * TICK_MILLIS, allowEmpty);
+        view().requireRestartable(unavailableTicks * GroupSettings.TICK_MILLIS, allowEmpty);
         return replaceGroup(false);
     }
 
@@ -279,7 +277,7 @@ public final class GroupMember {
         if (isStopped) {
             return;
         }
-        timer = environment.setTimer(TICK_MILLIS, this::tick);
+        timer = environment.setTimer(GroupSettings.TICK_MILLIS, this::tick);
         locks.tick();
         TreeSet<String> members = new TreeSet<>(peers.live().keySet());
         members.add(self);
@@ -304,7 +302,7 @@ public final class GroupMember {
         ticks++;
         client.tick();
         unavailableTicks = view().trouble() == null ? 0 : unavailableTicks + 1;
-        client.endSilentSession(2 * settings.leaseMillis() / TICK_MILLIS);
+        client.endSilentSession(2 * settings.leaseMillis() / GroupSettings.TICK_MILLIS);
         closeSessionIfDue(); // also one that was still being opened when this member began to leave
         stopIfReleased();
     }

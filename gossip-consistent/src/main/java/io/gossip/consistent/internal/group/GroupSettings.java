@@ -26,8 +26,9 @@ public record GroupSettings(
     /** A timeout that never expires. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** Creates settings with a bootstrap timeout of a minute, safe recovery only, and no limit on the state. */
-    public GroupSettings(int expectedMembers, boolean mayBootstrap, int voters, long leaseMillis, int snapshotEntries) {
-        this(expectedMembers, mayBootstrap, voters, leaseMillis, snapshotEntries, 60_000, NEVER, Long.MAX_VALUE);
-    }
+    /** The interval of a member's periodic work. */
+    public static final long TICK_MILLIS = 100;
+
+    /** The lease that a leader running 0.2.0 applies to every session. */
+    public static final long LEGACY_LEASE_MILLIS = 5_000;
 }

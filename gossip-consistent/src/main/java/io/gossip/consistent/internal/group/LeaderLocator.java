@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * leader does not delay the failover.
  */
 final class LeaderLocator {
-    /** The request number of probes. No call has it. */
-    static final long PROBE_NUMBER = 0;
 
     /** Ends the loop that results if two members each name the other as the leader. */
     private static final int MAX_REDIRECTIONS_PER_TICK = 3;

@@ -13,8 +13,6 @@ import java.util.concurrent.TimeUnit;
  * <p><b>Source:</b> Burrows, <i>The Chubby lock service for loosely-coupled distributed systems</i>, 2006, §2.8.
  */
 final class Lease {
-    /** The lease that a leader running 0.2.0 applies to every session. */
-    static final long FIXED_MILLIS = 5_000;
 
     private final long configuredMillis;
     private long effectiveMillis;
@@ -34,9 +32,9 @@ final class Lease {
         return configuredMillis;
     }
 
-    /** Limits the lease to {@link #FIXED_MILLIS} while a member that runs 0.2.0 could become the leader. */
+    /** Limits the lease to {@link GroupSettings#LEGACY_LEASE_MILLIS} while a member that runs 0.2.0 could become the leader. */
     void setLimited(boolean isLimited) {
-        effectiveMillis = isLimited ? Math.min(configuredMillis, FIXED_MILLIS) : configuredMillis;
+        effectiveMillis = isLimited ? Math.min(configuredMillis, GroupSettings.LEGACY_LEASE_MILLIS) : configuredMillis;
         if (renewedNanos + validNanos() - endNanos < 0) {
             endNanos = renewedNanos + validNanos();
         }

@@ -259,7 +259,7 @@ final class LockRequests {
         return highestToken;
     }
 
-    /** Must be called every {@link GroupMember#TICK_MILLIS}. */
+    /** Must be called every {@link GroupSettings#TICK_MILLIS}. */
     void tick() {
         checkLease();
         String leader = client.leader();

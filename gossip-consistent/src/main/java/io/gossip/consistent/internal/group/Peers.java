@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param gone the members that are known to be gone, rather than just unreachable
  */
 record Peers(Map<String, String> live, Set<String> gone) {
+    /** {@return the members that were voters of a group when last heard, are not live, and may still be running} */
+    static List<String> unreachableVoters(Environment environment, @Nullable String group) {
+        return new Peers(environment.unreachableMembers(), Set.of()).voters(group);
+    }
+
     /** {@return the groups that the live members belong to} */
     List<String> groups() {
         return live.values().stream()

@@ -3,7 +3,6 @@ package io.gossip.consistent.internal.group;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +57,7 @@ final class Recovery {
     }
 
     /**
-     * {@return the recovery that is due now} Must be called every {@link GroupMember#TICK_MILLIS} while this member
+     * {@return the recovery that is due now} Must be called every {@link GroupSettings#TICK_MILLIS} while this member
      * belongs to a group.
      */
     Kind tick(String group, @Nullable VoterNode node, Peers peers, GroupClient client) {
@@ -66,9 +65,9 @@ final class Recovery {
         boolean isLeaderless = voter == null || voter.leader() == null;
         boolean seesLeader =
                 !isLeaderless || peers.leader(group) != null || (client.session() != 0 && client.isResponsive());
-        leaderlessMillis = seesLeader ? 0 : leaderlessMillis + GroupMember.TICK_MILLIS;
+        leaderlessMillis = seesLeader ? 0 : leaderlessMillis + GroupSettings.TICK_MILLIS;
         boolean hasMajority = 2 * (peers.live().size() + 1) > settings.expectedMembers();
-        majorityMillis = hasMajority ? majorityMillis + GroupMember.TICK_MILLIS : 0;
+        majorityMillis = hasMajority ? majorityMillis + GroupSettings.TICK_MILLIS : 0;
 
         boolean prefersAvailability = settings.recoveryTimeoutMillis() != GroupSettings.NEVER;
         String rival = peers.rivalOf(group);
@@ -102,9 +101,7 @@ final class Recovery {
             return overdueMillis >= TURN_MILLIS * rank(liveVoters);
         }
         if (!liveVoters.isEmpty()
-                || !new Peers(environment.unreachableMembers(), Set.of())
-                        .voters(group)
-                        .isEmpty()) {
+                || !Peers.unreachableVoters(environment, group).isEmpty()) {
             return false;
         }
         boolean isLearner = node != null && node.hasState();

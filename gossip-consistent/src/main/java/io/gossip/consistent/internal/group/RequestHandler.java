@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,12 +52,13 @@ final class RequestHandler {
     private final Environment environment;
     private final BiConsumer<Route, Message> sender;
     private final Supplier<@Nullable String> leader;
+    private final BooleanSupplier isElected;
     private final SessionExpiry expiry;
     private final Listings listings;
     private final WriteOrder order = new WriteOrder();
     private final Map<String, Route> relayedMembers = new HashMap<>();
     private final Map<String, Long> responseBytes = new HashMap<>();
-    private boolean isLeader;
+
     private int pending;
     private long pendingBytes;
     private long pendingGrowth;
@@ -68,7 +70,8 @@ final class RequestHandler {
             GroupSettings settings,
             Environment environment,
             BiConsumer<Route, Message> sender,
-            Supplier<@Nullable String> leader) {
+            Supplier<@Nullable String> leader,
+            BooleanSupplier isElected) {
         this.raft = raft;
         this.state = state;
         this.clock = clock;
@@ -76,6 +79,7 @@ final class RequestHandler {
         this.environment = environment;
         this.sender = sender;
         this.leader = leader;
+        this.isElected = isElected;
         this.expiry = new SessionExpiry(this::leaseMillis);
         this.listings = new Listings(state, environment);
     }
@@ -83,21 +87,20 @@ final class RequestHandler {
     /** The lease of a session that passed through 0.2.0 is unknown. Its member most likely has this member's setting. */
     private long leaseMillis(long session) {
         long recorded = state.leaseMillis(session);
-        return recorded > 0 ? recorded : Math.max(Lease.FIXED_MILLIS, settings.leaseMillis());
+        return recorded > 0 ? recorded : Math.max(GroupSettings.LEGACY_LEASE_MILLIS, settings.leaseMillis());
     }
 
     /** Restarts all leases. Must be called when this replica has gained or lost the leadership. */
-    void roleChanged(boolean isNowLeader) {
-        isLeader = isNowLeader;
+    void roleChanged() {
         expiry.clear();
-        if (!isLeader) {
+        if (!isElected.getAsBoolean()) {
             expiry.leadershipLost();
             relayedMembers.clear();
             order.retain(Set.of());
         }
     }
 
-    /** Must be called every {@link GroupMember#TICK_MILLIS}. Only silence ends a session: a member that seems gone may be running. */
+    /** Must be called every {@link GroupSettings#TICK_MILLIS}. Only silence ends a session: a member that seems gone may be running. */
     void tick(boolean leads) {
         responseBytes.clear();
         listings.dropIdle();
@@ -138,7 +141,7 @@ final class RequestHandler {
         }
         boolean isControl = switch (command.verb()) {
             case KEEP_ALIVE, OPEN_SESSION, END_SESSION -> true;
-            default -> request.number() == LeaderLocator.PROBE_NUMBER;
+            default -> request.number() == Request.PROBE_NUMBER;
         };
         if ((isOrdered(command) && !order.isNext(request)) || (!isControl && pending >= MAX_PENDING)) {
             decline(from, request);
@@ -281,7 +284,7 @@ final class RequestHandler {
 
     /** Responds that a request had no effect. */
     void decline(Route from, Request request) {
-        if (isOrdered(request.command()) && isLeader) {
+        if (isOrdered(request.command()) && isElected.getAsBoolean()) {
             order.declined(request);
         }
         reply(from, request, supportsRaftV2(from) ? Outcome.DECLINED : Outcome.RETRY, null);

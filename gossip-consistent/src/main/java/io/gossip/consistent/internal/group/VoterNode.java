@@ -41,6 +41,8 @@ final class VoterNode {
     private final RequestHandler requests;
     private final VoterManager manager;
     private Set<String> gone = Set.of();
+
+    /** Whether MicroRaft last reported this replica as the leader. */
     private boolean isElected;
 
     /** Whether it is elected and a quorum responds. MicroRaft counts learners when it decides whether a leader steps down. */
@@ -59,7 +61,7 @@ final class VoterNode {
         this.self = self;
         this.environment = environment;
         this.sender = sender;
-        this.clock = new GroupClock(environment);
+        this.clock = new GroupClock(environment, () -> isElected);
         this.state = new SharedState(this::granted);
         this.raft = new RaftReplica(
                 initialVoters.group(),
@@ -74,7 +76,8 @@ final class VoterNode {
                         this::send,
                         this::roleReported,
                         environment::failed));
-        this.requests = new RequestHandler(raft, state, clock, settings, environment, sender, this::leader);
+        this.requests =
+                new RequestHandler(raft, state, clock, settings, environment, sender, this::leader, () -> isElected);
         // The time in the log sets the clock of a new voter, which has so far seen only old entries.
         this.manager = new VoterManager(raft, settings.voters(), environment, this::review, requests::advanceTime);
     }
@@ -168,8 +171,7 @@ final class VoterNode {
         if (isLeader != isElected) {
             isElected = isLeader;
             leads = isLeader;
-            clock.setLeading(isLeader);
-            requests.roleChanged(isLeader);
+            requests.roleChanged();
         }
     }
 
@@ -199,7 +201,7 @@ final class VoterNode {
         requests.serve(from, request);
     }
 
-    /** Must be called every {@link GroupMember#TICK_MILLIS}, with the live members and those that are certainly gone. */
+    /** Must be called every {@link GroupSettings#TICK_MILLIS}, with the live members and those that are certainly gone. */
     void tick(Set<String> live, Set<String> departed) {
         gone = departed;
         manager.observe(live);

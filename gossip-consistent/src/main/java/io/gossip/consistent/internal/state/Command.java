@@ -85,11 +85,6 @@ public record Command(
         return of(Verb.SIZE, map, 0);
     }
 
-    /** Reads all entries of a map in one response. */
-    public static Command entries(String map) {
-        return of(Verb.ENTRIES, map, 0);
-    }
-
     /**
      * Reads the first page of a map. The response's number identifies the listing, or is 0 if there are no more pages.
      */

@@ -24,7 +24,7 @@ class BootstrapTest {
     }
 
     private void scaleDownAndUp(long randomSeed) {
-        world = new World(randomSeed, new GroupSettings(3, true, 3, 5_000, 1_000));
+        world = new World(randomSeed, TestSettings.of(3, 5_000, 1_000));
         List<Machine> first = Stream.of("a", "b", "c").map(world::start).toList();
         survivor = first.get(0);
         assertThat(get(survivor.member.call(Command.add("counter", 1))).number())

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Makes each checker of the simulation fail. */
 class CheckersTest {
-    private final World world = new World(1, new GroupSettings(1, true, 3, 3_000, 1_000));
+    private final World world = new World(1, TestSettings.of(1, 3_000, 1_000));
     private final Violations violations = new Violations(world::nanoTime);
     private final CounterChecker counter = new CounterChecker("counter", violations);
     private final MapChecker map = new MapChecker(violations);
@@ -188,7 +188,7 @@ class CheckersTest {
 
     @Test
     void findsAGroupThatDoesNotWork() {
-        world.start("a", new GroupSettings(3, true, 3, 3_000, 1_000));
+        world.start("a", TestSettings.of(3, 3_000, 1_000));
         new Load(world, violations).checkService();
         assertFound(WORKS_AT_THE_END);
     }

@@ -40,7 +40,7 @@ class ClocksTest extends Scenario {
     @Test
     void appliesTheHoldersOwnLeaseAlsoAfterAnElection() {
         start(1, settings(3), 3);
-        Machine holder = world.start("patient", new GroupSettings(3, true, 3, 20_000, 10_000));
+        Machine holder = world.start("patient", TestSettings.of(3, 20_000, 10_000));
         HeldLock held = await(holder.member.acquire("lock", 5_000));
         CompletableFuture<HeldLock> waiter = follower().member.acquire("lock", 60_000);
 
@@ -58,12 +58,12 @@ class ClocksTest extends Scenario {
     void shortensALongLeaseWhileTheOldVersionCouldLead() {
         start(1, settings(3), 3);
         world.startAsOldVersion("old");
-        Machine holder = world.start("patient", new GroupSettings(3, true, 3, 20_000, 10_000));
+        Machine holder = world.start("patient", TestSettings.of(3, 20_000, 10_000));
         HeldLock held = await(holder.member.acquire("lock", 5_000));
         world.run(1_000);
 
         world.dropMessagesFrom(holder);
-        world.run(Lease.FIXED_MILLIS - 300);
+        world.run(GroupSettings.LEGACY_LEASE_MILLIS - 300);
 
         assertThat(held.lost()).isCompleted();
     }

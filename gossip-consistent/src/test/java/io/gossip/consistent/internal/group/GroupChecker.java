@@ -24,7 +24,7 @@ final class GroupChecker {
     }
 
     void start() {
-        world.later(GroupMember.TICK_MILLIS, this::start);
+        world.later(GroupSettings.TICK_MILLIS, this::start);
         for (Machine machine : world.machines()) {
             String group = machine.member.view().group();
             if (group != null && seen.add(group)) {

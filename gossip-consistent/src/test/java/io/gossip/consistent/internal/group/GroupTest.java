@@ -23,7 +23,7 @@ class GroupTest {
     private World world = world(3, 3);
 
     private static World world(long randomSeed, int expectedMembers) {
-        return new World(randomSeed, new GroupSettings(expectedMembers, true, 3, 3_000, 100));
+        return new World(randomSeed, TestSettings.of(expectedMembers, 3_000, 100));
     }
 
     @AfterEach
@@ -147,7 +147,7 @@ class GroupTest {
 
     @Test
     void replicatesALongLogToANewMemberInFewRoundTrips() {
-        world = new World(1, new GroupSettings(2, true, 3, 3_000, 10_000));
+        world = new World(1, TestSettings.of(2, 3_000, 10_000));
         List<Machine> machines = start(2);
         for (int i = 0; i < 3_000; i++) {
             increment(machines.get(0));

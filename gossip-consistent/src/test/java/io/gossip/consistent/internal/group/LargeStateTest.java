@@ -138,7 +138,7 @@ class LargeStateTest extends Scenario {
 
     @Test
     void transfersASnapshotOverALinkThatIsSlowerThanTheLeadersRetry() {
-        List<Machine> machines = start(1, new GroupSettings(2, true, 3, LEASE_MILLIS, 20), 2);
+        List<Machine> machines = start(1, TestSettings.of(2, LEASE_MILLIS, 20), 2);
         fill(machines.get(0), 100, "x".repeat(5_000));
 
         world.delayMessagesTo(world.start("far"), 600);
@@ -191,7 +191,7 @@ class LargeStateTest extends Scenario {
 
     @Test
     void doesNotKeepLargeResponsesInSnapshots() {
-        List<Machine> machines = start(1, new GroupSettings(2, true, 3, LEASE_MILLIS, 20), 2);
+        List<Machine> machines = start(1, TestSettings.of(2, LEASE_MILLIS, 20), 2);
         Machine idle = follower();
         await(put(idle, "key", LARGE));
         IntStream.range(0, 50)

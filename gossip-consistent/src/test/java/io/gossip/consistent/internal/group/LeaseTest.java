@@ -31,7 +31,7 @@ class LeaseTest {
     }
 
     private void start(long randomSeed) {
-        world = new World(randomSeed, new GroupSettings(5, true, 3, LEASE_MILLIS, 1_000));
+        world = new World(randomSeed, TestSettings.of(5, LEASE_MILLIS, 1_000));
         List<Machine> machines =
                 Stream.of("a", "b", "c", "d", "e").map(world::start).toList();
         world.run(4_000);

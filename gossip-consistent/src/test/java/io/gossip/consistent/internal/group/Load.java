@@ -226,12 +226,12 @@ final class Load {
     }
 
     private boolean finishesInTime() {
-        for (long millis = 0; millis < DRAIN_MILLIS; millis += GroupMember.TICK_MILLIS) {
+        for (long millis = 0; millis < DRAIN_MILLIS; millis += GroupSettings.TICK_MILLIS) {
             unfinished.values().removeIf(Machine::isKilled);
             if (unfinished.isEmpty()) {
                 return true;
             }
-            world.run(GroupMember.TICK_MILLIS);
+            world.run(GroupSettings.TICK_MILLIS);
         }
         return false;
     }

@@ -20,7 +20,7 @@ abstract class Scenario {
     World world = new World(1, settings(3));
 
     static GroupSettings settings(int expectedMembers) {
-        return new GroupSettings(expectedMembers, true, 3, LEASE_MILLIS, 10_000);
+        return TestSettings.of(expectedMembers, LEASE_MILLIS, 10_000);
     }
 
     @AfterEach

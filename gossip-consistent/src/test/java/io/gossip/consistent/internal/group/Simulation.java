@@ -273,7 +273,7 @@ final class Simulation {
     }
 
     private void await(BooleanSupplier condition) {
-        for (long millis = 0; !condition.getAsBoolean(); millis += GroupMember.TICK_MILLIS) {
+        for (long millis = 0; !condition.getAsBoolean(); millis += GroupSettings.TICK_MILLIS) {
             if (millis >= SETTLING_MILLIS) {
                 List<String> views = world.machines().stream()
                         .map(machine -> machine.name + ": " + machine.member.view())
@@ -282,7 +282,7 @@ final class Simulation {
                 isOver = true;
                 return;
             }
-            world.run(GroupMember.TICK_MILLIS);
+            world.run(GroupSettings.TICK_MILLIS);
         }
     }
 

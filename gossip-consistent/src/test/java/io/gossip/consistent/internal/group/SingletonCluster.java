@@ -35,7 +35,7 @@ final class SingletonCluster {
     boolean isGossipStalled;
 
     SingletonCluster(long randomSeed, int members, List<String> names) {
-        this.world = new World(randomSeed, new GroupSettings(members, true, 3, LEASE_MILLIS, 1_000));
+        this.world = new World(randomSeed, TestSettings.of(members, LEASE_MILLIS, 1_000));
         this.names = names;
         for (int i = 0; i < members; i++) {
             start();

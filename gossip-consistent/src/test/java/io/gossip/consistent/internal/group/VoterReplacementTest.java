@@ -36,7 +36,7 @@ class VoterReplacementTest {
     @ParameterizedTest(name = "random seed {0}")
     @MethodSource("seeds")
     void onlyOneSideCommitsAndTheGroupRecovers(long randomSeed) {
-        World world = new World(randomSeed, new GroupSettings(5, true, 3, 5_000, 10_000));
+        World world = new World(randomSeed, TestSettings.of(5, 5_000, 10_000));
         world.limitLatency(400_000); // followers learn that the promotion is committed before the removal is sent
         List<Machine> machines =
                 Stream.of("a", "b", "c", "d", "e").map(world::start).toList();

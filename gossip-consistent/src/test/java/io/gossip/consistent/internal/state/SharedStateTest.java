@@ -104,7 +104,8 @@ class SharedStateTest {
         assertThat(read(0, Command.size("map")).number()).isOne();
         nowMillis += 600;
         applyAsLeader(Command.tick());
-        assertThat(read(0, Command.entries("map")).entries()).isEmpty();
+        Command unpagedListing = new Command(Verb.ENTRIES, "map", "", null, null, 0); // as sent by 0.2.0
+        assertThat(read(0, unpagedListing).entries()).isEmpty();
         put(session, Verb.PUT, null, "for ever", Long.MAX_VALUE);
         assertThat(read(0, Command.size("map")).number()).isOne();
     }
