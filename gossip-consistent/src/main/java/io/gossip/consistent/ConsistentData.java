@@ -99,8 +99,9 @@ public final class ConsistentData implements GroupPart {
     public static Future<ConsistentData> join(GossipNode node) {
         Integer expected = node.options().getExpectedMembers();
         if (expected == null) {
-            return Future.failedFuture(new IllegalArgumentException(
-                    "expectedMembers must be set to the number of members that the first start has"));
+            return Future.failedFuture(
+                    new IllegalArgumentException(
+                            "Cannot join the Raft group: expectedMembers must be set to the number of members at the first start of the cluster"));
         }
         Promise<ConsistentData> created = Promise.promise();
         Future<ConsistentData> existing = JOINED.putIfAbsent(node, created.future());
@@ -234,8 +235,10 @@ public final class ConsistentData implements GroupPart {
 
     <T> Future<T> submit(Command command, Function<Answer, T> reader) {
         return command.length() > MAX_CHARACTERS
-                ? Future.failedFuture(new IllegalArgumentException("name, key and values may have " + MAX_CHARACTERS
-                        + " characters together when they are written out, had " + command.length()))
+                ? Future.failedFuture(
+                        new IllegalArgumentException("The operation is too large: its name, key and values have "
+                                + command.length() + " characters when serialized, but may have " + MAX_CHARACTERS
+                                + " characters together. Store a smaller value, or split it over several keys"))
                 : operations
                         .submit(command.length(), () -> member.call(command))
                         .map(reader);
@@ -247,11 +250,12 @@ public final class ConsistentData implements GroupPart {
 
     private static String requireValidName(String name) {
         if (!Utf8.isWellFormed(Objects.requireNonNull(name))) {
-            throw new IllegalArgumentException("a name must be well-formed text");
+            throw new IllegalArgumentException(
+                    "The name of a map, counter or lock must be well-formed text, but contains an unpaired surrogate. Remove it");
         }
         if (name.length() > MAX_CHARACTERS) {
-            throw new IllegalArgumentException(
-                    "a name may have " + MAX_CHARACTERS + " characters, had " + name.length());
+            throw new IllegalArgumentException("The name of a map, counter or lock may have " + MAX_CHARACTERS
+                    + " characters, but has " + name.length() + ". Shorten it");
         }
         return name;
     }

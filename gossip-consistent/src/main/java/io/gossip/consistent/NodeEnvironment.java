@@ -129,7 +129,8 @@ final class NodeEnvironment implements Environment {
         boolean hadData = member.restart(allowEmpty);
         LOG.log(
                 Level.WARNING,
-                "consistent data is restarted here by command, " + (hadData ? "with what this member knew" : "empty"));
+                "Restarted the Raft group on this member at an operator's request, "
+                        + (hadData ? "with this member's maps and counters" : "with empty maps and counters"));
         return hadData;
     }
 
@@ -177,7 +178,9 @@ final class NodeEnvironment implements Environment {
         if (seedless != null) {
             return null; // the member that bootstraps alone has no seeds, and a shorter wait of its own
         }
-        return peers.knowsOfGroup() ? "gossip knows of a group whose members do not answer" : seeds.describe();
+        return peers.knowsOfGroup()
+                ? "gossip reports an existing group whose members are unreachable"
+                : seeds.describe();
     }
 
     @Override
@@ -261,6 +264,9 @@ final class NodeEnvironment implements Environment {
 
     @Override
     public void failed(Throwable bug) {
-        LOG.log(Level.ERROR, "consistent data failed here, please report this; going on", bug);
+        LOG.log(
+                Level.ERROR,
+                "Unexpected exception in the Raft group. This member keeps running. Please report this bug",
+                bug);
     }
 }

@@ -67,7 +67,7 @@ final class SilentSeeds {
         List<GossipAddress> silent = withoutMember().stream()
                 .filter(seed -> !ruledOut.contains(seed))
                 .toList();
-        return silent.isEmpty() ? null : "the seed nodes " + silent + " do not answer";
+        return silent.isEmpty() ? null : "the seed nodes " + silent + " do not respond";
     }
 
     /** Checks the seed nodes again. Must be called every {@link LoneFounder#STEP_MILLIS} until there is a group. */

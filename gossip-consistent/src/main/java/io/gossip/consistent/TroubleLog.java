@@ -32,7 +32,7 @@ final class TroubleLog {
         String reason = status.trouble();
         if (reason == null) {
             if (loggedReason != null) {
-                log.log(Level.INFO, "consistent data works, in group " + status.group());
+                log.log(Level.INFO, "Consistent data is available, in the Raft group " + status.group());
             }
             availableNanos = nowNanos;
             loggedReason = null;
@@ -40,7 +40,7 @@ final class TroubleLog {
             loggedReason = reason;
             log.log(
                     status.isSplit() ? Level.ERROR : Level.WARNING,
-                    "locks, counters and consistent maps fail: " + reason);
+                    "Locks, counters and consistent maps are unavailable: " + reason);
         }
     }
 }

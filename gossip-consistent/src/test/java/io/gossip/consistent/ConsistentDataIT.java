@@ -121,7 +121,7 @@ class ConsistentDataIT {
         assertThatThrownBy(() -> await(alone.restart(true))).hasMessageContaining("has left");
     }
 
-    @ParameterizedTest(name = "in good order and with a life line: {0}")
+    @ParameterizedTest(name = "graceful leave and liveness connection: {0}")
     @ValueSource(booleans = {true, false})
     void rejoinsTheExistingGroupWhenTheSeedlessMemberIsRestarted(boolean isGraceful) {
         // Gossip rounds are so rare that the restarted member cannot learn of the group from them.
@@ -153,7 +153,7 @@ class ConsistentDataIT {
             first = join(options().addSeedNode(seed).setExpectedMembers(3));
             join(options().addSeedNode(seed).setExpectedMembers(3));
 
-            assertThatThrownBy(() -> await(first.counter("c").get())).hasMessageContaining("no group yet");
+            assertThatThrownBy(() -> await(first.counter("c").get())).hasMessageContaining("not bootstrapped");
             assertThat(await(first.status()).trouble()).contains(seed);
         }
 

@@ -102,7 +102,7 @@ class DashboardIT {
         ConsistentData data = DashboardCluster.await(ConsistentData.join(server.node()));
 
         browser.openDashboard(server.httpPort());
-        browser.awaitText("#bus-voters", "Consistent data fails: there is no group yet");
+        browser.awaitText("#bus-voters", "Consistent data fails: the Raft group is not bootstrapped yet");
         browser.await(
                 "a restart is allowed",
                 () -> DashboardCluster.await(data.restart(true).map(true).otherwise(false)));

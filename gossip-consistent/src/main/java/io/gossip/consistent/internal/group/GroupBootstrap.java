@@ -29,6 +29,7 @@ final class GroupBootstrap {
     private final Founding paxos;
     private final BootstrapGate gate;
     private int ticks;
+    private int liveMembers = 1;
 
     GroupBootstrap(String self, GroupSettings settings, Environment environment, BiConsumer<String, Message> sender) {
         this.self = self;
@@ -42,6 +43,7 @@ final class GroupBootstrap {
     /** Must be called every {@link GroupSettings#TICK_MILLIS} while this member has no group. {@code members} includes it. */
     void tick(SortedSet<String> members) {
         gate.tick();
+        liveMembers = members.size();
         boolean isAttemptDue = ticks++ % TICKS_BETWEEN_ATTEMPTS == 0 || paxos.isInFirstRounds();
         boolean isProposer = settings.expectedMembers() == 1
                 || members.first().equals(self)
@@ -82,6 +84,8 @@ final class GroupBootstrap {
     /** {@return why the group has not been bootstrapped yet} */
     String describeWait() {
         String obstacle = gate.obstacle();
-        return obstacle == null ? Reasons.NO_GROUP : Reasons.bootstrapDelayed(obstacle);
+        return obstacle == null
+                ? Reasons.awaitingMembers(liveMembers, settings.expectedMembers())
+                : Reasons.bootstrapDelayed(obstacle);
     }
 }

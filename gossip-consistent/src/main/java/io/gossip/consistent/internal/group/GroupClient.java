@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +110,7 @@ final class GroupClient {
     private final BiConsumer<Route, Message> sender;
     private final Lease lease;
     private final LongConsumer sessionListener;
+    private final Supplier<String> bootstrapStatus;
     private final LeaderLocator locator;
     private final Deque<Call> queue = new ArrayDeque<>();
     private final TreeMap<Long, Call> inFlight = new TreeMap<>();
@@ -136,12 +138,14 @@ final class GroupClient {
             Environment environment,
             BiConsumer<Route, Message> sender,
             Lease lease,
-            LongConsumer sessionListener) {
+            LongConsumer sessionListener,
+            Supplier<String> bootstrapStatus) {
         this.self = self;
         this.environment = environment;
         this.sender = sender;
         this.lease = lease;
         this.sessionListener = sessionListener;
+        this.bootstrapStatus = bootstrapStatus;
         this.locator = new LeaderLocator(
                 self,
                 environment,
@@ -442,7 +446,9 @@ final class GroupClient {
                     : new IllegalStateException(Reasons.SLOW_UNKNOWN_OUTCOME);
         }
         return new IllegalStateException(
-                group.isEmpty() ? Reasons.NO_GROUP : isCertain ? Reasons.NO_QUORUM : Reasons.NO_QUORUM_UNKNOWN_OUTCOME);
+                group.isEmpty()
+                        ? bootstrapStatus.get()
+                        : isCertain ? Reasons.NO_QUORUM : Reasons.NO_QUORUM_UNKNOWN_OUTCOME);
     }
 
     /** Must be called every {@link GroupSettings#TICK_MILLIS}. */

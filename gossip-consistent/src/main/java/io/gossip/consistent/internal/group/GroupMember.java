@@ -74,7 +74,8 @@ public final class GroupMember {
         this.bootstrap = new GroupBootstrap(self, settings, environment, this::send);
         this.recovery = new Recovery(self, settings, environment);
         this.lease = new Lease(settings.leaseMillis(), environment.nanoTime());
-        this.client = new GroupClient(self, environment, this::send, lease, this::sessionEnded);
+        this.client =
+                new GroupClient(self, environment, this::send, lease, this::sessionEnded, bootstrap::describeWait);
         this.locks = new LockRequests(client, lease, environment);
     }
 

@@ -32,20 +32,23 @@ public record GroupView(
     /** Throws {@link IllegalStateException} if a restart would lose data needlessly. */
     void requireRestartable(long outageMillis, boolean allowEmpty) {
         if (trouble == null) {
-            throw new IllegalStateException("the group works, " + leader + " leads it: there is nothing to restart");
+            throw new IllegalStateException(
+                    "The Raft group is available and led by " + leader + ", so there is nothing to restart");
         }
         if (!votes && !voters.isEmpty()) {
             throw new IllegalStateException(
-                    "this member does not vote, so all data would be lost: restart the group at "
+                    "This member is not a voter, so a restart here would lose all data. Restart the group at "
                             + String.join(" or ", voters));
         }
         if (otherGroup == null && outageMillis < MIN_OUTAGE_MILLIS) {
-            throw new IllegalStateException("operations have failed here for less than " + MIN_OUTAGE_MILLIS / 1_000
-                    + " s, as they do in any election or start: try again if it lasts");
+            throw new IllegalStateException(
+                    "The Raft group has been unavailable on this member for less than " + MIN_OUTAGE_MILLIS / 1_000
+                            + " s, which is normal during an election or a start. Try again if the outage continues");
         }
         if (!votes && !allowEmpty) {
-            throw new IllegalStateException("this member has no data and sees no voter, so all data would be lost:"
-                    + " if no voter lives, repeat with --allow-empty (HTTP: allow_empty=true)");
+            throw new IllegalStateException(
+                    "This member has no data and sees no live voter, so a restart here would lose all data."
+                            + " If all voters are permanently lost, repeat with --allow-empty (HTTP: allow_empty=true)");
         }
     }
 }

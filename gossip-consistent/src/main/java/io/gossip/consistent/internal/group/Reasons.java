@@ -5,33 +5,47 @@ package io.gossip.consistent.internal.group;
  * The messages and exceptions with which operations fail. The messages are clauses, because status reports embed them.
  */
 final class Reasons {
-    static final String LEFT = "this member has left the group";
+    static final String LEFT = "this member has left the Raft group. Use the consistent data of a running node";
     static final String SESSION_ENDED =
             "this member's session ended, because it could not reach the Raft group for too long or the"
                     + " group was restarted. The operation may or may not have been applied";
+    private static final String NOT_BOOTSTRAPPED = "the Raft group is not bootstrapped yet: ";
+    private static final String QUORUM_LOST =
+            "the Raft group has no quorum, because no majority of its voters is reachable";
     private static final String REMEDY =
             ". If the lost voters were restarted or do not come back, run 'gossip group restart'"
-                    + " (ConsistentData.restart) at a surviving voter. With quorum-recovery=available, that happens by itself while more than"
+                    + " (ConsistentData.restart) at a surviving voter. With quorum-recovery=available, the group recovers automatically while more than"
                     + " half of expectedMembers are live";
-    static final String NO_QUORUM = "no majority of the group's voters answers, so there is no quorum" + REMEDY;
-    static final String NO_QUORUM_UNKNOWN_OUTCOME =
-            "no majority of the group's voters answers, so there is no quorum. The operation may still be applied"
-                    + REMEDY;
+    static final String NO_QUORUM = QUORUM_LOST + REMEDY;
+    static final String NO_QUORUM_UNKNOWN_OUTCOME = QUORUM_LOST + ". The operation may still be applied" + REMEDY;
     static final String SLOW_UNKNOWN_OUTCOME =
             "the Raft group is working, but did not confirm the operation in time. It may still be applied";
-    static final String NO_GROUP =
-            "there is no group yet: the bootstrap needs a majority of expectedMembers or, if that is 1, the member that has no"
-                    + " seed nodes. It also waits for silent seed nodes until bootstrap-timeout; 'gossip group status' names them";
 
     private Reasons() {}
 
+    /** Explains the wait for a bootstrap that no seed node delays. {@code live} includes this member. */
+    static String awaitingMembers(int live, int expected) {
+        if (expected == 1) {
+            return NOT_BOOTSTRAPPED + "with expectedMembers=1, only the member without seed nodes bootstraps it."
+                    + " If this lasts, check that such a member is running and reachable";
+        }
+        int required = expected / 2 + 1;
+        return NOT_BOOTSTRAPPED + live + " of " + expected + " expected members are live, and " + required
+                + " are required. "
+                + (live < required
+                        ? "Start more members, or check expectedMembers and the seed nodes"
+                        : "If this lasts, check that the members can reach each other's peer port");
+    }
+
     static String bootstrapDelayed(String obstacle) {
-        return "there is no group yet: the bootstrap waits until bootstrap-timeout because " + obstacle;
+        return NOT_BOOTSTRAPPED + obstacle
+                + ". The bootstrap waits until bootstrap-timeout. Check the network and the seed nodes";
     }
 
     static String twoGroups(String one, String other) {
         return "the cluster has two groups, " + one + " and " + other
-                + ", as members that could not see one another were each enough for expectedMembers: run 'gossip group restart' at a voter of the one whose data shall stay";
+                + " (split brain), because each side of a network partition started its own."
+                + " Run 'gossip group restart' at a voter of the group whose data you want to keep";
     }
 
     static Rejection overloaded(String cause) {

@@ -80,7 +80,7 @@ public final class MessageCodec {
             out.text(forwarded.origin());
             write(out, forwarded.message());
         } else {
-            throw new AssertionError("unknown message: " + message);
+            throw new AssertionError("Unknown message: " + message);
         }
     }
 
@@ -118,7 +118,7 @@ public final class MessageCodec {
                         in.textOrNull(),
                         in.flag() ? StateCodec.readResponse(in) : null);
             case 3 -> new Message.LockGranted(in.number(), in.number(), in.number());
-            default -> throw new IllegalArgumentException("unknown code " + code);
+            default -> throw new IllegalArgumentException("Unknown code " + code);
         };
     }
 

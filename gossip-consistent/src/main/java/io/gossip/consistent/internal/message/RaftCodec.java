@@ -93,7 +93,7 @@ final class RaftCodec {
             out.number(request.getLastLogTerm());
             out.number(request.getLastLogIndex());
         } else {
-            throw new IllegalArgumentException("unknown message " + message);
+            throw new IllegalArgumentException("Unknown message " + message);
         }
     }
 
@@ -204,7 +204,7 @@ final class RaftCodec {
                         .setLastLogTerm(in.smallNumber())
                         .setLastLogIndex(in.number())
                         .build();
-            default -> throw new IllegalArgumentException("unknown code " + code);
+            default -> throw new IllegalArgumentException("Unknown code " + code);
         };
     }
 
@@ -268,7 +268,7 @@ final class RaftCodec {
             case 0 -> StateCodec.readEntry(in);
             case 1 -> readChange(in);
             case 2 -> readRecords(in);
-            default -> throw new IllegalArgumentException("unknown code " + code);
+            default -> throw new IllegalArgumentException("Unknown code " + code);
         };
     }
 

@@ -37,6 +37,6 @@ public record Answer(boolean isDone, long number, @Nullable String text, Map<Str
     /** Omits keys and values, which must not reach a log. */
     @Override
     public String toString() {
-        return "Answer (" + length() + " characters)";
+        return "Response (" + length() + " characters)";
     }
 }

@@ -173,7 +173,7 @@ public final class SharedState {
                 yield Answer.DONE;
             }
             case GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK ->
-                throw new IllegalArgumentException("needs no session: " + command.verb());
+                throw new IllegalArgumentException("Not a session command: " + command.verb());
         };
     }
 

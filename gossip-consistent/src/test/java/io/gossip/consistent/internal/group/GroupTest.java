@@ -77,7 +77,7 @@ class GroupTest {
         world = world(1, 4);
         List<Machine> machines = start(2);
 
-        assertFails(machines.get(0), "no group yet");
+        assertFails(machines.get(0), "not bootstrapped");
         world.start("m3");
         world.run(2_000);
         assertThat(increment(machines.get(0))).isPositive();
@@ -292,7 +292,7 @@ class GroupTest {
     void rejectsARestartThatWouldLoseDataNeedlessly() {
         List<Machine> machines = start(4);
         world.run(3_000);
-        assertThatThrownBy(() -> machines.get(0).member.restart(true)).hasMessageContaining("the group works");
+        assertThatThrownBy(() -> machines.get(0).member.restart(true)).hasMessageContaining("nothing to restart");
         List<Machine> voters = machines.stream()
                 .filter(machine -> machine.member.view().votes())
                 .toList();
@@ -305,7 +305,7 @@ class GroupTest {
         world.run(3_000);
         assertThat(client.view().trouble()).contains("no majority");
         assertThatThrownBy(() -> client.restart(true))
-                .hasMessageEndingWith("restart the group at " + voters.get(2).name);
+                .hasMessageEndingWith("Restart the group at " + voters.get(2).name);
 
         world.kill(voters.get(2));
         world.run(5_000);
@@ -366,7 +366,7 @@ class GroupTest {
     @Test
     void reportsHowManyMembersTheBootstrapNeeds() {
         Machine alone = world.start("m0");
-        assertFails(alone, "there is no group yet");
+        assertFails(alone, "1 of 3 expected members are live, and 2 are required");
         assertThatThrownBy(() -> get(alone.member.acquire("lock", 100))).hasMessageContaining("expectedMembers");
         assertThat(alone.member.view().refused()).isEqualTo(2);
     }

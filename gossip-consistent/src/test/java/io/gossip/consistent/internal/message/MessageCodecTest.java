@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,7 +47,9 @@ class MessageCodecTest {
                         new Message.Reply(6, Message.Outcome.RETRY, "b", null),
                         new Message.Reply(
                                 6, Message.Outcome.SUCCESS, null, new Answer(true, -1, "text", Map.of("key", "value"))),
-                        new Message.LockGranted(1, 2, 3)));
+                        new Message.LockGranted(1, 2, 3),
+                        new Message.Forward("b", new Message.Call("group", REQUEST)),
+                        new Message.Forwarded("a", new Message.LockGranted(1, 2, 3))));
     }
 
     private static Stream<RaftMessage> raft() {
@@ -137,5 +140,17 @@ class MessageCodecTest {
             damaged[random.nextInt(bytes.length)] = (byte) random.nextInt();
             MessageCodec.read(damaged); // may be another message, but must not throw
         }
+    }
+
+    @Test
+    void keepsTheOrderOfConstantsWhoseOrdinalsAreOnTheWire() {
+        assertThat(Arrays.toString(Command.Verb.values()))
+                .isEqualTo(
+                        "[GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK, PUT,"
+                                + " PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL, CLEAR, ADD, SET_IF_EQUAL, ACQUIRE, RELEASE]");
+        assertThat(Arrays.toString(Fact.Kind.values()))
+                .isEqualTo("[TIME, ENTRY, COUNTER, LOCK_REQUEST, SESSION, RESPONSE]");
+        assertThat(Arrays.toString(Message.Outcome.values()))
+                .isEqualTo("[SUCCESS, RETRY, SESSION_ENDED, DECLINED, STATE_FULL, LOCK_HELD]");
     }
 }
