@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.internal.group.GroupMember;
 import io.gossip.consistent.internal.group.GroupSettings;
-import io.gossip.consistent.internal.singleton.Instance;
+import io.gossip.consistent.internal.member.GroupMember;
+import io.gossip.consistent.internal.node.NodeEnvironment;
+import io.gossip.consistent.internal.node.NodeSingletons;
+import io.gossip.consistent.internal.singleton.SingletonInstance;
 import io.gossip.consistent.internal.singleton.StopLimits;
-import io.gossip.consistent.internal.state.Answer;
 import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -195,7 +197,7 @@ public final class ConsistentData implements GroupPart {
      * Makes this member a candidate. {@code launcher} is called on the node's context, with a fencing token and an
      * executor for that context.
      */
-    Future<Void> addSingleton(String name, StopLimits limits, BiFunction<Long, Executor, Instance> launcher) {
+    Future<Void> addSingleton(String name, StopLimits limits, BiFunction<Long, Executor, SingletonInstance> launcher) {
         return operations.run(() -> {
             singletons.scheduler().add(name, limits, token -> launcher.apply(token, singletons::execute));
             return CompletableFuture.completedFuture(null);
@@ -233,7 +235,7 @@ public final class ConsistentData implements GroupPart {
         return operations.run(() -> CompletableFuture.completedFuture(environment.status(operations.rejected())));
     }
 
-    <T> Future<T> submit(Command command, Function<Answer, T> reader) {
+    <T> Future<T> submit(Command command, Function<CommandResponse, T> reader) {
         return command.length() > MAX_CHARACTERS
                 ? Future.failedFuture(
                         new IllegalArgumentException("The operation is too large: its name, key and values have "

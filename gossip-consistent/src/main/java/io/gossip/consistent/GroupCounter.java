@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.internal.state.Answer;
 import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.state.CommandResponse;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
 
@@ -10,7 +10,7 @@ import io.vertx.core.shareddata.Counter;
 record GroupCounter(ConsistentData data, String name) implements Counter {
     @Override
     public Future<Long> get() {
-        return data.submit(Command.getCounter(name), Answer::number);
+        return data.submit(Command.getCounter(name), CommandResponse::number);
     }
 
     @Override
@@ -30,7 +30,7 @@ record GroupCounter(ConsistentData data, String name) implements Counter {
 
     @Override
     public Future<Long> addAndGet(long amount) {
-        return data.submit(Command.add(name, amount), Answer::number);
+        return data.submit(Command.add(name, amount), CommandResponse::number);
     }
 
     @Override
@@ -40,6 +40,6 @@ record GroupCounter(ConsistentData data, String name) implements Counter {
 
     @Override
     public Future<Boolean> compareAndSet(long expected, long value) {
-        return data.submit(Command.setIfEqual(name, expected, value), Answer::isDone);
+        return data.submit(Command.setIfEqual(name, expected, value), CommandResponse::isDone);
     }
 }

@@ -4,9 +4,9 @@ package io.gossip.consistent;
 import io.gossip.common.internal.serialization.EncodedMap;
 import io.gossip.common.internal.serialization.MapSerializer;
 import io.gossip.common.internal.serialization.ValueFormat;
-import io.gossip.consistent.internal.state.Answer;
 import io.gossip.consistent.internal.state.Command;
 import io.gossip.consistent.internal.state.Command.Verb;
+import io.gossip.consistent.internal.state.CommandResponse;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
 
     @Override
     protected Future<@Nullable String> getEncoded(String key) {
-        return data.submit(Command.get(name, key), Answer::text);
+        return data.submit(Command.get(name, key), CommandResponse::text);
     }
 
     @Override
@@ -36,7 +36,7 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
 
     @Override
     protected Future<@Nullable String> removeEncoded(String key) {
-        return data.submit(Command.put(Verb.PUT, name, key, null, null, NO_EXPIRY), Answer::text);
+        return data.submit(Command.put(Verb.PUT, name, key, null, null, NO_EXPIRY), CommandResponse::text);
     }
 
     @Override
@@ -101,7 +101,8 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
     }
 
     private Future<@Nullable String> putIf(Verb verb, String key, V value, long ttlMillis) {
-        return data.submit(Command.put(verb, name, key, null, encodeValue(value), ttl(ttlMillis)), Answer::text);
+        return data.submit(
+                Command.put(verb, name, key, null, encodeValue(value), ttl(ttlMillis)), CommandResponse::text);
     }
 
     private Future<Boolean> compareAndSet(String key, V expected, @Nullable String value, long ttlMillis) {

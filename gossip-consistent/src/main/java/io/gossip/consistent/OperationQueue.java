@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.internal.group.Rejection;
+import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.vertx.EventLoopTasks;
 import io.gossip.transport.internal.vertx.CallbackDispatcher;
 import io.vertx.core.Context;
@@ -103,7 +103,7 @@ final class OperationQueue {
     private static Throwable toPublic(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (cause instanceof Rejection rejection) {
+        if (cause instanceof RejectedOperationException rejection) {
             return switch (rejection.kind()) {
                 case OVERLOAD -> new OverloadedException(rejection.getMessage());
                 case STATE_LIMIT -> new StateLimitException(rejection.getMessage());

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.internal.singleton.Instance;
+import io.gossip.consistent.internal.singleton.SingletonInstance;
+import io.gossip.consistent.internal.vertx.DeploymentTree;
 import io.gossip.transport.internal.logging.Loggers;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * and without a time limit, and a {@code stop()} that hangs would keep the lock for ever. The verticle is wrapped in order to see
  * its end also when Vert.x undeploys it, and to end the deployment without it.
  */
-final class VerticleInstance implements Instance {
+final class VerticleInstance implements SingletonInstance {
     private static final Logger LOG = Loggers.of(ClusterSingleton.class);
 
     private final String name;

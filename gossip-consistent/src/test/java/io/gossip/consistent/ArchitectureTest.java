@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -10,41 +14,92 @@ import org.junit.jupiter.api.Test;
 
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.consistent";
-
+    private static final String INTERNAL = ROOT + ".internal";
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages(ROOT);
 
     @Test
-    void stateKnowsNothingAndMessagesKnowTheState() {
+    void packagesHaveNoCycles() {
+        slices().matching("io.gossip.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void internalPackagesDoNotDependOnTheApi() {
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + ".state")
+                .resideInAPackage(INTERNAL + "..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(ROOT, ROOT + ".message", ROOT + ".group", "io.microraft..")
-                .check(CLASSES);
-        noClasses()
-                .that()
-                .resideInAPackage(ROOT + ".message")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(ROOT, ROOT + ".group")
+                .resideInAPackage(ROOT)
                 .check(CLASSES);
     }
 
     @Test
-    void whatDecidesHasNoClockThreadOrNetworkOfItsOwn() {
+    void stateMachineDependsOnNeitherRaftNorOtherPackages() {
         noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + ".state", ROOT + ".message", ROOT + ".group", ROOT + ".internal..")
+                .resideInAPackage(INTERNAL + ".state")
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.gossip..").and(not(resideInAPackage(INTERNAL + ".state"))))
+                .orShould()
+                .dependOnClassesThat()
+                .resideInAPackage("io.microraft..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void messagesDependOnlyOnTheStateMachineAndTheRaftAdapter() {
+        noClasses()
+                .that()
+                .resideInAPackage(INTERNAL + ".message")
+                .should()
+                .dependOnClassesThat(resideInAPackage(ROOT + "..")
+                        .and(not(resideInAnyPackage(
+                                INTERNAL + ".message", INTERNAL + ".state", INTERNAL + ".microraft"))))
+                .check(CLASSES);
+    }
+
+    @Test
+    void protocolCodeHasNoClockThreadOrNetworkOfItsOwn() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ROOT, INTERNAL + ".node", INTERNAL + ".vertx")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(ROOT, "io.vertx..", "io.netty..", "java.net..", "java.nio.channels..")
+                .resideInAnyPackage(
+                        INTERNAL + ".node",
+                        INTERNAL + ".vertx",
+                        "io.vertx..",
+                        "io.netty..",
+                        "java.net..",
+                        "java.nio.channels..")
                 .orShould()
                 .callMethod(System.class, "nanoTime")
                 .orShould()
                 .callMethod(System.class, "currentTimeMillis")
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyOnePackageUsesVertxInternalsOrReflection() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(INTERNAL + ".vertx")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.vertx..internal..", "io.vertx..impl..", "io.netty..", "java.lang.reflect..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyOnePackageUsesMicroRaftInternals() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(INTERNAL + ".microraft")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.microraft..impl..")
                 .check(CLASSES);
     }
 }

@@ -4,9 +4,10 @@ package io.gossip.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.consistent.internal.group.TestSettings;
-import io.gossip.consistent.internal.message.Message;
-import io.gossip.consistent.internal.message.MessageCodec;
+import io.gossip.consistent.internal.message.GroupMessage;
+import io.gossip.consistent.internal.message.GroupMessageCodec;
+import io.gossip.consistent.internal.node.NodeEnvironment;
+import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.signature.TrustedSigner;
@@ -243,7 +244,7 @@ class ConsistentDataIT {
         NodeIdentity unsigned = new NodeIdentity("unsigned", 1, GossipAddress.parse("127.0.0.1:1"));
 
         GroupStatus status = await(node.withState(access -> {
-            reader.received(unsigned, MessageCodec.write(new Message.GroupExists("9-other")));
+            reader.received(unsigned, GroupMessageCodec.write(new GroupMessage.GroupExists("9-other")));
             return reader.status(0);
         }));
 

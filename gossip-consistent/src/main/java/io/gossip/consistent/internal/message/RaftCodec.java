@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.message;
 
-import io.gossip.consistent.internal.state.Entry;
-import io.gossip.consistent.internal.state.Fact;
+import static io.gossip.consistent.internal.microraft.RaftModels.FACTORY;
+
+import io.gossip.consistent.internal.state.LoggedRequest;
+import io.gossip.consistent.internal.state.SnapshotRecord;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
-import io.microraft.model.RaftModelFactory;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
-import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.log.RaftGroupMembersView;
 import io.microraft.model.log.SnapshotChunk;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 final class RaftCodec {
-    private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
+
     private static final MembershipChangeMode[] MODES = MembershipChangeMode.values();
 
     private RaftCodec() {}
@@ -111,7 +111,7 @@ final class RaftCodec {
         int term = in.smallNumber();
         return switch (code) {
             case 0 ->
-                MODEL.createAppendEntriesRequestBuilder()
+                FACTORY.createAppendEntriesRequestBuilder()
                         .setGroupId(group)
                         .setSender(sender)
                         .setTerm(term)
@@ -123,7 +123,7 @@ final class RaftCodec {
                         .setFlowControlSequenceNumber(in.number())
                         .build();
             case 1 ->
-                MODEL.createAppendEntriesSuccessResponseBuilder()
+                FACTORY.createAppendEntriesSuccessResponseBuilder()
                         .setGroupId(group)
                         .setSender(sender)
                         .setTerm(term)
@@ -132,7 +132,7 @@ final class RaftCodec {
                         .setFlowControlSequenceNumber(in.number())
                         .build();
             case 2 ->
-                MODEL.createAppendEntriesFailureResponseBuilder()
+                FACTORY.createAppendEntriesFailureResponseBuilder()
                         .setGroupId(group)
                         .setSender(sender)
                         .setTerm(term)
@@ -141,7 +141,7 @@ final class RaftCodec {
                         .setFlowControlSequenceNumber(in.number())
                         .build();
             case 3 ->
-                MODEL.createInstallSnapshotRequestBuilder()
+                FACTORY.createInstallSnapshotRequestBuilder()
                         .setGroupId(group)
                         .setSender(sender)
                         .setTerm(term)
@@ -156,7 +156,7 @@ final class RaftCodec {
                         .setFlowControlSequenceNumber(in.number())
                         .build();
             case 4 ->
-                MODEL.createInstallSnapshotResponseBuilder()
+                FACTORY.createInstallSnapshotResponseBuilder()
                         .setGroupId(group)
                         .setSender(sender)
                         .setTerm(term)
@@ -166,7 +166,7 @@ final class RaftCodec {
                         .setFlowControlSequenceNumber(in.number())
                         .build();
             case 5 ->
-                MODEL.createPreVoteRequestBuilder()
+                FACTORY.createPreVoteRequestBuilder()
                         .setGroupId(group)
                         .setSender(sender)
                         .setTerm(term)
@@ -174,14 +174,14 @@ final class RaftCodec {
                         .setLastLogIndex(in.number())
                         .build();
             case 6 ->
-                MODEL.createPreVoteResponseBuilder()
+                FACTORY.createPreVoteResponseBuilder()
                         .setGroupId(group)
                         .setSender(sender)
                         .setTerm(term)
                         .setGranted(in.flag())
                         .build();
             case 7 ->
-                MODEL.createVoteRequestBuilder()
+                FACTORY.createVoteRequestBuilder()
                         .setGroupId(group)
                         .setSender(sender)
                         .setTerm(term)
@@ -190,14 +190,14 @@ final class RaftCodec {
                         .setSticky(in.flag())
                         .build();
             case 8 ->
-                MODEL.createVoteResponseBuilder()
+                FACTORY.createVoteResponseBuilder()
                         .setGroupId(group)
                         .setSender(sender)
                         .setTerm(term)
                         .setGranted(in.flag())
                         .build();
             case 9 ->
-                MODEL.createTriggerLeaderElectionRequestBuilder()
+                FACTORY.createTriggerLeaderElectionRequestBuilder()
                         .setGroupId(group)
                         .setSender(sender)
                         .setTerm(term)
@@ -236,7 +236,7 @@ final class RaftCodec {
             writeVoters(out, change.getVotingMembers());
             writeVoter(out, change.getEndpoint());
             out.code(change.getMode().ordinal());
-        } else if (operation instanceof Entry request) {
+        } else if (operation instanceof LoggedRequest request) {
             out.code(0);
             StateCodec.write(out, request);
         } else {
@@ -247,15 +247,15 @@ final class RaftCodec {
 
     @SuppressWarnings("unchecked") // the only lists in the log are chunks of snapshot records
     private static void writeRecords(ByteWriter out, Object records) {
-        out.all((List<Fact>) records, item -> StateCodec.write(out, item));
+        out.all((List<SnapshotRecord>) records, item -> StateCodec.write(out, item));
     }
 
-    private static List<Fact> readRecords(ByteReader in) {
+    private static List<SnapshotRecord> readRecords(ByteReader in) {
         return in.all(() -> StateCodec.readRecord(in));
     }
 
     private static LogEntry readLogEntry(ByteReader in) {
-        return MODEL.createLogEntryBuilder()
+        return FACTORY.createLogEntryBuilder()
                 .setTerm(in.smallNumber())
                 .setIndex(in.number())
                 .setOperation(readOperation(in))
@@ -273,7 +273,7 @@ final class RaftCodec {
     }
 
     private static UpdateRaftGroupMembersOp readChange(ByteReader in) {
-        return MODEL.createUpdateRaftGroupMembersOpBuilder()
+        return FACTORY.createUpdateRaftGroupMembersOpBuilder()
                 .setMembers(readVoters(in))
                 .setVotingMembers(readVoters(in))
                 .setEndpoint(readVoter(in))
@@ -288,7 +288,7 @@ final class RaftCodec {
     }
 
     private static RaftGroupMembersView readView(ByteReader in) {
-        return MODEL.createRaftGroupMembersViewBuilder()
+        return FACTORY.createRaftGroupMembersViewBuilder()
                 .setLogIndex(in.number())
                 .setMembers(readVoters(in))
                 .setVotingMembers(readVoters(in))
@@ -310,7 +310,7 @@ final class RaftCodec {
 
     private static @Nullable SnapshotChunk readChunk(ByteReader in) {
         return in.flag()
-                ? MODEL.createSnapshotChunkBuilder()
+                ? FACTORY.createSnapshotChunkBuilder()
                         .setTerm(in.smallNumber())
                         .setIndex(in.number())
                         .setSnapshotChunkIndex(in.smallNumber())

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.message;
 
-import io.gossip.consistent.internal.state.Answer;
+import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.Command;
-import io.gossip.consistent.internal.state.Entry;
-import io.gossip.consistent.internal.state.Fact;
-import io.gossip.consistent.internal.state.Request;
+import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.LoggedRequest;
+import io.gossip.consistent.internal.state.SnapshotRecord;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -13,11 +13,11 @@ import java.util.Map;
 @SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 final class StateCodec {
     private static final Command.Verb[] VERBS = Command.Verb.values();
-    private static final Fact.Kind[] KINDS = Fact.Kind.values();
+    private static final SnapshotRecord.Kind[] KINDS = SnapshotRecord.Kind.values();
 
     private StateCodec() {}
 
-    static void write(ByteWriter out, Request request) {
+    static void write(ByteWriter out, ClientRequest request) {
         out.number(request.session());
         out.number(request.number());
         out.number(request.settledBelow());
@@ -30,24 +30,24 @@ final class StateCodec {
         out.number(command.number());
     }
 
-    static Request readRequest(ByteReader in) {
-        return new Request(
+    static ClientRequest readRequest(ByteReader in) {
+        return new ClientRequest(
                 in.number(),
                 in.number(),
                 in.number(),
                 new Command(in.code(VERBS), in.text(), in.text(), in.textOrNull(), in.textOrNull(), in.number()));
     }
 
-    static void write(ByteWriter out, Entry entry) {
+    static void write(ByteWriter out, LoggedRequest entry) {
         out.number(entry.timeMillis());
         write(out, entry.request());
     }
 
-    static Entry readEntry(ByteReader in) {
-        return new Entry(in.number(), readRequest(in));
+    static LoggedRequest readEntry(ByteReader in) {
+        return new LoggedRequest(in.number(), readRequest(in));
     }
 
-    static void write(ByteWriter out, Answer response) {
+    static void write(ByteWriter out, CommandResponse response) {
         out.flag(response.isDone());
         out.number(response.number());
         out.textOrNull(response.text());
@@ -57,16 +57,16 @@ final class StateCodec {
         });
     }
 
-    static Answer readResponse(ByteReader in) {
+    static CommandResponse readResponse(ByteReader in) {
         boolean isDone = in.flag();
         long number = in.number();
         String text = in.textOrNull();
         Map<String, String> entries = new LinkedHashMap<>();
         in.all(() -> entries.put(in.text(), in.text()));
-        return new Answer(isDone, number, text, entries);
+        return new CommandResponse(isDone, number, text, entries);
     }
 
-    static void write(ByteWriter out, Fact item) {
+    static void write(ByteWriter out, SnapshotRecord item) {
         out.code(item.kind().ordinal());
         out.text(item.name());
         out.text(item.key());
@@ -75,7 +75,7 @@ final class StateCodec {
         out.number(item.second());
     }
 
-    static Fact readRecord(ByteReader in) {
-        return new Fact(in.code(KINDS), in.text(), in.text(), in.textOrNull(), in.number(), in.number());
+    static SnapshotRecord readRecord(ByteReader in) {
+        return new SnapshotRecord(in.code(KINDS), in.text(), in.text(), in.textOrNull(), in.number(), in.number());
     }
 }

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.microraft;
 
+import static io.gossip.consistent.internal.microraft.RaftModels.FACTORY;
+
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.log.RaftLog;
 import io.microraft.impl.state.FollowerState;
 import io.microraft.impl.state.LeaderState;
 import io.microraft.impl.state.RaftState;
-import io.microraft.model.RaftModelFactory;
-import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.log.RaftGroupMembersView;
 import io.microraft.model.log.SnapshotChunk;
@@ -48,8 +48,6 @@ final class LogCompactor {
 
     /** A learner that is silent for longer must not slow the group down. In MicroRaft's time. */
     private static final long SILENCE_MILLIS = 1_500L * RaftClock.SPEED_FACTOR;
-
-    private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
 
     private final RaftState raft;
     private final RaftClock clock;
@@ -154,11 +152,12 @@ final class LogCompactor {
     private void takeSnapshot(long index) {
         RaftLog log = raft.log();
         int term = log.getLogEntry(index).getTerm();
-        RaftGroupMembersView members = raft.committedGroupMembers().populate(MODEL.createRaftGroupMembersViewBuilder());
+        RaftGroupMembersView members =
+                raft.committedGroupMembers().populate(FACTORY.createRaftGroupMembersViewBuilder());
         List<?> operations = host.snapshot();
         List<SnapshotChunk> chunks = new ArrayList<>();
         for (Object operation : operations) {
-            chunks.add(MODEL.createSnapshotChunkBuilder()
+            chunks.add(FACTORY.createSnapshotChunkBuilder()
                     .setTerm(term)
                     .setIndex(index)
                     .setOperation(operation)
@@ -167,7 +166,7 @@ final class LogCompactor {
                     .setGroupMembersView(members)
                     .build());
         }
-        SnapshotEntry snapshot = MODEL.createSnapshotEntryBuilder()
+        SnapshotEntry snapshot = FACTORY.createSnapshotEntryBuilder()
                 .setTerm(term)
                 .setIndex(index)
                 .setSnapshotChunks(chunks)

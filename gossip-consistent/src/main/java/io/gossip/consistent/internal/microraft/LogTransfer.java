@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.microraft;
 
+import static io.gossip.consistent.internal.microraft.RaftModels.FACTORY;
+
 import io.microraft.impl.log.RaftLog;
 import io.microraft.impl.state.FollowerState;
 import io.microraft.impl.state.LeaderState;
 import io.microraft.impl.state.RaftState;
-import io.microraft.model.RaftModelFactory;
-import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -15,7 +15,6 @@ import java.util.function.ToLongFunction;
 
 /** Workarounds for the way in which MicroRaft sends its log to a follower that is behind. */
 final class LogTransfer {
-    private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
 
     /** While a much larger message is on its way, the heartbeats behind it arrive too late. */
     private static final long MAX_BATCH_BYTES = 1_000_000;
@@ -36,7 +35,7 @@ final class LogTransfer {
         if (count == entries.size()) {
             return request;
         }
-        return MODEL.createAppendEntriesRequestBuilder()
+        return FACTORY.createAppendEntriesRequestBuilder()
                 .setGroupId(request.getGroupId())
                 .setSender(request.getSender())
                 .setTerm(request.getTerm())
@@ -72,7 +71,7 @@ final class LogTransfer {
             return response;
         }
         follower.nextIndex(rejectedIndex);
-        return MODEL.createAppendEntriesFailureResponseBuilder()
+        return FACTORY.createAppendEntriesFailureResponseBuilder()
                 .setGroupId(response.getGroupId())
                 .setSender(response.getSender())
                 .setTerm(response.getTerm())

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.microraft;
 
+import static io.gossip.consistent.internal.microraft.RaftModels.FACTORY;
+
 import io.microraft.RaftEndpoint;
-import io.microraft.model.RaftModelFactory;
-import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotResponse;
@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> not thread-safe.
  */
 public final class MajorityQuorum {
-    private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
 
     /** Matches no request, so the leader keeps its back-off instead of repeating the request at once. */
     private static final long NO_FLOW_CONTROL = 0;
@@ -138,7 +137,7 @@ public final class MajorityQuorum {
         }
 
         RaftMessage cap(AppendEntriesSuccessResponse response, long flowControlNumber) {
-            return MODEL.createAppendEntriesSuccessResponseBuilder()
+            return FACTORY.createAppendEntriesSuccessResponseBuilder()
                     .setGroupId(response.getGroupId())
                     .setSender(response.getSender())
                     .setTerm(response.getTerm())
@@ -149,7 +148,7 @@ public final class MajorityQuorum {
         }
 
         RaftMessage cap(AppendEntriesFailureResponse response) {
-            return MODEL.createAppendEntriesFailureResponseBuilder()
+            return FACTORY.createAppendEntriesFailureResponseBuilder()
                     .setGroupId(response.getGroupId())
                     .setSender(response.getSender())
                     .setTerm(response.getTerm())
@@ -160,7 +159,7 @@ public final class MajorityQuorum {
         }
 
         RaftMessage cap(InstallSnapshotResponse response) {
-            return MODEL.createInstallSnapshotResponseBuilder()
+            return FACTORY.createInstallSnapshotResponseBuilder()
                     .setGroupId(response.getGroupId())
                     .setSender(response.getSender())
                     .setTerm(response.getTerm())

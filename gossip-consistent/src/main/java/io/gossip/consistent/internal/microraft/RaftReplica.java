@@ -97,7 +97,7 @@ public final class RaftReplica {
     private final Wiring wiring;
     private final RaftClock clock;
     private final Random random;
-    private final RaftTasks tasks;
+    private final RaftTaskExecutor tasks;
     private final RaftNode node;
     private final RaftState state;
     private final LogCompactor compactor;
@@ -119,7 +119,7 @@ public final class RaftReplica {
         this.wiring = wiring;
         this.clock = new RaftClock(wiring.nanoTime());
         this.random = new Random(wiring.randomSeed());
-        this.tasks = new RaftTasks(wiring.timers(), this::delayMillis, wiring.bugs());
+        this.tasks = new RaftTaskExecutor(wiring.timers(), this::delayMillis, wiring.bugs());
         Adapter adapter = new Adapter();
         this.node = RaftNode.newBuilder()
                 .setGroupId(group)
@@ -145,7 +145,7 @@ public final class RaftReplica {
     }
 
     private long delayMillis(Runnable task, long requestedMillis) {
-        return Elections.delayMillis(task, requestedMillis, state, random);
+        return ElectionWorkarounds.delayMillis(task, requestedMillis, state, random);
     }
 
     private void reported(RaftNodeReport report) {
@@ -186,7 +186,7 @@ public final class RaftReplica {
                 node.handle(snapshots.renumbered(response));
             }
         } else if (message instanceof PreVoteResponse response) {
-            tasks.execute(() -> Elections.adoptTerm(response, (RaftNodeImpl) node));
+            tasks.execute(() -> ElectionWorkarounds.adoptTerm(response, (RaftNodeImpl) node));
             node.handle(response);
         } else {
             node.handle(message);
@@ -310,7 +310,7 @@ public final class RaftReplica {
         public void send(RaftEndpoint target, RaftMessage message) {
             RaftMessage sent = message;
             if (message instanceof AppendEntriesRequest request) {
-                if (Elections.isTooEarlyFor(target, state)) {
+                if (ElectionWorkarounds.isTooEarlyFor(target, state)) {
                     return;
                 }
                 sent = LogTransfer.shortened(request, host::sizeOf);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.microraft;
 
+import static io.gossip.consistent.internal.microraft.RaftModels.FACTORY;
+
 import io.microraft.RaftEndpoint;
-import io.microraft.model.RaftModelFactory;
-import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.InstallSnapshotResponse;
 import java.util.Collection;
@@ -12,7 +12,6 @@ import java.util.Map;
 
 /** Keeps MicroRaft's snapshot transfer going over a slow link. Not thread-safe. */
 final class SnapshotTransfer {
-    private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
 
     /** Each accepted response causes another chunk to be sent, so this also limits the chunks in flight. */
     private static final int MAX_RESPONSE_AGE = 8;
@@ -40,7 +39,7 @@ final class SnapshotTransfer {
         if (age <= 0 || age > MAX_RESPONSE_AGE) {
             return response;
         }
-        return MODEL.createInstallSnapshotResponseBuilder()
+        return FACTORY.createInstallSnapshotResponseBuilder()
                 .setGroupId(response.getGroupId())
                 .setSender(response.getSender())
                 .setTerm(response.getTerm())

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.singleton;
 
-import io.gossip.consistent.internal.group.Environment;
-import io.gossip.consistent.internal.group.GroupMember;
+import io.gossip.consistent.internal.group.GroupEnvironment;
+import io.gossip.consistent.internal.member.GroupMember;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.singleton.SingletonKey;
 import java.util.LinkedHashMap;
@@ -33,9 +33,9 @@ public final class SingletonScheduler {
 
     private final NodeIdentity self;
     private final GroupMember member;
-    private final Environment environment;
+    private final GroupEnvironment environment;
     private final BiConsumer<String, Optional<String>> announcer;
-    private final Map<String, Candidate> candidates = new LinkedHashMap<>();
+    private final Map<String, SingletonCandidate> candidates = new LinkedHashMap<>();
     private SuccessionPlan plan = new SuccessionPlan(List.of());
     private long candidatesChangedNanos;
     private long holdersChangedNanos;
@@ -46,7 +46,7 @@ public final class SingletonScheduler {
     public SingletonScheduler(
             NodeIdentity self,
             GroupMember member,
-            Environment environment,
+            GroupEnvironment environment,
             BiConsumer<String, Optional<String>> announcer) {
         this.self = self;
         this.member = member;
@@ -59,7 +59,7 @@ public final class SingletonScheduler {
      *
      * @throws IllegalStateException if it already is one, or the scheduler is closed
      */
-    public void add(String name, StopLimits limits, LongFunction<Instance> launcher) {
+    public void add(String name, StopLimits limits, LongFunction<SingletonInstance> launcher) {
         if (isClosed) {
             throw new IllegalStateException("Cannot deploy the singleton '" + name
                     + "', because this member has left the Raft group. Deploy it with the data of a running node");
@@ -68,8 +68,8 @@ public final class SingletonScheduler {
             throw new IllegalStateException("The singleton '" + name
                     + "' is already deployed on this member. Deploy it once per member, or use another name");
         }
-        Candidate candidate =
-                new Candidate(name, self, limits, launcher, member, environment, text -> announcer.accept(name, text));
+        SingletonCandidate candidate = new SingletonCandidate(
+                name, self, limits, launcher, member, environment, text -> announcer.accept(name, text));
         candidates.put(name, candidate);
         candidate.closed().thenRun(() -> candidates.remove(name));
         if (!isTicking) {
@@ -79,15 +79,16 @@ public final class SingletonScheduler {
 
     /** Withdraws from a singleton. The future completes when its instance has stopped, or at the stop timeout. */
     public CompletableFuture<Void> remove(String name) {
-        Candidate candidate = candidates.get(name);
+        SingletonCandidate candidate = candidates.get(name);
         return candidate == null ? CompletableFuture.completedFuture(null) : candidate.close();
     }
 
     /** Withdraws from all singletons, and accepts no more. */
     public CompletableFuture<Void> close() {
         isClosed = true;
-        return CompletableFuture.allOf(
-                List.copyOf(candidates.values()).stream().map(Candidate::close).toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(List.copyOf(candidates.values()).stream()
+                .map(SingletonCandidate::close)
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     /** Updates the plan from the announcements of all live members, including this one. */
@@ -116,7 +117,7 @@ public final class SingletonScheduler {
             plan.nextMove()
                     .filter(name -> Objects.equals(self, plan.holders().get(name)))
                     .map(candidates::get)
-                    .ifPresent(Candidate::handOver);
+                    .ifPresent(SingletonCandidate::handOver);
         }
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.message.Voter;
 import io.gossip.consistent.internal.state.Command;
-import io.gossip.consistent.internal.state.Entry;
+import io.gossip.consistent.internal.state.LoggedRequest;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class LogTransferTest {
     private static long size(Object operation) {
-        return ((Entry) operation).request().command().length();
+        return ((LoggedRequest) operation).request().command().length();
     }
 
     private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
@@ -27,7 +27,8 @@ class LogTransferTest {
                 .mapToObj(i -> MODEL.createLogEntryBuilder()
                         .setTerm(2)
                         .setIndex(101 + i)
-                        .setOperation(Entry.byLeader(1, Command.put(Command.Verb.PUT, "map", "key", null, value, 0)))
+                        .setOperation(
+                                LoggedRequest.byLeader(1, Command.put(Command.Verb.PUT, "map", "key", null, value, 0)))
                         .build())
                 .toList();
         return MODEL.createAppendEntriesRequestBuilder()

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.bootstrap;
+
+import io.gossip.consistent.internal.group.GroupEnvironment;
+import io.gossip.consistent.internal.group.GroupErrors;
+import io.gossip.consistent.internal.group.GroupName;
+import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.message.GroupMessage;
+import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.voters.VoterPlacement;
+import java.util.SortedSet;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when this member proposes or accepts the initial voters of a group, which {@link BootstrapPaxos} then agrees on.
+ * Not thread-safe.
+ */
+public final class GroupBootstrap {
+    private static final int TICKS_BETWEEN_ATTEMPTS = 4;
+
+    /**
+     * A member waits this long for all expected members, because a group with fewer voters loses its quorum more
+     * easily.
+     */
+    private static final int EARLY_TICKS = 20;
+
+    /** Members other than the first propose in one of this many attempts, in case the first cannot reach a majority. */
+    private static final int BACKUP_PROPOSER_ODDS = 16;
+
+    private final String self;
+    private final GroupSettings settings;
+    private final GroupEnvironment environment;
+    private final BootstrapPaxos paxos;
+    private final BootstrapGate gate;
+    private int ticks;
+    private int liveMembers = 1;
+
+    public GroupBootstrap(
+            String self,
+            GroupSettings settings,
+            GroupEnvironment environment,
+            BiConsumer<String, GroupMessage> sender) {
+        this.self = self;
+        this.settings = settings;
+        this.environment = environment;
+        this.paxos = new BootstrapPaxos(
+                self, settings.expectedMembers(), settings.voters(), new VoterPlacement(environment::describe), sender);
+        this.gate = new BootstrapGate(environment, settings.bootstrapTimeoutMillis());
+    }
+
+    /** Must be called every {@link GroupSettings#TICK_MILLIS} while this member has no group. {@code members} includes it. */
+    public void tick(SortedSet<String> members) {
+        gate.tick();
+        liveMembers = members.size();
+        boolean isAttemptDue = ticks++ % TICKS_BETWEEN_ATTEMPTS == 0 || paxos.isInFirstRounds();
+        boolean isProposer = settings.expectedMembers() == 1
+                || members.first().equals(self)
+                || environment.random().nextInt(BACKUP_PROPOSER_ODDS) == 0;
+        boolean isEarly = ticks < EARLY_TICKS && members.size() < settings.expectedMembers();
+        if (isAttemptDue
+                && isProposer
+                && !isEarly
+                && settings.mayBootstrap()
+                && gate.obstacle() == null
+                && !environment.isDiscoveringGroup()) {
+            paxos.startRound(members, GroupName.create(0, environment.random()));
+        }
+    }
+
+    /**
+     * Handles a bootstrap message. Returns the initial voters if the message completes this member's proposal,
+     * otherwise null.
+     */
+    public @Nullable InitialVoters received(String from, GroupMessage message) {
+        if (gate.obstacle() != null) {
+            return null;
+        }
+        gate.warnIfOverridden();
+        if (message instanceof GroupMessage.Prepare prepare) {
+            paxos.onPrepare(from, prepare);
+        } else if (message instanceof GroupMessage.Promise promise) {
+            paxos.onPromise(from, promise);
+        } else if (message instanceof GroupMessage.Accept accept) {
+            paxos.onAccept(from, accept);
+        } else if (message instanceof GroupMessage.Accepted response) {
+            return paxos.onAccepted(from, response);
+        }
+        return null;
+    }
+
+    /** {@return why the group has not been bootstrapped yet} */
+    public String describeWait() {
+        String obstacle = gate.obstacle();
+        return obstacle == null
+                ? GroupErrors.awaitingMembers(liveMembers, settings.expectedMembers())
+                : GroupErrors.bootstrapDelayed(obstacle);
+    }
+}

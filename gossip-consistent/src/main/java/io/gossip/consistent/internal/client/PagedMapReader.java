@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.client;
+
+import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.state.CommandResponse;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** Reads a whole map from the leader, page by page. Not thread-safe. */
+@SuppressWarnings("FutureReturnValueIgnored") // the outcome goes to the result
+public final class PagedMapReader {
+    private static final int MAX_STARTS = 5;
+
+    private final GroupClient client;
+    private final Command firstPage;
+    private final CompletableFuture<Map<String, String>> result = new CompletableFuture<>();
+    private final Map<String, String> entries = new LinkedHashMap<>();
+    private int starts;
+
+    private PagedMapReader(GroupClient client, Command firstPage) {
+        this.client = client;
+        this.firstPage = firstPage;
+    }
+
+    /** {@return the entries of a map at one point in time} With {@code isKeysOnly}, the values may be empty. */
+    public static CompletableFuture<Map<String, String>> read(GroupClient client, String map, boolean isKeysOnly) {
+        PagedMapReader reader = new PagedMapReader(client, Command.firstPage(map, isKeysOnly));
+        reader.start();
+        return reader.result;
+    }
+
+    private void start() {
+        entries.clear();
+        if (starts++ == MAX_STARTS) {
+            result.completeExceptionally(new IllegalStateException("Reading the whole map was interrupted " + MAX_STARTS
+                    + " times by a change of the Raft leader or a slow connection. Try again"));
+        } else {
+            await(client.submit(firstPage, GroupClient.TIMEOUT_NANOS).response, this::add);
+        }
+    }
+
+    private void add(CommandResponse page) {
+        entries.putAll(page.entries());
+        if (page.number() == 0) {
+            result.complete(entries);
+            return;
+        }
+        // Ahead of the queue, where first pages may be waiting for this listing to end.
+        await(client.callUrgently(Command.nextPage(page.number(), entries.size())), next -> {
+            if (next.text() == null) {
+                start();
+            } else {
+                add(next);
+            }
+        });
+    }
+
+    private void await(CompletableFuture<CommandResponse> response, Consumer<CommandResponse> action) {
+        response.thenAccept(action).whenComplete((done, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(failure);
+            }
+        });
+    }
+}

@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.microraft;
+
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNodeStatus;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.impl.log.RaftLog;
+import io.microraft.impl.state.RaftState;
+import io.microraft.impl.task.LeaderElectionTimeoutTask;
+import io.microraft.model.message.PreVoteResponse;
+import java.util.Random;
+
+/** Workarounds for the ways in which a quorum of live voters fails to elect a leader. */
+final class ElectionWorkarounds {
+    private static final int MAX_EXTRA_TIMEOUTS = 5;
+
+    private ElectionWorkarounds() {}
+
+    /**
+     * {@return the delay of a scheduled task} A candidate's timeout gets longer and more random with each term that had no leader.
+     *
+     * <p><b>Upstream behaviour:</b> the timeout varies by a tenth. On a slow network, candidates split the vote again and again.
+     */
+    static long delayMillis(Runnable task, long millis, RaftState state, Random random) {
+        if (!(task instanceof LeaderElectionTimeoutTask)) {
+            return millis;
+        }
+        int failedTerms = state.term() - state.log().lastLogOrSnapshotTerm() - 1;
+        return millis + (long) (random.nextDouble() * millis * Math.min(failedTerms, MAX_EXTRA_TIMEOUTS));
+    }
+
+    /**
+     * Moves a node to the term of a voter that has rejected its pre-vote as outdated.
+     *
+     * <p><b>Upstream behaviour:</b> the node keeps its term. If it has the best log and the others need its vote, nobody can win.
+     */
+    static void adoptTerm(PreVoteResponse response, RaftNodeImpl node) {
+        RaftState state = node.state();
+        if (node.getStatus() != RaftNodeStatus.TERMINATED
+                && state.preCandidateState() != null
+                && response.getTerm() > state.term() + 1) {
+            node.toFollower(response.getTerm());
+        }
+    }
+
+    /**
+     * {@return whether a member is a learner, and the leader has not yet committed an entry of its own term}
+     *
+     * <p><b>Upstream behaviour:</b> a learner receives entries at once. If the leader then dies, the learner may have the best log,
+     * but cannot be elected. A voter that holds the learner's uncommitted promotion from an earlier term needs its vote and does not
+     * get it, and that voter in turn rejects the others.
+     */
+    static boolean isTooEarlyFor(RaftEndpoint member, RaftState leader) {
+        if (leader.isVotingMember(member)) {
+            return false;
+        }
+        RaftLog log = leader.log();
+        long index = leader.commitIndex();
+        int term = index == log.snapshotIndex()
+                ? log.snapshotEntry().getTerm()
+                : log.getLogEntry(index).getTerm();
+        return term != leader.term();
+    }
+}

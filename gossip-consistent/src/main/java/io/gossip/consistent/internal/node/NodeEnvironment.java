@@ -1,0 +1,273 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.node;
+
+import io.gossip.common.internal.keys.RaftGroupKey;
+import io.gossip.consistent.internal.group.GroupEnvironment;
+import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.group.MemberInfo;
+import io.gossip.consistent.internal.member.GroupMember;
+import io.gossip.consistent.internal.member.GroupView;
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.RefusedWriteException;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.peer.PeerChannel;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.VertxTimers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a {@link GroupMember} on a gossip node. Membership comes from gossip, and messages travel over the TCP peer
+ * channel. Confined to the node's context.
+ */
+public final class NodeEnvironment implements GroupEnvironment {
+    /** Named after the public class, which is the logger that operators configure. */
+    private static final Logger LOG = Loggers.named("io.gossip.consistent.ConsistentData");
+
+    private final GossipNode node;
+    private final Context context;
+    private final GossipMembership peers;
+    private final GroupMember member;
+    private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
+    private final AvailabilityLog availability = new AvailabilityLog(LOG, System.nanoTime());
+    private final @Nullable SeedlessBootstrap seedless;
+    private final UnreachableSeedCheck seeds;
+    private final boolean requiresSignatures;
+    private @Nullable PeerChannel channel;
+    private boolean isLeaving;
+
+    private NodeEnvironment(GossipNode node, GroupSettings settings, Context context) {
+        this.node = node;
+        this.context = context;
+        this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
+        this.peers = new GossipMembership(node.self());
+        this.seedless = settings.expectedMembers() == 1 ? new SeedlessBootstrap(node, peers) : null;
+        this.seeds = new UnreachableSeedCheck(node, context, peers);
+        this.member = new GroupMember(node.self().toString(), settings, this);
+    }
+
+    /** Starts a group member on a node. The future completes when the member has announced itself. */
+    public static Future<NodeEnvironment> join(GossipNode node, GroupSettings settings) {
+        return node.withState(
+                        access -> new NodeEnvironment(node, settings, Objects.requireNonNull(Vertx.currentContext())))
+                .compose(environment -> NodeInternals.of(node)
+                        .openChannel(environment::received)
+                        .compose(channel -> node.withState(access -> {
+                            environment.channel = channel;
+                            return channel;
+                        }))
+                        .compose(channel -> node.observe(
+                                first -> {
+                                    environment.peers.initialize(first);
+                                    environment.updateMembership();
+                                },
+                                changes -> {
+                                    if (environment.peers.update(changes)) {
+                                        environment.updateMembership();
+                                    }
+                                }))
+                        .compose(observed -> node.withState(access -> {
+                            announceCapability(access);
+                            environment.publish("");
+                            environment.checkSeeds();
+                            environment.member.start();
+                            environment.scheduleStep();
+                            return environment;
+                        })));
+    }
+
+    /** Must precede the group key, so that no peer that sees that key mistakes this member for one that runs 0.2.0. */
+    private static void announceCapability(ClusterAccess access) {
+        String others = access.get(ReservedKeys.CAN).orElse("");
+        String capabilities =
+                others.isEmpty() ? GossipMembership.CAPABILITY : others + "," + GossipMembership.CAPABILITY;
+        access.setReserved(ReservedKeys.CAN, Optional.of(capabilities));
+    }
+
+    public Context context() {
+        return context;
+    }
+
+    public GroupMember member() {
+        return member;
+    }
+
+    /**
+     * Returns the status. {@code rejected} is the number of operations that were rejected before they reached the
+     * member.
+     */
+    public GroupStatus status(long rejected) {
+        GroupView view = member.view();
+        String leader = view.leader();
+        return new GroupStatus(
+                view.group(),
+                leader == null ? null : peers.nodeId(leader),
+                view.voters().stream().map(peers::nodeId).toList(),
+                view.votes(),
+                view.otherGroup() != null,
+                view.refused() + rejected,
+                view.trouble(),
+                member.warnings());
+    }
+
+    public boolean restart(boolean allowEmpty) {
+        boolean hadData = member.restart(allowEmpty);
+        LOG.log(
+                Level.WARNING,
+                "Restarted the Raft group on this member at an operator's request, "
+                        + (hadData ? "with this member's maps and counters" : "with empty maps and counters"));
+        return hadData;
+    }
+
+    /**
+     * Leaves the group gracefully. Afterwards no peer counts on this member as a voter, although its node may keep
+     * running.
+     */
+    public CompletableFuture<Void> leave() {
+        isLeaving = true;
+        return member.leave().thenRun(() -> {
+            if (member.hasLeaveTimedOut()) {
+                LOG.log(
+                        Level.WARNING,
+                        "The Raft group did not confirm in time that this member left. Its locks stay held until their"
+                                + " leases end, and it may still count as a voter. Check 'gossip group status'");
+            }
+            node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.empty()));
+        });
+    }
+
+    private void scheduleStep() {
+        setTimer(SeedlessBootstrap.STEP_MILLIS, () -> {
+            if (!isLeaving && !node.termination().isComplete()) {
+                GroupStatus status = status(0);
+                availability.update(status, nanoTime());
+                if (seedless != null) {
+                    seedless.step(status.isVoter());
+                }
+                if (status.group() == null) {
+                    checkSeeds();
+                }
+                scheduleStep();
+            }
+        });
+    }
+
+    private void checkSeeds() {
+        if (seedless == null) {
+            seeds.step();
+        }
+    }
+
+    @Override
+    public @Nullable String bootstrapObstacle() {
+        if (seedless != null) {
+            return null; // the member that bootstraps alone has no seeds, and a shorter wait of its own
+        }
+        return peers.knowsOfGroup()
+                ? "gossip reports an existing group whose members are unreachable"
+                : seeds.describe();
+    }
+
+    @Override
+    public void warn(String message) {
+        LOG.log(Level.WARNING, message);
+    }
+
+    @Override
+    public void error(String message) {
+        LOG.log(Level.ERROR, message);
+    }
+
+    @Override
+    public MemberInfo describe(String name) {
+        return peers.describe(name);
+    }
+
+    @Override
+    public Map<String, String> unreachableMembers() {
+        return peers.unreachable();
+    }
+
+    @Override
+    public boolean isDiscoveringGroup() {
+        return seedless != null && seedless.mustWait();
+    }
+
+    private void updateMembership() {
+        member.updateMembership(peers.live(), peers.gone());
+    }
+
+    public void received(NodeIdentity sender, byte[] message) {
+        String name = sender.toString();
+        // A new member whose keys have not arrived yet could not be sent a response anyway, and it will retry.
+        boolean isVerified = !requiresSignatures || peers.address(name) != null;
+        boolean hasStarted = channel != null;
+        if (hasStarted && isVerified) {
+            member.received(name, message);
+        }
+    }
+
+    @Override
+    public void send(String target, byte[] message) {
+        PeerChannel open = channel;
+        GossipMembership.Address address = peers.address(target);
+        if (open != null && address != null) {
+            open.send(address.member(), address.port(), message);
+        }
+    }
+
+    @Override
+    public void publish(String text) {
+        String value = new RaftGroupKey(Objects.requireNonNull(channel).port(), text).write();
+        node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.of(value)))
+                .onFailure(failure -> {
+                    if (failure instanceof RefusedWriteException) { // otherwise the node is closed
+                        LOG.log(Level.WARNING, "Cannot announce this member's Raft role: " + failure.getMessage());
+                    }
+                });
+    }
+
+    @Override
+    public TimerHandle setTimer(long delayMillis, Runnable task) {
+        return VertxTimers.setTimer(context, delayMillis, task);
+    }
+
+    @Override
+    public long nanoTime() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public long wallMillis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return random;
+    }
+
+    @Override
+    public void failed(Throwable bug) {
+        LOG.log(
+                Level.ERROR,
+                "Unexpected exception in the Raft group. This member keeps running. Please report this bug",
+                bug);
+    }
+}

@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.recovery;
+
+import io.gossip.consistent.internal.client.GroupClient;
+import io.gossip.consistent.internal.group.GroupEnvironment;
+import io.gossip.consistent.internal.group.GroupName;
+import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.group.MemberInfo;
+import io.gossip.consistent.internal.group.PeerAnnouncements;
+import io.gossip.consistent.internal.server.RaftServer;
+import io.gossip.consistent.internal.voters.VoterChangeRules;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when this member replaces a group that has lost its quorum with a new group. Not thread-safe.
+ *
+ * <p><b>Lossless recovery</b> applies if the other one of two voters was restarted. Every commit needed both, so this
+ * member's log has every acknowledged write. No third member appears in the log, and one of two voters is removed only
+ * at its own request ({@link VoterChangeRules}), so no other side can have a quorum. 0.2.0 does not follow that rule, so the
+ * lost voter must not have run 0.2.0.
+ *
+ * <p><b>Lossy recovery</b> requires {@code quorum-recovery=available}. It applies if no leader has been seen for a
+ * timeout, and more than half of the expected members are live. Members take turns, those with the best data first, so
+ * that normally only one of them acts. A member without data acts only if no voter can be alive, because its empty
+ * group would replace theirs when a partition heals.
+ */
+public final class QuorumRecoveryPolicy {
+    /** The time for one member's recovery to become known, before the next member's turn. */
+    private static final long TURN_MILLIS = 2_000;
+
+    private static final int MAX_TURNS = 10;
+
+    /** When a partition heals, members are seen live before their leader is. */
+    private static final long MAJORITY_MILLIS = 3_000;
+
+    /** The kinds of recovery. */
+    public enum Kind {
+        NONE,
+        LOSSLESS,
+        LOSSY,
+
+        /** Two recoveries have produced groups of equal rank, and this member leads the one that stays. */
+        TIE_BREAK
+    }
+
+    private final String self;
+    private final GroupSettings settings;
+    private final GroupEnvironment environment;
+
+    /** Counted in ticks, because a paused process receives nothing. */
+    private long leaderlessMillis;
+
+    private long majorityMillis;
+
+    public QuorumRecoveryPolicy(String self, GroupSettings settings, GroupEnvironment environment) {
+        this.self = self;
+        this.settings = settings;
+        this.environment = environment;
+    }
+
+    public void reset() {
+        leaderlessMillis = 0;
+    }
+
+    /**
+     * {@return the recovery that is due now} Must be called every {@link GroupSettings#TICK_MILLIS} while this member
+     * belongs to a group.
+     */
+    public Kind tick(String group, @Nullable RaftServer node, PeerAnnouncements peers, GroupClient client) {
+        RaftServer voter = node != null && node.votes() ? node : null;
+        boolean isLeaderless = voter == null || voter.leader() == null;
+        boolean seesLeader =
+                !isLeaderless || peers.leader(group) != null || (client.session() != 0 && client.isResponsive());
+        leaderlessMillis = seesLeader ? 0 : leaderlessMillis + GroupSettings.TICK_MILLIS;
+        boolean hasMajority = 2 * (peers.live().size() + 1) > settings.expectedMembers();
+        majorityMillis = hasMajority ? majorityMillis + GroupSettings.TICK_MILLIS : 0;
+
+        boolean prefersAvailability = settings.recoveryTimeoutMillis() != GroupSettings.NEVER;
+        String rival = peers.rivalOf(group);
+        if (rival != null) {
+            boolean wins = voter != null && self.equals(voter.leader()) && group.compareTo(rival) < 0;
+            return prefersAvailability && wins && GroupName.restarts(group) > 0 ? Kind.TIE_BREAK : Kind.NONE;
+        }
+        if (voter != null && isLeaderless && wasRestarted(voter.onlyOtherVoter(), peers)) {
+            return Kind.LOSSLESS;
+        }
+        return prefersAvailability && isMyTurn(group, node, peers) ? Kind.LOSSY : Kind.NONE;
+    }
+
+    private boolean wasRestarted(@Nullable String member, PeerAnnouncements peers) {
+        if (member == null || peers.live().containsKey(member)) {
+            return false;
+        }
+        MemberInfo info = environment.describe(member);
+        return info.wasRestarted() && info.supportsRaftV2();
+    }
+
+    private boolean isMyTurn(String group, @Nullable RaftServer node, PeerAnnouncements peers) {
+        // Waiting for at least a lease lets the locks of a group that has really ended run out.
+        long timeoutMillis = Math.max(settings.recoveryTimeoutMillis(), settings.leaseMillis());
+        long overdueMillis = Math.min(leaderlessMillis - timeoutMillis, majorityMillis - MAJORITY_MILLIS);
+        if (overdueMillis < 0) {
+            return false;
+        }
+        List<String> liveVoters = peers.voters(group);
+        if (node != null && node.votes()) {
+            return overdueMillis >= TURN_MILLIS * rank(liveVoters);
+        }
+        if (!liveVoters.isEmpty()
+                || !PeerAnnouncements.unreachableVoters(environment, group).isEmpty()) {
+            return false;
+        }
+        boolean isLearner = node != null && node.hasState();
+        return isLearner
+                || overdueMillis >= TURN_MILLIS * (1 + rank(peers.live().keySet()));
+    }
+
+    private long rank(Collection<String> others) {
+        return Math.min(
+                MAX_TURNS,
+                others.stream().filter(other -> other.compareTo(self) < 0).count());
+    }
+
+    /** Logs a recovery that this member has carried out. */
+    public void log(Kind kind, String former, String group, boolean hadData) {
+        String what = "Replaced the Raft group " + former + " with " + group;
+        switch (kind) {
+            case LOSSLESS ->
+                environment.warn(what + ", because its other voter was restarted. No acknowledged write was lost."
+                        + " Locks that were held become free when their leases end");
+            case LOSSY ->
+                environment.error(what + ", because it had no quorum and quorum-recovery is 'available'. "
+                        + (hadData
+                                ? "Writes that had not reached this member are lost, even if they were acknowledged."
+                                : "This member had no data, so all consistent maps and counters are empty.")
+                        + " If the former group is running behind a partition, locks are not exclusive until it heals,"
+                        + " and that group's writes are then discarded");
+            case TIE_BREAK ->
+                environment.error(what + ", because two groups had recovered at the same time."
+                        + " The writes of the other group are lost, and locks were not exclusive between the two");
+            case NONE -> {}
+        }
+    }
+}

@@ -1,0 +1,249 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.server;
+
+import io.gossip.consistent.internal.group.GroupEnvironment;
+import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.message.GroupMessage;
+import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.message.Voter;
+import io.gossip.consistent.internal.microraft.RaftReplica;
+import io.gossip.consistent.internal.routing.MessageRoute;
+import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.GroupStateMachine;
+import io.gossip.consistent.internal.state.SnapshotRecord;
+import io.gossip.consistent.internal.voters.VoterChangeRules;
+import io.gossip.consistent.internal.voters.VoterChangeRules.ReplicaStatus;
+import io.gossip.consistent.internal.voters.VoterManager;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNodeStatus;
+import io.microraft.model.message.RaftMessage;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One voter or learner, which is a Raft replica with its copy of the state. While it leads, it serves requests through
+ * a {@link LeaderRequestHandler} and maintains the set of voters through a {@link VoterManager}. Not thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a group of one commits at once
+public final class RaftServer {
+    /** A learner that lags by fewer entries may be promoted. */
+    private static final long MAX_LAG = 500;
+
+    /** How long a recovered group waits for a second voter before it serves alone. */
+    private static final long SECOND_VOTER_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    private final InitialVoters initialVoters;
+    private final Voter self;
+    private final GroupEnvironment environment;
+    private final BiConsumer<MessageRoute, GroupMessage> sender;
+    private final GroupClock clock;
+    private final GroupStateMachine state;
+    private final RaftReplica raft;
+    private final LeaderRequestHandler requests;
+    private final VoterManager manager;
+    private Set<String> gone = Set.of();
+
+    /** Whether MicroRaft last reported this replica as the leader. */
+    private boolean isElected;
+
+    /** Whether it is elected and a quorum responds. MicroRaft counts learners when it decides whether a leader steps down. */
+    private boolean leads;
+
+    private boolean awaitsSecondVoter;
+    private long startNanos;
+
+    public RaftServer(
+            InitialVoters initialVoters,
+            Voter self,
+            GroupSettings settings,
+            GroupEnvironment environment,
+            BiConsumer<MessageRoute, GroupMessage> sender) {
+        this.initialVoters = initialVoters;
+        this.self = self;
+        this.environment = environment;
+        this.sender = sender;
+        this.clock = new GroupClock(environment, () -> isElected);
+        this.state = new GroupStateMachine(this::granted);
+        this.raft = new RaftReplica(
+                initialVoters.group(),
+                self,
+                List.copyOf(initialVoters.voters()),
+                settings.snapshotEntries(),
+                new StateMachineAdapter(state, clock),
+                new RaftReplica.Wiring(
+                        environment,
+                        environment::nanoTime,
+                        environment.random().nextLong(),
+                        this::send,
+                        this::roleReported,
+                        environment::failed));
+        this.requests = new LeaderRequestHandler(
+                raft, state, clock, settings, environment, sender, this::leader, () -> isElected);
+        // The time in the log sets the clock of a new voter, which has so far seen only old entries.
+        this.manager = new VoterManager(raft, settings.voters(), environment, this::review, requests::advanceTime);
+    }
+
+    /**
+     * Starts the replica. {@code exportedState} is the state of a previous group, and must be empty unless this is the only
+     * initial voter.
+     */
+    public void start(List<List<SnapshotRecord>> exportedState) {
+        startNanos = environment.nanoTime();
+        raft.start();
+        exportedState.forEach(raft::replicate);
+    }
+
+    /** Keeps the group unavailable for a moment, so that it is not reported as working while only this member has the data. */
+    public void awaitSecondVoter() {
+        awaitsSecondVoter = true;
+    }
+
+    public void stop() {
+        leads = false;
+        raft.stop();
+    }
+
+    /** Stops the replica, and returns the state after its whole log, from which a new group can continue. */
+    public List<List<SnapshotRecord>> stopAndExport() {
+        stop();
+        raft.applyWholeLog();
+        return state.exportedState(clock.millis());
+    }
+
+    /** {@return a bound on all tokens that this group has granted} */
+    public long tokenBound() {
+        return state.tokenBound();
+    }
+
+    public Voter self() {
+        return self;
+    }
+
+    /** {@return false for a learner, which may lack the state and may hear from a leader that has lost its quorum} */
+    public boolean votes() {
+        return raft.node().getEffectiveMembers().getVotingMembers().contains(self);
+    }
+
+    /** {@return whether it has applied any entry} */
+    public boolean hasState() {
+        return state.highestToken() != 0;
+    }
+
+    /** {@return whether it knows that it was removed} */
+    public boolean isRemoved() {
+        return raft.node().getStatus() == RaftNodeStatus.TERMINATED;
+    }
+
+    /** {@return the leader, as far as this replica knows} */
+    public @Nullable String leader() {
+        RaftEndpoint leader = raft.node().getTerm().getLeaderEndpoint();
+        return leader == null || (leader.equals(self) && !serves()) ? null : ((Voter) leader).member();
+    }
+
+    /** {@return the voters of the last committed configuration that this replica knows} */
+    public List<String> voters() {
+        return raft.node().getCommittedMembers().getVotingMembers().stream()
+                .map(voter -> ((Voter) voter).member())
+                .sorted()
+                .toList();
+    }
+
+    /** {@return the other voter if there are exactly two, and no third member in the committed or the latest configuration} */
+    public @Nullable String onlyOtherVoter() {
+        Collection<RaftEndpoint> voters = raft.node().getEffectiveMembers().getVotingMembers();
+        boolean isPair = voters.size() == 2
+                && voters.contains(self)
+                && voters.containsAll(raft.node().getEffectiveMembers().getMembers())
+                && voters.containsAll(raft.node().getCommittedMembers().getMembers());
+        return voters.stream()
+                .filter(voter -> isPair && !voter.equals(self))
+                .map(voter -> ((Voter) voter).member())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private boolean serves() {
+        return leads && !awaitsSecondVoter;
+    }
+
+    private void roleReported(boolean isLeader) {
+        if (isLeader != isElected) {
+            isElected = isLeader;
+            leads = isLeader;
+            requests.roleChanged();
+        }
+    }
+
+    private void granted(String member, long session, long requestId, long token) {
+        if (leads) {
+            requests.notifyGranted(member, session, requestId, token);
+        }
+    }
+
+    private void send(RaftEndpoint target, RaftMessage message) {
+        Voter voter = (Voter) target;
+        sender.accept(MessageRoute.direct(voter.member()), new GroupMessage.Raft(voter.admission(), message));
+    }
+
+    public void receive(RaftMessage message) {
+        raft.receive(message);
+    }
+
+    public void serve(MessageRoute from, ClientRequest request) {
+        if (!serves()) {
+            requests.decline(from, request);
+            return;
+        }
+        if (request.command().isLeaving()) {
+            manager.memberIsLeaving(from.member());
+        }
+        requests.serve(from, request);
+    }
+
+    /** Must be called every {@link GroupSettings#TICK_MILLIS}, with the live members and those that are certainly gone. */
+    public void tick(Set<String> live, Set<String> departed) {
+        gone = departed;
+        manager.observe(live);
+        review();
+        requests.tick(serves());
+        if (raft.lastIndex() == 0 && self.admission() == 0 && !isRemoved()) {
+            // The member that was to notify the other initial voters may have crashed first.
+            initialVoters.members().stream()
+                    .filter(member -> !member.equals(self.member()))
+                    .forEach(member -> sender.accept(
+                            MessageRoute.direct(member), new GroupMessage.StartReplica(initialVoters, 0)));
+        }
+    }
+
+    private void review() {
+        List<RaftReplica.Progress> progress = isRemoved() ? List.of() : raft.progress();
+        if (progress.isEmpty()) {
+            return;
+        }
+        List<ReplicaStatus> group = progress.stream().map(this::replica).toList();
+        leads = VoterChangeRules.hasQuorum(
+                group.stream().filter(ReplicaStatus::votes).toList());
+        awaitsSecondVoter =
+                awaitsSecondVoter && voters().size() == 1 && environment.nanoTime() - startNanos < SECOND_VOTER_NANOS;
+        if (leads) {
+            manager.manage(group, gone);
+        }
+    }
+
+    private ReplicaStatus replica(RaftReplica.Progress progress) {
+        Voter voter = (Voter) progress.member();
+        if (!progress.hasAcknowledged()) {
+            // It may not know yet that it was added. If it does, it ignores this.
+            sender.accept(
+                    MessageRoute.direct(voter.member()),
+                    new GroupMessage.StartReplica(initialVoters, voter.admission()));
+        }
+        boolean hasEnded = environment.describe(voter.member()).wasRestarted();
+        return new ReplicaStatus(
+                voter, progress.votes(), hasEnded ? Long.MAX_VALUE : progress.silentMillis(), progress.lag() < MAX_LAG);
+    }
+}

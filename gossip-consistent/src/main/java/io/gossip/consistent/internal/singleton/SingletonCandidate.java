@@ -1,0 +1,288 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.singleton;
+
+import io.gossip.consistent.internal.group.GroupEnvironment;
+import io.gossip.consistent.internal.locks.HeldLock;
+import io.gossip.consistent.internal.member.GroupMember;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.singleton.SingletonKey;
+import io.gossip.transport.internal.singleton.SingletonKey.State;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member's candidacy for one singleton. It queues for the lock, runs an instance while it holds the lock, and
+ * queues again. Not thread-safe.
+ *
+ * <p>Lock queues are FIFO and cannot be reordered. The preferred successor therefore keeps its place, and the others
+ * queue again behind it.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks
+final class SingletonCandidate {
+    /**
+     * At the first start the lock is free, and the first request wins. The delay lets candidates that start together
+     * discover each other.
+     */
+    private static final long PREFERRED_DELAY_MILLIS = 500;
+
+    private static final long OTHERS_DELAY_MILLIS = 1_500;
+
+    /** Lets a handover finish, and the successor's own request arrive. */
+    private static final long REQUEUE_DELAY_MILLIS = 200;
+
+    private static final long FIRST_BACKOFF_MILLIS = 1_000;
+    private static final long MAX_BACKOFF_MILLIS = 30_000;
+
+    /** An instance that ends by itself sooner than this does not reset the back-off. */
+    private static final long MIN_RUN_MILLIS = 30_000;
+
+    private static final long NO_TIMEOUT_MILLIS = TimeUnit.DAYS.toMillis(36_500);
+
+    /** The time from a grant to the release. */
+    private static final class Term {
+        final HeldLock lock;
+        final SingletonInstance instance;
+        boolean hasStarted;
+        boolean isStopping;
+        boolean isLockLost;
+        boolean hasQuit;
+        long startNanos;
+        long stopNanos;
+
+        Term(HeldLock lock, SingletonInstance instance) {
+            this.lock = lock;
+            this.instance = instance;
+        }
+    }
+
+    private final String name;
+    private final NodeIdentity self;
+    private final StopLimits limits;
+    private final LongFunction<SingletonInstance> launcher;
+    private final GroupMember member;
+    private final GroupEnvironment environment;
+    private final Consumer<Optional<String>> announcer;
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private @Nullable CompletableFuture<HeldLock> request;
+    private @Nullable Term term;
+    private long requests;
+    private long idleSinceNanos;
+
+    /** 0 unless the last instance failed. */
+    private long backoffMillis;
+
+    /** The successor that this member has yet to queue behind, or has queued behind. */
+    private @Nullable SingletonKey successor;
+
+    private long successorSinceNanos;
+    private boolean isBehindSuccessor;
+    private Optional<String> announced = Optional.empty();
+    private boolean isClosing;
+
+    SingletonCandidate(
+            String name,
+            NodeIdentity self,
+            StopLimits limits,
+            LongFunction<SingletonInstance> launcher,
+            GroupMember member,
+            GroupEnvironment environment,
+            Consumer<Optional<String>> announcer) {
+        this.name = name;
+        this.self = self;
+        this.limits = limits;
+        this.launcher = launcher;
+        this.member = member;
+        this.environment = environment;
+        this.announcer = announcer;
+        this.idleSinceNanos = environment.nanoTime();
+    }
+
+    void tick(SuccessionPlan plan) {
+        if (term != null) {
+            supervise(term);
+        } else if (request != null) {
+            keepBehind(plan.successor(name));
+        } else if (requests == 0 && member.view().group() == null) {
+            idleSinceNanos = environment.nanoTime();
+        } else if (millisSince(idleSinceNanos) >= queueDelayMillis(plan)) {
+            queue();
+        }
+        announce();
+    }
+
+    private long queueDelayMillis(SuccessionPlan plan) {
+        if (requests > 0) {
+            return Math.max(FIRST_BACKOFF_MILLIS, backoffMillis);
+        }
+        if (plan.holders().containsKey(name)) {
+            return 0;
+        }
+        SingletonKey preferred = plan.successor(name);
+        return preferred != null && preferred.member().equals(self) ? PREFERRED_DELAY_MILLIS : OTHERS_DELAY_MILLIS;
+    }
+
+    private void queue() {
+        requests++;
+        CompletableFuture<HeldLock> next = member.acquire(ReservedKeys.SINGLETONS + name, NO_TIMEOUT_MILLIS);
+        request = next;
+        next.whenComplete((lock, failure) -> {
+            request = null;
+            idleSinceNanos = environment.nanoTime();
+            if (failure == null) {
+                granted(lock);
+            }
+        });
+    }
+
+    private void keepBehind(@Nullable SingletonKey planned) {
+        if (!Objects.equals(planned, successor)) {
+            successor = planned;
+            successorSinceNanos = environment.nanoTime();
+            isBehindSuccessor = planned == null || planned.member().equals(self) || planned.number() == 0;
+        } else if (!isBehindSuccessor && millisSince(successorSinceNanos) >= REQUEUE_DELAY_MILLIS && isLeaseSafe()) {
+            isBehindSuccessor = true;
+            cancelRequest();
+            queue();
+        }
+    }
+
+    private void cancelRequest() {
+        if (request != null) {
+            request.cancel(false);
+        }
+    }
+
+    private void granted(HeldLock lock) {
+        if (!isLeaseSafe()) {
+            lock.release(); // there would be no time to stop
+            return;
+        }
+        Term granted = new Term(lock, launcher.apply(lock.token()));
+        term = granted;
+        granted.instance.started().thenRun(() -> {
+            granted.hasStarted = true;
+            granted.startNanos = environment.nanoTime();
+            announce();
+        });
+        granted.instance.stopping().thenRun(() -> {
+            granted.hasQuit = !granted.isStopping;
+            stop(granted);
+        });
+        granted.instance.ended().thenRun(() -> finish(granted));
+        lock.lost().thenRun(() -> {
+            granted.isLockLost = true;
+            supervise(granted);
+        });
+        announce();
+    }
+
+    private void supervise(Term current) {
+        if (current != term) {
+            return;
+        }
+        if (current.isStopping) {
+            long limitMillis =
+                    current.isLockLost ? Math.min(limits.timeoutMillis(), marginMillis()) : limits.timeoutMillis();
+            if (millisSince(current.stopNanos) >= limitMillis) {
+                environment.warn("The singleton '" + name + "' did not stop within " + limitMillis
+                        + " ms, and may overlap with its next instance. Make start() and stop() end sooner, or raise "
+                        + (current.isLockLost ? "setStopMargin and lock-lease" : "setStopTimeout"));
+                current.instance.abandon();
+                finish(current);
+            }
+        } else if (current.isLockLost || !isLeaseSafe()) {
+            environment.warn("Stopping the singleton '" + name + "', because this member cannot renew its lease."
+                    + " It will queue again. Check 'gossip group status'");
+            stop(current);
+        }
+    }
+
+    private void stop(Term current) {
+        if (!current.isStopping) {
+            current.isStopping = true;
+            current.stopNanos = environment.nanoTime();
+            current.instance.stop();
+        }
+    }
+
+    private void finish(Term ended) {
+        if (ended != term) {
+            return;
+        }
+        term = null;
+        ended.lock.release();
+        idleSinceNanos = environment.nanoTime();
+        if (isClosing) {
+            close();
+        } else if (ended.isStopping && ended.hasStarted && !ended.hasQuit) {
+            backoffMillis = 0;
+            queue();
+        } else {
+            boolean wasStable = ended.hasStarted
+                    && TimeUnit.NANOSECONDS.toMillis(ended.stopNanos - ended.startNanos) >= MIN_RUN_MILLIS;
+            backoffMillis = wasStable || backoffMillis == 0
+                    ? FIRST_BACKOFF_MILLIS
+                    : Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
+        }
+        announce();
+    }
+
+    /** Stops the instance, if it runs here, so that the first member in the queue takes over. */
+    void handOver() {
+        if (term != null && term.hasStarted) {
+            stop(term);
+        }
+    }
+
+    /** Leaves the queue, or stops the instance and then releases the lock. Returns {@link #closed}. */
+    CompletableFuture<Void> close() {
+        isClosing = true;
+        cancelRequest();
+        if (term == null) {
+            announce();
+            closed.complete(null);
+        } else {
+            stop(term);
+        }
+        return closed;
+    }
+
+    CompletableFuture<Void> closed() {
+        return closed;
+    }
+
+    private void announce() {
+        Optional<String> text = isClosing && term == null ? Optional.empty() : Optional.of(key().write());
+        if (!text.equals(announced)) {
+            announced = text;
+            announcer.accept(text);
+        }
+    }
+
+    private SingletonKey key() {
+        if (term != null) {
+            return new SingletonKey(name, self, term.hasStarted ? State.RUNNING : State.STARTING, term.lock.token());
+        }
+        boolean isQueued = request != null && isLeaseSafe();
+        return new SingletonKey(name, self, backoffMillis == 0 ? State.STANDBY : State.FAILED, isQueued ? requests : 0);
+    }
+
+    private boolean isLeaseSafe() {
+        return member.leaseRemainingMillis() > marginMillis();
+    }
+
+    /** The lease is shorter than configured while a member that runs 0.2.0 could lead. */
+    private long marginMillis() {
+        return Math.min(limits.marginMillis(), StopLimits.maxMarginMillis(member.leaseMillis()));
+    }
+
+    private long millisSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - nanos);
+    }
+}

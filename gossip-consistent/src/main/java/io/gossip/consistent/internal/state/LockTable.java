@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.state;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The holder and the FIFO queue of each lock. Acquiring and releasing take constant time, and ending a session takes
+ * time in proportion to its own requests. Not thread-safe.
+ */
+final class LockTable {
+    /** A session's request for a lock. */
+    private record LockRequest(String lock, long session, long number) {}
+
+    /** The requests of one session, and the tokens of those that hold their lock. */
+    private static final class SessionRequests {
+        final Set<LockRequest> all = new LinkedHashSet<>();
+        final Map<LockRequest, Long> tokens = new LinkedHashMap<>();
+    }
+
+    /** A listener that is notified when a waiting request is granted its lock. */
+    interface Listener {
+        void granted(long session, long request, long token);
+    }
+
+    /** The first request in each queue holds the lock. */
+    private final Map<String, Set<LockRequest>> queues = new LinkedHashMap<>();
+
+    private final Map<Long, SessionRequests> sessions = new HashMap<>();
+    private final Listener listener;
+
+    LockTable(Listener listener) {
+        this.listener = listener;
+    }
+
+    /** {@return the token, or 0 if the request has to wait} */
+    long acquire(String lock, long session, long number, long token) {
+        long granted = isHeld(lock) ? 0 : token;
+        add(new LockRequest(lock, session, number), granted);
+        return granted;
+    }
+
+    private void add(LockRequest request, long token) {
+        queues.computeIfAbsent(request.lock, added -> new LinkedHashSet<>(2)).add(request);
+        SessionRequests own = requestsOf(request.session);
+        own.all.add(request);
+        if (token != 0) {
+            own.tokens.put(request, token);
+        }
+    }
+
+    private SessionRequests requestsOf(long session) {
+        return sessions.computeIfAbsent(session, added -> new SessionRequests());
+    }
+
+    void release(String lock, long session, long number, long nextToken) {
+        LockRequest request = new LockRequest(lock, session, number);
+        SessionRequests own = sessions.get(session);
+        if (own != null && own.all.remove(request)) {
+            own.tokens.remove(request);
+            dequeue(request);
+            grant(lock, nextToken);
+        }
+    }
+
+    void releaseAll(long session, long nextToken) {
+        SessionRequests own = sessions.remove(session);
+        if (own != null) {
+            own.all.forEach(this::dequeue);
+            own.tokens.keySet().forEach(held -> grant(held.lock, nextToken));
+        }
+    }
+
+    private void dequeue(LockRequest request) {
+        Set<LockRequest> queue = queues.get(request.lock);
+        if (queue != null && queue.remove(request) && queue.isEmpty()) {
+            queues.remove(request.lock);
+        }
+    }
+
+    private void grant(String lock, long token) {
+        Set<LockRequest> queue = queues.get(lock);
+        if (queue != null) {
+            LockRequest next = queue.iterator().next();
+            if (requestsOf(next.session).tokens.putIfAbsent(next, token) == null) {
+                listener.granted(next.session, next.number, token);
+            }
+        }
+    }
+
+    boolean isHeld(String lock) {
+        return queues.containsKey(lock);
+    }
+
+    /** {@return the token of a request, 0 while it waits, or -1 if it is unknown} */
+    long token(String lock, long session, long number) {
+        LockRequest request = new LockRequest(lock, session, number);
+        SessionRequests own = sessions.get(session);
+        return own == null || !own.all.contains(request) ? -1 : own.tokens.getOrDefault(request, 0L);
+    }
+
+    /** {@return the tokens of a session's locks by request id, both as text; empty if it holds as many as expected} */
+    Map<String, String> tokensUnlessCountIs(long session, long expected) {
+        SessionRequests own = sessions.get(session);
+        Map<String, String> tokens = new LinkedHashMap<>();
+        if (own != null && own.tokens.size() != expected) {
+            own.tokens.forEach((request, token) -> tokens.put(Long.toString(request.number), Long.toString(token)));
+        }
+        return tokens;
+    }
+
+    void snapshot(Consumer<SnapshotRecord> records) {
+        queues.forEach((lock, queue) -> queue.forEach(request -> {
+            String token = Long.toString(token(lock, request.session, request.number));
+            records.accept(new SnapshotRecord(
+                    SnapshotRecord.Kind.LOCK_REQUEST, lock, token, null, request.session, request.number));
+        }));
+    }
+
+    void restore(SnapshotRecord request) {
+        add(new LockRequest(request.name(), request.number(), request.second()), Long.parseLong(request.key()));
+    }
+}

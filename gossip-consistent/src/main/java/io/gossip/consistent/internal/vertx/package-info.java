@@ -1,0 +1,6 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** The module's only uses of Vert.x internals and of reflection. */
+@NullMarked
+package io.gossip.consistent.internal.vertx;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.locks.HeldLock;
+import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
+import io.gossip.consistent.internal.simulation.SimulatedWorld;
+import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
+import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.state.CommandResponse;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@SuppressWarnings("FutureReturnValueIgnored") // background load
+class QuorumRecoveryTest extends SimulatedGroupTestBase {
+    private static GroupSettings available(int expectedMembers) {
+        return new GroupSettings(expectedMembers, true, 3, LEASE_MILLIS, 10_000, 60_000, 15_000, Long.MAX_VALUE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void losesNothingWhenOneOfTwoVotersIsRestartedRightAfterAnAcknowledgement(long randomSeed) {
+        List<Machine> machines = start(randomSeed, settings(2), 2);
+        for (int round = 1; round <= 6; round++) {
+            Machine victim = machines.remove(world.random.nextInt(2));
+            // If the victim leads, the survivor has this entry but does not know that it is committed.
+            CompletableFuture<CommandResponse> last = victim.member.call(Command.add("counter", 1));
+            last.thenRun(() -> world.partition(List.of(victim)));
+            assertThat(await(last).number()).isEqualTo(2L * round - 1);
+            world.kill(victim);
+            world.heal();
+            world.run(world.random.nextLong(3_000));
+
+            Machine successor = world.restart(victim);
+            machines.add(successor);
+
+            assertThat(increment(successor)).isEqualTo(2L * round);
+        }
+        assertThat(world.errors).isEmpty();
+        assertThat(world.warnings).hasSize(6).allMatch(warning -> warning.contains("No acknowledged write was lost"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void survivesTheLossOfTheSurvivorAsSoonAsItReportsThatTheGroupWorks(long randomSeed) {
+        List<Machine> machines = start(randomSeed, settings(2), 2);
+        Machine survivor = machines.get(0);
+        increment(survivor);
+        String former = survivor.member.view().group();
+        Machine successor = world.restart(machines.get(1));
+
+        world.runUntil(
+                () -> !Objects.equals(former, survivor.member.view().group())
+                        && survivor.member.view().trouble() == null,
+                10_000);
+        world.restart(survivor);
+
+        assertThat(increment(successor)).isEqualTo(2);
+    }
+
+    @Test
+    void letsALeaseRunOutAfterARecovery() {
+        List<Machine> machines = start(1, settings(2), 2);
+        HeldLock former = await(machines.get(0).member.acquire("lock", 1_000));
+        CompletableFuture<HeldLock> waiter = machines.get(1).member.acquire("lock", 60_000);
+        world.run(100);
+
+        increment(world.restart(machines.get(0)));
+        world.run(LEASE_MILLIS - 1_000);
+
+        assertThat(waiter).isNotDone();
+        assertThat(await(waiter).token()).isGreaterThan(former.token());
+    }
+
+    @Test
+    void doesNotRecoverWhileTheOtherVoterMayBeRunning() {
+        List<Machine> machines = start(1, settings(2), 2);
+        increment(machines.get(0));
+
+        world.partitionAndReject(List.of(machines.get(0)));
+        world.run(30_000);
+
+        machines.forEach(machine -> assertThatThrownBy(() -> increment(machine)).hasMessageContaining("no quorum"));
+        world.heal();
+        world.run(3_000);
+        assertThat(increment(machines.get(1))).isEqualTo(2);
+    }
+
+    @Test
+    void doesNotTrustItsLogIfTheLostVoterRanTheOldVersion() {
+        world = new SimulatedWorld(1, settings(2));
+        Machine survivor = world.start("new");
+        Machine old = world.startAsOldVersion("old");
+        awaitVoters(2);
+
+        world.restart(old);
+        world.run(10_000);
+
+        assertThatThrownBy(() -> increment(survivor)).hasMessageContaining("no quorum");
+    }
+
+    @Test
+    void namesTheRemedyWhenTwoOfThreeVotersAreLost() {
+        List<Machine> machines = start(1, settings(3), 3);
+        world.restart(machines.get(0));
+        world.restart(machines.get(1));
+        world.run(60_000);
+
+        assertThatThrownBy(() -> increment(machines.get(2)))
+                .hasMessageContaining("gossip group restart")
+                .hasMessageContaining("quorum-recovery=available");
+    }
+
+    @Test
+    void prefersAvailabilityAfterTheTimeoutIfAskedTo() {
+        List<Machine> machines = start(1, available(3), 3);
+        long token = await(machines.get(0).member.acquire("lock", 1_000)).token();
+        increment(machines.get(2));
+        world.run(100);
+        Machine successor = world.restart(machines.get(0));
+        world.kill(machines.get(1));
+        world.run(14_000);
+        assertThat(world.errors).isEmpty();
+
+        world.run(5_000);
+
+        assertThat(increment(successor)).isEqualTo(2);
+        assertThat(await(successor.member.acquire("lock", 10_000)).token()).isGreaterThan(token);
+        assertThat(world.errors).singleElement().asString().contains("are lost");
+    }
+
+    @Test
+    void leavesAHealthyGroupAloneAfterAMinorityWasPartitioned() {
+        start(1, available(3), 3);
+        Machine apart = follower();
+        String group = apart.member.view().group();
+
+        world.partition(List.of(apart));
+        world.run(60_000);
+        world.heal();
+        world.run(10_000);
+
+        assertThat(apart.member.view().group()).isEqualTo(group);
+    }
+
+    @Test
+    void startsNoEmptyGroupWhileAVoterMayBeRunning() {
+        List<Machine> machines = start(1, available(3), 6);
+        List<Machine> voters = voters();
+        machines.removeAll(voters);
+        increment(machines.get(0));
+
+        world.partition(voters);
+        world.run(60_000);
+        assertThat(world.errors).isEmpty();
+
+        world.heal();
+        world.run(1_000);
+        voters.forEach(world::restart);
+        world.run(45_000);
+        assertThat(increment(machines.get(0))).isOne();
+        assertThat(world.errors).singleElement().asString().contains("had no data");
+    }
+
+    @Test
+    void raisesTheTokensAboveThoseOfTheGroupThatGivesWay() {
+        List<Machine> machines = start(1, available(3), 5);
+        Machine voter = follower();
+        Machine client = machines.stream()
+                .filter(machine -> !machine.member.view().votes())
+                .findFirst()
+                .orElseThrow();
+        Machine leader = world.leader();
+        machines.forEach(machine -> world.setClockOffset(machine, -3_600_000));
+        world.partition(List.of(voter, client));
+        world.run(25_000);
+        assertThat(increment(client)).isPositive();
+        // Stands for millions of entries that the former group commits during the partition.
+        long jump = await(leader.member.acquire("other", 1_000)).token() + 50_000_000;
+        await(leader.member.call(Command.keepAlive(leader.name, -1, false, -1, jump)));
+        HeldLock former = await(leader.member.acquire("lock", 1_000));
+        assertThat(former.token()).isGreaterThan(jump);
+
+        world.heal();
+        world.run(2_000);
+
+        assertThat(former.lost()).isCompleted();
+        assertThat(await(client.member.acquire("lock", 10_000)).token()).isGreaterThan(former.token());
+    }
+
+    @Test
+    void keepsOneOfTwoGroupsThatRecoveredAtTheSameTime() {
+        List<Machine> machines = start(1, available(3), 5);
+        List<Machine> voters = voters();
+        machines.removeAll(voters);
+        increment(voters.get(0));
+        world.run(100);
+        world.kill(voters.get(2));
+        world.partition(List.of(voters.get(0), machines.get(0)));
+        world.run(25_000);
+        assertThat(world.errors).hasSize(2);
+
+        world.heal();
+        world.run(5_000);
+
+        assertThat(increment(voters.get(0))).isEqualTo(2);
+        assertThat(increment(voters.get(1))).isEqualTo(3);
+    }
+}

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.simulation;
+
+import io.gossip.consistent.internal.group.GroupName;
+import io.gossip.consistent.internal.member.GroupView;
+import io.gossip.consistent.internal.message.GroupMessage;
+import io.gossip.consistent.internal.message.Voter;
+import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
+import io.microraft.MembershipChangeMode;
+import io.microraft.RaftEndpoint;
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.message.AppendEntriesRequest;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Reads the messages of a simulation to learn of critical moments, and of the sets of voters that may still be needed. */
+final class VoterChangeObserver {
+    /** A moment at which a fault is most likely to do harm. */
+    enum Moment {
+        BOOTSTRAP,
+        ELECTION,
+        ADDITION,
+        REMOVAL
+    }
+
+    /** A listener that is called before the first message of a moment leaves its sender. */
+    interface Listener {
+        void reached(Moment moment, Machine sender);
+    }
+
+    private record Configuration(long index, List<String> voters) {}
+
+    private final SimulatedWorld world;
+    private final Listener listener;
+    private final Set<String> seen = new HashSet<>();
+    private final List<Configuration> uncommitted = new ArrayList<>();
+    private List<String> withLearners = List.of();
+    private String group = "";
+    private int term;
+
+    VoterChangeObserver(SimulatedWorld world, Listener listener) {
+        this.world = world;
+        this.listener = listener;
+    }
+
+    void sent(Machine sender, GroupMessage message) {
+        if (message instanceof GroupMessage.Accept propose && group.isEmpty()) {
+            uncommitted.add(new Configuration(1, propose.initialVoters().members()));
+            notifyOnce("proposal " + propose.ballot(), Moment.BOOTSTRAP, sender);
+        } else if (message instanceof GroupMessage.StartReplica vote && vote.admission() == 0) {
+            notifyOnce("start " + vote.initialVoters().group(), Moment.BOOTSTRAP, sender);
+        } else if (message instanceof GroupMessage.Raft raft
+                && raft.message() instanceof AppendEntriesRequest request) {
+            appended(sender, request);
+        }
+    }
+
+    private void appended(Machine sender, AppendEntriesRequest request) {
+        String name = (String) request.getGroupId();
+        if (group.isEmpty() || GroupName.restarts(name) > GroupName.restarts(group)) {
+            if (GroupName.restarts(name) > 0) {
+                uncommitted.clear();
+            }
+            group = name;
+            term = 0;
+        }
+        if (!name.equals(group)) {
+            return;
+        }
+        if (request.getTerm() > term) {
+            term = request.getTerm();
+            listener.reached(Moment.ELECTION, sender);
+        }
+        for (LogEntry entry : request.getLogEntries()) {
+            if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change
+                    && entry.getIndex() > request.getCommitIndex()
+                    && seen.add(name + " " + entry.getTerm() + " " + entry.getIndex())) {
+                uncommitted.add(new Configuration(entry.getIndex(), names(change.getVotingMembers())));
+                withLearners = names(change.getMembers());
+                boolean isRemoval = change.getMode() == MembershipChangeMode.REMOVE_MEMBER;
+                listener.reached(isRemoval ? Moment.REMOVAL : Moment.ADDITION, sender);
+            }
+        }
+        uncommitted.removeIf(configuration -> configuration.index <= request.getCommitIndex());
+    }
+
+    private void notifyOnce(String event, Moment moment, Machine sender) {
+        if (seen.add(event)) {
+            listener.reached(moment, sender);
+        }
+    }
+
+    private static List<String> names(Collection<RaftEndpoint> members) {
+        return members.stream().map(member -> ((Voter) member).member()).toList();
+    }
+
+    /** {@return whether these members are a quorum of every set of voters that is in force, or about to be} */
+    boolean isQuorum(List<Machine> survivors) {
+        List<List<String>> sets = new ArrayList<>();
+        uncommitted.forEach(configuration -> sets.add(configuration.voters));
+        sets.add(withLearners);
+        world.machines().stream()
+                .map(machine -> machine.member.view())
+                .filter(GroupView::votes)
+                .forEach(view -> sets.add(view.voters()));
+        List<String> names = survivors.stream().map(machine -> machine.name).toList();
+        return sets.stream()
+                .allMatch(voters -> voters.isEmpty()
+                        || 2 * voters.stream().filter(names::contains).count() > voters.size());
+    }
+
+    /** {@return whether the cluster has two members, and both know that they are the only voters} */
+    boolean isSettledPair() {
+        List<String> names =
+                world.machines().stream().map(machine -> machine.name).sorted().toList();
+        return names.size() == 2
+                && uncommitted.isEmpty()
+                && Set.copyOf(withLearners.isEmpty() ? names : withLearners).equals(Set.copyOf(names))
+                && world.machines().stream()
+                        .map(machine -> machine.member.view())
+                        .allMatch(view -> view.votes() && view.voters().equals(names));
+    }
+}
