@@ -32,7 +32,7 @@ final class ElectionWorkarounds {
     /**
      * Moves a node to the term of a voter that has rejected its pre-vote as outdated.
      *
-     * <p><b>Upstream behaviour:</b> the node keeps its term. If it has the best log and the others need its vote, nobody can win.
+     * <p><b>Upstream behaviour:</b> the node keeps its term. If it has the best log and the others need its vote, no candidate can win.
      */
     static void adoptTerm(PreVoteResponse response, RaftNodeImpl node) {
         RaftState state = node.state();

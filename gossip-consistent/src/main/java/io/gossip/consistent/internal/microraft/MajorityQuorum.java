@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * but not every quorum of the three that remain after a removal. A leader that has appended the removal and one that
  * has not seen it can therefore both commit. Every voter replacement passes through four voters.
  *
- * <p><b>Correction:</b> the quorum size cannot be configured, so the leader is never told that a follower has
+ * <p><b>Correction:</b> the quorum size cannot be configured, so the leader is never shown that a follower has
  * acknowledged more than a majority has. The log index and the query sequence number of each response are capped, and
  * the rest is delivered when other followers catch up. Understating an acknowledgement is always safe in Raft. A capped
  * response still counts as a heartbeat. Nothing changes on the wire.

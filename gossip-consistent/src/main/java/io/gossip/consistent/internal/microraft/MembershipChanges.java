@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Starts a leader's membership changes, one at a time.
  *
  * <p><b>Upstream behaviour:</b> a leader that removes itself is missed only after an election timeout, during which
- * nobody is served. The future of a leadership transfer may never complete.
+ * no request is served. The future of a leadership transfer may never complete.
  *
  * <p><b>Correction:</b> once per term, the leader tries to hand the leadership over instead, so that its successor
  * removes it.

@@ -12,6 +12,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.membership.Successors;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
+import io.gossip.transport.internal.address.NodeIdGenerator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ final class GossipMembership {
     static final String CAPABILITY = "raft-v2";
 
     private static final int MAX_REMOVED = 1_000;
-    private static final String GENERATED_ID_PREFIX = "server:";
+
     private static final MemberInfo UNKNOWN = new MemberInfo("", "", false, false);
 
     /** The peer port of a member. */
@@ -63,7 +64,7 @@ final class GossipMembership {
         boolean isSuccessorOf(Member former) {
             String formerId = former.identity.nodeId();
             return Successors.hasTakenAddress(identity, former.identity)
-                    && (formerId.equals(identity.nodeId()) || formerId.startsWith(GENERATED_ID_PREFIX));
+                    && (formerId.equals(identity.nodeId()) || NodeIdGenerator.isGenerated(formerId));
         }
     }
 

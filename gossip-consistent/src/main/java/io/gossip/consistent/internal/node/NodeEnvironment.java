@@ -42,7 +42,7 @@ public final class NodeEnvironment implements GroupEnvironment {
 
     private final GossipNode node;
     private final Context context;
-    private final GossipMembership peers;
+    private final GossipMembership membership;
     private final GroupMember member;
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
     private final AvailabilityLog availability = new AvailabilityLog(LOG, System.nanoTime());
@@ -56,9 +56,9 @@ public final class NodeEnvironment implements GroupEnvironment {
         this.node = node;
         this.context = context;
         this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
-        this.peers = new GossipMembership(node.self());
-        this.seedless = settings.expectedMembers() == 1 ? new SeedlessBootstrap(node, peers) : null;
-        this.seeds = new UnreachableSeedCheck(node, context, peers);
+        this.membership = new GossipMembership(node.self());
+        this.seedless = settings.expectedMembers() == 1 ? new SeedlessBootstrap(node, membership) : null;
+        this.seeds = new UnreachableSeedCheck(node, context, membership);
         this.member = new GroupMember(node.self().toString(), settings, this);
     }
 
@@ -74,11 +74,11 @@ public final class NodeEnvironment implements GroupEnvironment {
                         }))
                         .compose(channel -> node.observe(
                                 first -> {
-                                    environment.peers.initialize(first);
+                                    environment.membership.initialize(first);
                                     environment.updateMembership();
                                 },
                                 changes -> {
-                                    if (environment.peers.update(changes)) {
+                                    if (environment.membership.update(changes)) {
                                         environment.updateMembership();
                                     }
                                 }))
@@ -117,8 +117,8 @@ public final class NodeEnvironment implements GroupEnvironment {
         String leader = view.leader();
         return new GroupStatus(
                 view.group(),
-                leader == null ? null : peers.nodeId(leader),
-                view.voters().stream().map(peers::nodeId).toList(),
+                leader == null ? null : membership.nodeId(leader),
+                view.voters().stream().map(membership::nodeId).toList(),
                 view.votes(),
                 view.otherGroup() != null,
                 view.refused() + rejected,
@@ -179,7 +179,7 @@ public final class NodeEnvironment implements GroupEnvironment {
         if (seedless != null) {
             return null; // the member that bootstraps alone has no seeds, and a shorter wait of its own
         }
-        return peers.knowsOfGroup()
+        return membership.knowsOfGroup()
                 ? "gossip reports an existing group whose members are unreachable"
                 : seeds.describe();
     }
@@ -196,12 +196,12 @@ public final class NodeEnvironment implements GroupEnvironment {
 
     @Override
     public MemberInfo describe(String name) {
-        return peers.describe(name);
+        return membership.describe(name);
     }
 
     @Override
     public Map<String, String> unreachableMembers() {
-        return peers.unreachable();
+        return membership.unreachable();
     }
 
     @Override
@@ -210,13 +210,13 @@ public final class NodeEnvironment implements GroupEnvironment {
     }
 
     private void updateMembership() {
-        member.updateMembership(peers.live(), peers.gone());
+        member.updateMembership(membership.live(), membership.gone());
     }
 
     public void received(NodeIdentity sender, byte[] message) {
         String name = sender.toString();
         // A new member whose keys have not arrived yet could not be sent a response anyway, and it will retry.
-        boolean isVerified = !requiresSignatures || peers.address(name) != null;
+        boolean isVerified = !requiresSignatures || membership.address(name) != null;
         boolean hasStarted = channel != null;
         if (hasStarted && isVerified) {
             member.received(name, message);
@@ -226,7 +226,7 @@ public final class NodeEnvironment implements GroupEnvironment {
     @Override
     public void send(String target, byte[] message) {
         PeerChannel open = channel;
-        GossipMembership.Address address = peers.address(target);
+        GossipMembership.Address address = membership.address(target);
         if (open != null && address != null) {
             open.send(address.member(), address.port(), message);
         }

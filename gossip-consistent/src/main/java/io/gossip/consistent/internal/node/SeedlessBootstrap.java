@@ -26,19 +26,19 @@ final class SeedlessBootstrap {
 
     private static final int DISCOVERY_STEPS = 5;
 
-    /** How long to wait if gossip mentions members of an existing group, so that they can be seen to be live. */
+    /** The wait if gossip mentions members of an existing group, so that they can be seen to be live. */
     private static final int EXTENDED_DISCOVERY_STEPS = 20;
 
     private final GossipNode node;
     private final List<GossipAddress> lowerPorts;
-    private final GossipMembership peers;
+    private final GossipMembership membership;
     private final boolean hasLifeLine;
     private final BootstrapTurn turn = new BootstrapTurn();
     private int steps;
 
-    SeedlessBootstrap(GossipNode node, GossipMembership peers) {
+    SeedlessBootstrap(GossipNode node, GossipMembership membership) {
         this.node = node;
-        this.peers = peers;
+        this.membership = membership;
         this.lowerPorts = NodeInternals.of(node).extension(StartupAddresses.class).orElseThrow().localRange().stream()
                 .filter(address -> address.port() < node.listenAddress().port())
                 .toList();
@@ -50,11 +50,11 @@ final class SeedlessBootstrap {
     /** {@return whether it is too early to bootstrap a group} */
     boolean mustWait() {
         return turn.mustWait(liveLowerPorts())
-                || steps < (peers.knowsOfGroup() ? EXTENDED_DISCOVERY_STEPS : DISCOVERY_STEPS);
+                || steps < (membership.knowsOfGroup() ? EXTENDED_DISCOVERY_STEPS : DISCOVERY_STEPS);
     }
 
     private int liveLowerPorts() {
-        return (int) lowerPorts.stream().filter(peers::isLiveAt).count();
+        return (int) lowerPorts.stream().filter(membership::isLiveAt).count();
     }
 
     void step(boolean isVoter) {
@@ -64,7 +64,7 @@ final class SeedlessBootstrap {
             // Without the liveness connection, a seed node may restart before its failure is detected.
             node.withState(ClusterAccess::seedAddresses)
                     .onSuccess(seedNodes -> seedNodes.stream()
-                            .filter(seedNode -> !hasLifeLine || !peers.isLiveAt(seedNode))
+                            .filter(seedNode -> !hasLifeLine || !membership.isLiveAt(seedNode))
                             .forEach(node::gossip));
         }
     }

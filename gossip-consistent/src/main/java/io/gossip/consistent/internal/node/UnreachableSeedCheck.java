@@ -34,7 +34,7 @@ final class UnreachableSeedCheck {
 
     private final GossipNode node;
     private final Context context;
-    private final GossipMembership peers;
+    private final GossipMembership membership;
 
     /** Null until the seed addresses have been read from the node. */
     private @Nullable List<GossipAddress> seeds;
@@ -49,10 +49,10 @@ final class UnreachableSeedCheck {
     private boolean isProbing;
     private long steps;
 
-    UnreachableSeedCheck(GossipNode node, Context context, GossipMembership peers) {
+    UnreachableSeedCheck(GossipNode node, Context context, GossipMembership membership) {
         this.node = node;
         this.context = context;
-        this.peers = peers;
+        this.membership = membership;
     }
 
     /** {@return a clause that names the unreachable seed nodes, or null if there are none} */
@@ -93,7 +93,7 @@ final class UnreachableSeedCheck {
     private List<GossipAddress> withoutMember() {
         return seeds == null
                 ? List.of()
-                : seeds.stream().filter(seed -> !peers.isLiveAt(seed)).toList();
+                : seeds.stream().filter(seed -> !membership.isLiveAt(seed)).toList();
     }
 
     private void probeLoopback() {
@@ -102,7 +102,7 @@ final class UnreachableSeedCheck {
             return;
         }
         isProbing = true;
-        List<GossipAddress> members = peers.liveAddresses();
+        List<GossipAddress> members = membership.liveAddresses();
         context.executeBlocking(() -> ruleOut(candidates, members), false).onComplete(result -> {
             isProbing = false;
             ruledOut = result.succeeded() ? result.result() : Set.of();

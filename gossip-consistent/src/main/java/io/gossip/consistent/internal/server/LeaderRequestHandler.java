@@ -57,7 +57,7 @@ final class LeaderRequestHandler {
     private final Supplier<@Nullable String> leader;
     private final BooleanSupplier isElected;
     private final SessionExpiry expiry;
-    private final MapPager listings;
+    private final MapPager pager;
     private final SessionWriteOrder order = new SessionWriteOrder();
     private final Map<String, MessageRoute> relayedMembers = new HashMap<>();
     private final Map<String, Long> responseBytes = new HashMap<>();
@@ -84,7 +84,7 @@ final class LeaderRequestHandler {
         this.leader = leader;
         this.isElected = isElected;
         this.expiry = new SessionExpiry(this::leaseMillis);
-        this.listings = new MapPager(state, environment);
+        this.pager = new MapPager(state, environment);
     }
 
     /** The lease of a session that passed through 0.2.0 is unknown. Its member most likely has this member's setting. */
@@ -106,7 +106,7 @@ final class LeaderRequestHandler {
     /** Must be called every {@link GroupSettings#TICK_MILLIS}. Only silence ends a session: a member that seems gone may be running. */
     void tick(boolean leads) {
         responseBytes.clear();
-        listings.dropIdle();
+        pager.dropIdle();
         order.retain(state.sessions());
         if (leads) {
             expiry.findExpired(state.sessions(), environment.nanoTime()).forEach(this::endSession);
@@ -256,10 +256,10 @@ final class LeaderRequestHandler {
         Command command = request.command();
         if (command.isFirstPage()) {
             boolean isOverBudget = responseBytes.getOrDefault(from.member(), 0L) > MAX_RESPONSE_BYTES_PER_TICK;
-            return isOverBudget ? null : listings.first(command);
+            return isOverBudget ? null : pager.first(command);
         }
         if (command.isNextPage()) {
-            return listings.next(command);
+            return pager.next(command);
         }
         CommandResponse response = state.read(request);
         return command.verb() == Verb.KEEP_ALIVE && isInGroup(new Voter(command.name(), command.number()))

@@ -33,7 +33,7 @@ public final class RaftServer {
     /** A learner that lags by fewer entries may be promoted. */
     private static final long MAX_LAG = 500;
 
-    /** How long a recovered group waits for a second voter before it serves alone. */
+    /** The time that a recovered group waits for a second voter before it serves alone. */
     private static final long SECOND_VOTER_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final InitialVoters initialVoters;

@@ -24,11 +24,18 @@ public final class NodeIdGenerator {
                     + " plays races reads rests rides roams rows runs sails sings skates smiles spins swims talks waits walks"
                     + " winks");
 
+    private static final String PREFIX = "server:";
+
     private NodeIdGenerator() {}
 
     public static String generate(GossipAddress advertised, RandomGenerator random) {
-        return "server:" + advertised + "-" + pick(QUALITIES, random) + "-" + pick(ANIMALS, random) + "-"
+        return PREFIX + advertised + "-" + pick(QUALITIES, random) + "-" + pick(ANIMALS, random) + "-"
                 + pick(DEEDS, random);
+    }
+
+    /** Returns whether a node id has the form of a generated one. */
+    public static boolean isGenerated(String nodeId) {
+        return nodeId.startsWith(PREFIX);
     }
 
     private static String pick(String[] words, RandomGenerator random) {
