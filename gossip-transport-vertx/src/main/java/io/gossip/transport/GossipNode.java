@@ -527,6 +527,12 @@ public final class GossipNode {
         }
 
         @Override
+        public long maxStateBytes(GossipNodeOptions options) {
+            return EngineConfigFactory.maxStateBytes(
+                    options, Runtime.getRuntime().maxMemory());
+        }
+
+        @Override
         public Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, HostEnvironment environment) {
             return NodeStarter.on(
                     vertx,

@@ -2,6 +2,7 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
 
 /** The limits of the eventually consistent maps, derived from the options and the heap. */
 public final class MapLimits {
@@ -12,17 +13,12 @@ public final class MapLimits {
     /** {@return {@code max-map-bytes}} The default is never below the limit that release 0.2 applied to the maps. */
     public static long mapBytes(GossipNodeOptions options) {
         Long configured = options.getMaxMapBytes();
-        return configured != null ? configured : Math.max(quarterOfHeap(), stateBytes(options));
+        return configured != null ? configured : Math.max(quarterOfHeap(), NodeInternals.maxStateBytes(options));
     }
 
     /** {@return the budget of the gossip fallback, which leaves half of the gossip state to everything else} */
     static long fallbackBytes(GossipNodeOptions options) {
-        return stateBytes(options) / 2;
-    }
-
-    private static long stateBytes(GossipNodeOptions options) {
-        Long configured = options.getMaxStateBytes();
-        return configured != null ? configured : Math.min(quarterOfHeap(), GossipNodeOptions.DEFAULT_MAX_STATE_BYTES);
+        return NodeInternals.maxStateBytes(options) / 2;
     }
 
     private static long quarterOfHeap() {

@@ -33,6 +33,8 @@ public abstract class NodeInternals {
         NodeInternals of(GossipNode node);
 
         Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, HostEnvironment environment);
+
+        long maxStateBytes(GossipNodeOptions options);
     }
 
     private static volatile @Nullable Provider provider;
@@ -54,12 +56,21 @@ public abstract class NodeInternals {
     /** Starts a node over UDP, without initial keys, in an environment that affects the choice of its address. */
     public static Future<GossipNode> startEmbedded(
             Vertx vertx, GossipNodeOptions options, HostEnvironment environment) {
+        return initializedProvider().startEmbedded(vertx, options, environment);
+    }
+
+    /** Returns the limit of the gossip state that a node with these options has in this JVM. */
+    public static long maxStateBytes(GossipNodeOptions options) {
+        return initializedProvider().maxStateBytes(options);
+    }
+
+    private static Provider initializedProvider() {
         try {
             MethodHandles.lookup().ensureInitialized(GossipNode.class);
         } catch (IllegalAccessException e) {
             throw new AssertionError("GossipNode is public", e);
         }
-        return Objects.requireNonNull(provider).startEmbedded(vertx, options, environment);
+        return Objects.requireNonNull(provider);
     }
 
     /** Returns the source of promises and executors that keep the caller's code off a dedicated event loop. */
