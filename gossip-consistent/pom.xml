@@ -12,11 +12,11 @@
 
   <artifactId>gossip-consistent</artifactId>
   <name>gossip consistent data</name>
-  <description>Locks, counters and maps that hold in a partition, by Raft among some of the members.</description>
+  <description>Linearizable maps and counters, fenced locks and cluster singletons, replicated with Raft.</description>
 
   <properties>
     <japicmp.skip>false</japicmp.skip>
-    <!-- How many clusters are tried in virtual time, and for how long; -Pkills does more of it. -->
+    <!-- The number and virtual duration of simulation runs, and the number of simultaneous starts. -Pkills raises them. -->
     <gossip.runs>12</gossip.runs>
     <gossip.seconds>60</gossip.seconds>
     <gossip.starts>3</gossip.starts>
@@ -127,7 +127,7 @@
   </build>
 
   <profiles>
-    <!-- `mvn -Pkills -pl gossip-consistent -am verify` tries 200 clusters for ten minutes of virtual time each. -->
+    <!-- `mvn -Pkills -pl gossip-consistent -am verify` simulates 200 clusters for ten minutes of virtual time each. -->
     <profile>
       <id>kills</id>
       <properties>

@@ -45,7 +45,7 @@ class LeaderChangeTest {
         start(1, GroupSettings.NEVER, 0);
     }
 
-    /** Runs until a Raft message matches, and acts on its sender before it leaves. {@return the sender} */
+    /** Runs until a Raft message matches, and acts on its sender before it leaves. Returns the sender. */
     private Machine intercept(BiPredicate<Machine, RaftMessage> condition, Consumer<Machine> action) {
         List<Machine> senders = new ArrayList<>();
         world.beforeSend((sender, message) -> {

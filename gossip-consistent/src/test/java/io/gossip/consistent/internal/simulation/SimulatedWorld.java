@@ -328,7 +328,7 @@ public final class SimulatedWorld {
         return machine;
     }
 
-    /** Kills a machine if it still runs. {@return its successor at the same address, on the same side: a#2 for a} */
+    /** Kills a machine if it still runs, and returns its successor at the same address and on the same side: a#2 for a. */
     public Machine restart(Machine machine) {
         kill(machine);
         int generation = machine.generation + 1;
