@@ -12,7 +12,7 @@
 
   <artifactId>gossip-web</artifactId>
   <name>gossip web</name>
-  <description>Shows the cluster over HTTP: API, event stream, dashboard, health and metrics.</description>
+  <description>The HTTP interface of a member: API, event stream, dashboard, health checks and metrics.</description>
 
   <properties>
     <gossip.reruns>1</gossip.reruns>
@@ -29,7 +29,7 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
     </dependency>
-    <!-- Needed only by who passes a registry, and for GET /metrics. -->
+    <!-- Needed only if the application passes a meter registry, and for GET /metrics. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
@@ -40,7 +40,7 @@
       <artifactId>micrometer-registry-prometheus</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Whose member is shown, and whose secrets are not. -->
+    <!-- For testing the HTTP interface on the node of a cluster manager. -->
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-cluster-manager</artifactId>

@@ -54,7 +54,7 @@
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only for axe.min.js, which it holds; it brings every driver there is. -->
+    <!-- Used only for its axe.min.js. Its dependencies would include every browser driver. -->
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
@@ -122,7 +122,7 @@
         <skipTests>false</skipTests>
       </properties>
     </profile>
-    <!-- Without it, one line in the log says what was left out. -->
+    <!-- Without -Pbrowser, the build logs that the browser tests were skipped. -->
     <profile>
       <id>without-browser</id>
       <activation>

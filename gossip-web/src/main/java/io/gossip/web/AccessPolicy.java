@@ -15,13 +15,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Who is let in: names, origins and tokens. Immutable and replaced as a whole, so no request is judged by half of the old and
- * half of the new ones.
+ * The access checks for requests: allowed hosts, origins and bearer tokens. A policy is immutable and is replaced as a
+ * whole, so that no request is checked against a mix of old and new settings.
  */
 final class AccessPolicy {
     private final AllowedHosts hosts;
-    private final CsrfGuard pages;
-    private final CorsPolicy crossOrigin;
+    private final CsrfGuard csrfGuard;
+    private final CorsPolicy cors;
     private final Optional<TokenAuthenticator> tokens;
 
     AccessPolicy(GossipWebOptions options) {
@@ -31,28 +31,29 @@ final class AccessPolicy {
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
         hosts = new AllowedHosts(options.getHost(), Set.copyOf(security.getAllowedHosts()));
-        pages = new CsrfGuard(hosts, origins);
-        crossOrigin = new CorsPolicy(origins);
-        List<AccessToken> known = security.getTokens();
-        tokens = known.isEmpty() ? Optional.empty() : Optional.of(new TokenAuthenticator(allowed(known)));
+        csrfGuard = new CsrfGuard(hosts, origins);
+        cors = new CorsPolicy(origins);
+        List<AccessToken> configured = security.getTokens();
+        tokens =
+                configured.isEmpty() ? Optional.empty() : Optional.of(new TokenAuthenticator(accessLevels(configured)));
     }
 
-    /** Throws the problem with a request that must not do what it needs to. */
-    void check(RoutingContext context, AccessLevel needed) {
-        pages.check(context, needed);
-        hosts.check(context, needed);
-        tokens.ifPresent(gate -> gate.check(context, needed));
+    /** Throws a {@code ProblemException} if the request does not have the required access. */
+    void check(RoutingContext context, AccessLevel required) {
+        csrfGuard.check(context, required);
+        hosts.check(context, required);
+        tokens.ifPresent(authenticator -> authenticator.check(context, required));
     }
 
     boolean needsTokens() {
         return tokens.isPresent();
     }
 
-    void crossOrigin(RoutingContext context) {
-        crossOrigin.handle(context);
+    void cors(RoutingContext context) {
+        cors.handle(context);
     }
 
-    private static Map<String, AccessLevel> allowed(List<AccessToken> tokens) {
+    private static Map<String, AccessLevel> accessLevels(List<AccessToken> tokens) {
         return tokens.stream()
                 .collect(Collectors.toMap(
                         AccessToken::token,

@@ -4,28 +4,30 @@ package io.gossip.web;
 import java.util.regex.Pattern;
 
 /**
- * A secret that lets its bearer in.
+ * A bearer token (RFC 6750) that grants access to the HTTP API.
  *
- * @param token at least 16 of the characters that RFC 6750 allows: letters, digits, {@code -._~+/}, and {@code =} at the end
- * @param role what the bearer may do
+ * @param token the secret: at least 16 characters from letters, digits and {@code -._~+/}, optionally followed by
+ *     {@code =}
+ * @param role the operations that the token permits
  */
 public record AccessToken(String token, TokenRole role) {
-    private static final int LEAST_LENGTH = 16; // shorter ones can be guessed
-    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
+    private static final int MIN_LENGTH = 16; // shorter tokens can be guessed
+    private static final Pattern FORMAT = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
 
     /**
-     * Checks the form.
+     * Validates the format of the token.
      *
-     * @throws IllegalArgumentException if it is too short or has other characters; the message does not show it
+     * @throws IllegalArgumentException if the token is too short or contains other characters; the message never
+     *     includes the token
      */
     public AccessToken {
-        if (token.length() < LEAST_LENGTH || !FORM.matcher(token).matches()) {
-            throw new IllegalArgumentException("a token must have at least " + LEAST_LENGTH
-                    + " characters, all of them letters, digits or -._~+/ (and = at the end)");
+        if (token.length() < MIN_LENGTH || !FORMAT.matcher(token).matches()) {
+            throw new IllegalArgumentException("a token must have at least " + MIN_LENGTH
+                    + " characters, and may contain only letters, digits, -._~+/ and a trailing =");
         }
     }
 
-    /** {@return the role, without the secret} */
+    /** {@return a description with the role but without the secret} */
     @Override
     public String toString() {
         return "AccessToken[" + role + "]";

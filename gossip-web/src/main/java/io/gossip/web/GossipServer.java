@@ -17,13 +17,16 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member with its web interface: deploys a {@link GossipVerticle} and a {@link GossipWebVerticle} that belong together.
+ * A cluster member with its HTTP interface. It deploys a {@link GossipVerticle} and a matching
+ * {@link GossipWebVerticle}.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 public final class GossipServer {
-    /** Follows from the member's options, where it is named. */
-    private static final String NOT_OF_WEB = "web.gossipIntervalMillis";
+    /**
+     * A web option that is derived from the member's options. A change is reported only under the member's name for it.
+     */
+    private static final String DERIVED_WEB_OPTION = "web.gossipIntervalMillis";
 
     private final Vertx vertx;
     private final GossipService service;
@@ -49,26 +52,26 @@ public final class GossipServer {
     }
 
     /**
-     * Starts the member, then its web interface.
+     * Starts the member and then its HTTP interface.
      *
-     * @param vertx where to deploy both
-     * @param options how they are set up; copied
-     * @param transport carries the member's datagrams
-     * @return the running server; fails with one line that says what to change, and leaves nothing behind
+     * @param vertx the instance in which both verticles are deployed
+     * @param options the configuration, which is copied
+     * @param transport the transport for the member's datagrams
+     * @return the running server. On failure, nothing stays deployed, and the one-line message says what to change
      */
     public static Future<GossipServer> start(Vertx vertx, GossipServerOptions options, Transport transport) {
         return start(vertx, options, new GossipVerticle(options.getGossip(), transport), web -> web);
     }
 
     /**
-     * Starts the member, then its web interface, with their meters in a registry.
+     * Starts the member and then its HTTP interface, and registers their meters.
      *
-     * @param vertx where to deploy both
-     * @param options how they are set up; copied
-     * @param transport carries the member's datagrams
-     * @param registry where to register the meters; takes one member of each cluster. {@code GET /metrics} shows it if it
-     *     is, or contains, one of Prometheus
-     * @return the running server; fails with one line that says what to change, and leaves nothing behind
+     * @param vertx the instance in which both verticles are deployed
+     * @param options the configuration, which is copied
+     * @param transport the transport for the member's datagrams
+     * @param registry the meter registry, which supports one member per cluster. {@code GET /metrics} serves it if it
+     *     is, or contains, a Prometheus registry
+     * @return the running server. On failure, nothing stays deployed, and the one-line message says what to change
      */
     public static Future<GossipServer> start(
             Vertx vertx, GossipServerOptions options, Transport transport, MeterRegistry registry) {
@@ -81,19 +84,19 @@ public final class GossipServer {
 
     private static GossipWebOptions webOptions(GossipServerOptions options) {
         GossipOptions gossip = options.getGossip();
-        return options.webBesideGossip()
+        return options.effectiveWebOptions()
                 .setAddressPrefix(gossip.getAddressPrefix())
                 .setGossipIntervalMillis(gossip.getNode().getGossipIntervalMillis());
     }
 
     /**
-     * Starts a member that was set up by hand, then its web interface.
+     * Starts a member that the caller has created, and then its HTTP interface.
      *
-     * @param vertx where to deploy both
-     * @param options how they are set up; copied
-     * @param gossip the member, made of the same options
-     * @param setup sets up what options do not say, such as what happens after the member has left; called once
-     * @return the running server; fails with one line that says what to change, and leaves nothing behind
+     * @param vertx the instance in which both verticles are deployed
+     * @param options the configuration, which is copied
+     * @param gossip the member's verticle, created from the same options
+     * @param setup called once to configure what the options do not cover, such as {@link GossipWebVerticle#afterLeave}
+     * @return the running server. On failure, nothing stays deployed, and the one-line message says what to change
      */
     public static Future<GossipServer> start(
             Vertx vertx, GossipServerOptions options, GossipVerticle gossip, UnaryOperator<GossipWebVerticle> setup) {
@@ -109,79 +112,83 @@ public final class GossipServer {
                             }
                         })
                         .map(deployed -> new GossipServer(vertx, service, gossip, node, web, deployed))
-                        .recover(failure -> vertx.undeploy(node).transform(gone -> Future.failedFuture(failure))));
+                        .recover(
+                                failure -> vertx.undeploy(node).transform(undeployed -> Future.failedFuture(failure))));
     }
 
-    /** {@return what reads and writes the member's state} */
+    /** {@return the service that reads and writes the member's state} */
     public GossipService service() {
         return service;
     }
 
     /**
-     * The member itself, for exclusive access to its state ({@link GossipNode#withState}). Closing it is the business of
-     * this server.
+     * Returns the underlying node, for exclusive access to its state through {@link GossipNode#withState}. The server
+     * closes the node; the caller must not.
      *
-     * @return the node, until the server is closed
-     * @throws IllegalStateException if the server does not run
+     * @return the node, which is usable until the server is closed
+     * @throws IllegalStateException if the server is not running
      */
     public GossipNode node() {
         return gossip.node();
     }
 
     /**
-     * Has member and web interface go over to other options, without stopping them. Everything is checked before anything is
-     * changed. What changes live is changed; what does not is named in the result and left as it was.
+     * Applies new options to the running member and its HTTP interface. All options are validated before any is
+     * applied. Options that require a restart keep their current values and are listed in the result.
      *
-     * @param wanted all options, also those that stay as they are; copied
-     * @return what was changed and what needs a restart, named as in {@link GossipServerOptions#toJson()}: {@code
-     *     gossip.node.fanout}, {@code web.security.tokens}. Fails, and changes nothing, for options that can never work, or
-     *     if the member does not run. Should the web interface not get back what it had when the member fails, the log has
-     *     that as an error and the failure has why among what it {@linkplain Throwable#getSuppressed() suppressed}
+     * <p>If the member's part fails, the HTTP interface is rolled back. If that rollback also fails, its failure is
+     * logged as an error and added as a {@linkplain Throwable#getSuppressed() suppressed} exception.
+     *
+     * @param wanted the complete new options, including unchanged ones; they are copied
+     * @return the options that were applied and those that require a restart, named as in
+     *     {@link GossipServerOptions#toJson()}, such as {@code gossip.node.fanout} or {@code web.security.tokens}. The
+     *     future fails, and nothing changes, if the options are invalid or the member is not running
      */
     public Future<Reconfiguration> reconfigure(GossipServerOptions wanted) {
         GossipServerOptions copy = new GossipServerOptions(wanted);
         return Future.<Void>succeededFuture().compose(nothing -> {
-            gossip.preview(copy.getGossip()); // throws before the web side is changed
-            GossipWebOptions former = web.options();
+            gossip.preview(copy.getGossip()); // validates before the HTTP interface is changed
+            GossipWebOptions previous = web.options();
             GossipWebOptions webOptions =
                     webOptions(copy).setAddressPrefix(web.options().getAddressPrefix());
             return web.reconfigure(webOptions)
-                    .compose(ofWeb -> Rollback.unless(
+                    .compose(webResult -> Rollback.unless(
                                     gossip.reconfigure(copy.getGossip()),
-                                    () -> web.reconfigure(former),
+                                    () -> web.reconfigure(previous),
                                     "the web interface")
-                            .map(ofGossip -> {
+                            .map(gossipResult -> {
                                 web.nodeOptions(gossip.options());
-                                return ofGossip.under("gossip")
-                                        .and(ofWeb.under("web").without(NOT_OF_WEB));
+                                return gossipResult
+                                        .under("gossip")
+                                        .and(webResult.under("web").without(DERIVED_WEB_OPTION));
                             }));
         });
     }
 
     /**
-     * The options in force.
+     * Returns the options that are in effect.
      *
-     * @return a copy, with node id and generation filled in
-     * @throws IllegalStateException if the server does not run
+     * @return a copy, with the node id and generation filled in
+     * @throws IllegalStateException if the server is not running
      */
     public GossipServerOptions options() {
         return new GossipServerOptions(gossip.options(), web.options());
     }
 
-    /** {@return the TCP port that was really bound} */
+    /** {@return the TCP port to which the HTTP interface is bound} */
     public int httpPort() {
         return web.actualPort();
     }
 
-    /** {@return completes when the web interface has stopped, by {@link #close()} or because it was undeployed} */
+    /** {@return a future that completes when the HTTP interface has been stopped by {@link #close()} or undeployed} */
     public Future<Void> restTermination() {
         return web.termination();
     }
 
     /**
-     * Stops the web interface, then says goodbye to the cluster and stops the member. May be called more than once.
+     * Stops the HTTP interface, and then leaves the cluster gracefully and stops the member. This method is idempotent.
      *
-     * @return completes when both have stopped
+     * @return a future that completes when both have stopped
      */
     public Future<Void> close() {
         Promise<Void> closed = Promise.promise();

@@ -12,13 +12,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a {@link GossipServer} is set up: the member and its web interface. As JSON {@code {"gossip":{…},"web":{…}}}, both
- * optional, as {@link GossipOptions} and {@link GossipWebOptions} read them.
+ * The options of a {@link GossipServer}: those of the member and those of its HTTP interface. The JSON form is
+ * {@code {"gossip":{…},"web":{…}}}. Both parts are optional, and have the formats of {@link GossipOptions} and
+ * {@link GossipWebOptions}.
  *
- * <p>Address prefix and gossip interval are those of {@code gossip}; what {@code web} says about them does not count. If it
- * is told neither host nor port, it listens at those of the gossip, over TCP.
+ * <p>The address prefix and the gossip interval are taken from {@code gossip}; their values in {@code web} are ignored.
+ * If {@code web} sets neither host nor port, HTTP listens on the gossip host and port number, over TCP.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public class GossipServerOptions {
     private static final OptionTable OPTIONS = new OptionTable();
@@ -30,30 +31,30 @@ public class GossipServerOptions {
     private GossipOptions gossip = new GossipOptions();
     private GossipWebOptions web = new GossipWebOptions();
 
-    /** The defaults. */
+    /** Creates options with default values. */
     public GossipServerOptions() {}
 
     /**
-     * Options from their parts.
+     * Creates options from their two parts.
      *
-     * @param gossip the member; not copied
-     * @param web its web interface; not copied
+     * @param gossip the options of the member, which are not copied
+     * @param web the options of the HTTP interface, which are not copied
      */
     public GossipServerOptions(GossipOptions gossip, GossipWebOptions web) {
         this.gossip = gossip;
         this.web = web;
     }
 
-    /** A copy. */
+    /** Creates a deep copy. */
     public GossipServerOptions(GossipServerOptions other) {
         gossip = new GossipOptions(other.gossip);
         web = new GossipWebOptions(other.web);
     }
 
     /**
-     * Reads what {@link #toJson()} wrote; what is missing or null keeps its default.
+     * Creates options from the format of {@link #toJson()}. A missing or null field keeps its default.
      *
-     * @throws IllegalArgumentException naming the field, for an unknown one or a bad value
+     * @throws IllegalArgumentException if a field is unknown or has an invalid value; the message names the field
      */
     public GossipServerOptions(JsonObject json) {
         OptionValues values = new OptionValues(OPTIONS);
@@ -62,45 +63,45 @@ public class GossipServerOptions {
         web = Objects.requireNonNullElse(values.find(WEB), web);
     }
 
-    /** {@return the options as JSON, with the address that HTTP is served at} */
+    /** {@return the options as JSON, including the effective HTTP listen address} */
     public JsonObject toJson() {
         return new JsonObject()
                 .put("gossip", gossip.toJson())
-                .put("web", webBesideGossip().toJson());
+                .put("web", effectiveWebOptions().toJson());
     }
 
-    /** {@return the member; the object itself, to be changed in place} */
+    /** {@return the options of the member; not a copy, so they can be modified in place} */
     public GossipOptions getGossip() {
         return gossip;
     }
 
-    /** Sets the member (its options; not copied). */
+    /** Sets the options of the member, without copying them. */
     public GossipServerOptions setGossip(GossipOptions value) {
         gossip = value;
         return this;
     }
 
-    /** {@return the web interface; the object itself, to be changed in place} */
+    /** {@return the options of the HTTP interface; not a copy, so they can be modified in place} */
     public GossipWebOptions getWeb() {
         return web;
     }
 
-    /** Sets the web interface (its options; not copied). */
+    /** Sets the options of the HTTP interface, without copying them. */
     public GossipServerOptions setWeb(GossipWebOptions value) {
         web = value;
         return this;
     }
 
     /**
-     * {@return whether all options are the same}
+     * {@return whether all options are equal}
      *
-     * @param other what to compare with
+     * @param other the object to compare with
      */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof GossipServerOptions that
                 && gossip.equals(that.gossip)
-                && webBesideGossip().equals(that.webBesideGossip());
+                && effectiveWebOptions().equals(that.effectiveWebOptions());
     }
 
     @Override
@@ -108,14 +109,15 @@ public class GossipServerOptions {
         return toJson().hashCode();
     }
 
-    /** {@return the options as JSON, with the roles of the tokens only} */
+    /** {@return the options as JSON, with each token replaced by its role} */
     @Override
     public String toString() {
-        return toJson().put("web", webBesideGossip().withoutSecrets()).encode();
+        return toJson().put("web", effectiveWebOptions().withoutSecrets()).encode();
     }
 
-    /** A copy of the options of the web interface, with the address that it listens at. */
-    GossipWebOptions webBesideGossip() {
-        return web.beside(HostPort.parse("listenAddress", gossip.getNode().getListenAddress()));
+    /** Returns a copy of the web options with the effective listen address. */
+    GossipWebOptions effectiveWebOptions() {
+        return web.withDefaultAddress(
+                HostPort.parse("listenAddress", gossip.getNode().getListenAddress()));
     }
 }

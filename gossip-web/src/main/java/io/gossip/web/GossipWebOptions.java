@@ -11,58 +11,58 @@ import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a {@link GossipWebVerticle} is set up. In JSON every option has the name of its property, {@code security} as {@link
- * WebSecurityOptions} reads it, and an unknown name is refused. Setters refuse what is not as they say with an {@link
- * IllegalArgumentException} that names option, bounds and value.
+ * The options of a {@link GossipWebVerticle}. In JSON, each option has the name of its property, {@code security} has
+ * the format of {@link WebSecurityOptions}, and unknown names are rejected. A setter rejects an invalid value with an
+ * {@link IllegalArgumentException} that names the option, its bounds and the value.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public class GossipWebOptions {
-    /** Where to listen unless told otherwise. */
+    /** The default listen host. */
     public static final String DEFAULT_HOST = "127.0.0.1";
 
-    /** The TCP port unless told otherwise. */
+    /** The default TCP port. */
     public static final int DEFAULT_PORT = 10_000;
 
-    /** What the event bus addresses of the node begin with unless told otherwise. */
+    /** The default prefix of the node's event bus addresses. */
     public static final String DEFAULT_ADDRESS_PREFIX = GossipOptions.DEFAULT_ADDRESS_PREFIX;
 
-    /** Default: whether {@code GET /set_kv} may write. */
+    /** The default for whether {@code GET /set_kv} may write. */
     public static final boolean DEFAULT_SET_KEY_BY_GET = true;
 
-    /** Default: whether the node may ask other members what they believe. */
+    /** The default for whether the node may query other members to compare their state. */
     public static final boolean DEFAULT_COMPARE_MEMBERS = true;
 
-    /** Default: how old the heartbeats in {@code GET /} may be, ms. */
+    /** The default maximum age of the heartbeats in {@code GET /}, in milliseconds. */
     public static final long DEFAULT_GOSSIP_INTERVAL_MILLIS = 1_000;
 
-    /** Default: how many event streams may be open at a time. */
+    /** The default maximum number of open event streams. */
     public static final int DEFAULT_MAX_EVENT_STREAMS = 1_000;
 
-    /** Default: how many answers may be held at a time until something changes. */
+    /** The default maximum number of pending long polls. */
     public static final int DEFAULT_MAX_HELD_ANSWERS = 1_000;
 
-    /** Default: about how many bytes of past events are kept for streams to resume from and slow readers to catch up. */
+    /** The default size of the buffer of past events, in bytes. */
     public static final long DEFAULT_EVENT_LOG_BYTES = 16L * 1024 * 1024;
 
     private final OptionValues values;
 
-    /** The defaults. */
+    /** Creates options with default values. */
     public GossipWebOptions() {
         values = new OptionValues(OPTIONS);
         setSecurity(new WebSecurityOptions());
     }
 
-    /** A copy. */
+    /** Creates a deep copy. */
     public GossipWebOptions(GossipWebOptions other) {
         values = new OptionValues(other.values);
         setSecurity(new WebSecurityOptions(other.getSecurity()));
     }
 
     /**
-     * Reads what {@link #toJson()} wrote; what is missing or null keeps its default.
+     * Creates options from the format of {@link #toJson()}. A missing or null field keeps its default.
      *
-     * @throws IllegalArgumentException naming the field, for an unknown one or a bad value
+     * @throws IllegalArgumentException if a field is unknown or has an invalid value; the message names the field
      */
     public GossipWebOptions(JsonObject json) {
         values = new OptionValues(OPTIONS);
@@ -77,7 +77,7 @@ public class GossipWebOptions {
         return this;
     }
 
-    /** The values themselves, for those who compare options one by one. */
+    /** Returns the underlying values, for comparing options one by one. */
     OptionValues values() {
         return values;
     }
@@ -87,149 +87,166 @@ public class GossipWebOptions {
         return values.toJson();
     }
 
-    /** {@return the host name or address to listen at} */
+    /** {@return the host name or address to listen on} */
     public String getHost() {
         return values.get(HOST);
     }
 
     /**
-     * Sets where to listen (a host name or address of this machine, not blank). Whoever reaches this address can read
-     * all and write this member's keys.
+     * Sets the host name or address to listen on. It must belong to this machine and must not be blank. The default is
+     * {@value #DEFAULT_HOST}. Unless tokens are configured, any client that can reach the address can read the cluster
+     * state and write this member's keys.
      */
     public GossipWebOptions setHost(String value) {
         return set(HOST, value);
     }
 
-    /** {@return the TCP port to listen at; 0 for any free one} */
+    /** {@return the TCP port to listen on, or 0 for any free port} */
     public int getPort() {
         return values.get(PORT);
     }
 
-    /** A copy that listens at the host and port number of the gossip, unless it was told where to listen. */
-    GossipWebOptions beside(HostPort gossip) {
+    /** Returns a copy that listens on the gossip host and port number, unless a host or port was set explicitly. */
+    GossipWebOptions withDefaultAddress(HostPort gossip) {
         GossipWebOptions copy = new GossipWebOptions(this);
         return !values.isSet(HOST) && !values.isSet(PORT)
                 ? copy.setHost(gossip.host()).setPort(gossip.port())
                 : copy;
     }
 
-    /** Sets the TCP port to listen at (0 to 65,535; 0 for any free one). */
+    /** Sets the TCP port to listen on, from 0 to 65,535. With 0, any free port is used. The default is 10,000. */
     public GossipWebOptions setPort(int value) {
         return set(PORT, value);
     }
 
-    /** {@return what the event bus addresses of the node begin with} */
+    /** {@return the prefix of the node's event bus addresses} */
     public String getAddressPrefix() {
         return values.get(ADDRESS_PREFIX);
     }
 
-    /** Sets which node to show (the prefix that its verticle serves, not blank). */
+    /**
+     * Selects the node to serve by the address prefix of its verticle. The prefix must not be blank. The default is
+     * {@link #DEFAULT_ADDRESS_PREFIX}.
+     */
     public GossipWebOptions setAddressPrefix(String value) {
         return set(ADDRESS_PREFIX, value);
     }
 
-    /** {@return whether {@code GET /set_kv} may write; POST and PUT always may} */
+    /** {@return whether {@code GET /set_kv} may write; POST and PUT are not affected} */
     public boolean isSetKeyByGet() {
         return values.get(SET_KEY_BY_GET);
     }
 
-    /** Sets whether {@code GET /set_kv} may write, as older clients want it to (false to answer it 405). */
+    /**
+     * Sets whether {@code GET /set_kv} may write, which older clients require. If {@code false}, the response is 405.
+     * The default is {@code true}.
+     */
     public GossipWebOptions setSetKeyByGet(boolean value) {
         return set(SET_KEY_BY_GET, value);
     }
 
-    /** {@return whether the node may ask other members what they believe} */
+    /** {@return whether the node may query other members to compare their state with its own} */
     public boolean isCompareMembers() {
         return values.get(COMPARE_MEMBERS);
     }
 
     /**
-     * Sets whether {@code GET /api/v1/diff} may make the node ask another live member over HTTP, at the address that it
-     * advertises in {@code gossip:http}, if that is the machine it gossips from (false to answer it 403).
+     * Sets whether {@code GET /api/v1/diff} may make the node query another live member over HTTP. The node uses the
+     * address that the member advertises in {@code gossip:http}, and only if it has the member's gossip IP address. If
+     * {@code false}, the response is 403. The default is {@code true}.
      */
     public GossipWebOptions setCompareMembers(boolean value) {
         return set(COMPARE_MEMBERS, value);
     }
 
-    /** {@return how old the heartbeats in {@code GET /} may be, in milliseconds} */
+    /** {@return the maximum age of the heartbeats in {@code GET /}, in milliseconds} */
     public long getGossipIntervalMillis() {
         return values.get(GOSSIP_INTERVAL);
     }
 
     /**
-     * Sets how old the heartbeats in {@code GET /} may be (1 ms to 1 h). Give the node's own gossip interval: in less
-     * time they do not rise.
+     * Sets the maximum age of the heartbeats in {@code GET /}, in milliseconds, from 1 ms to 1 hour. The default is
+     * 1,000. Use the node's gossip interval, because heartbeats do not change more often.
      */
     public GossipWebOptions setGossipIntervalMillis(long value) {
         return set(GOSSIP_INTERVAL, value);
     }
 
-    /** {@return how many event streams may be open at a time} */
+    /** {@return the maximum number of open event streams} */
     public int getMaxEventStreams() {
         return values.get(MAX_EVENT_STREAMS);
     }
 
-    /** Sets how many event streams may be open at a time (0 to 1,000,000; 0 for none). One more is answered 503. */
+    /**
+     * Sets the maximum number of open event streams, from 0 to 1,000,000. Further requests get status 503, so 0
+     * disables streams. The default is 1,000.
+     */
     public GossipWebOptions setMaxEventStreams(int value) {
         return set(MAX_EVENT_STREAMS, value);
     }
 
-    /** {@return how many answers may be held at a time until something changes} */
+    /** {@return the maximum number of pending long polls} */
     public int getMaxHeldAnswers() {
         return values.get(MAX_HELD_ANSWERS);
     }
 
     /**
-     * Sets how many answers may be held at a time ({@code ?wait=}). One more is answered 503.
+     * Sets the maximum number of pending long polls, which are reads with {@code ?wait=}. Further long polls get status
+     * 503. The default is 1,000.
      *
-     * @param value 0 to 1,000,000; 0 for none
+     * @param value 0 to 1,000,000; 0 disables long polling
      */
     public GossipWebOptions setMaxHeldAnswers(int value) {
         return set(MAX_HELD_ANSWERS, value);
     }
 
-    /** {@return about how many bytes of past events are kept} */
+    /** {@return the approximate size of the buffer of past events, in bytes} */
     public long getEventLogBytes() {
         return values.get(EVENT_LOG_BYTES);
     }
 
     /**
-     * Sets about how many bytes of past events are kept, for streams to resume from and for slow readers to catch up:
-     * who needs an event that is gone is sent a reset, or cut (bytes, 0 to 2^40). The last event is always kept.
+     * Sets the approximate size of the buffer of past events, from 0 to 2^40 bytes. The default is 16 MiB. Streams
+     * resume from this buffer, and slow clients catch up from it. A client that needs an evicted event receives a reset
+     * or is disconnected. The latest event is always kept.
      */
     public GossipWebOptions setEventLogBytes(long value) {
         return set(EVENT_LOG_BYTES, value);
     }
 
-    /** {@return where the other members reach this web interface; null if that follows from the gossip address} */
+    /** {@return the advertised address of the HTTP interface, or null if it is derived from the gossip address} */
     public @Nullable String getAdvertiseAddress() {
         return values.find(ADVERTISE_ADDRESS);
     }
 
     /**
-     * Sets where the other members reach this web interface ({@code host:port}, no wildcard; port 0 for the one that is
-     * listened at; null for the default); they learn it by the reserved key {@code gossip:http}. By default it is the
-     * host at which they gossip with this member, with the port that is listened at; and if that is the loopback only,
-     * while the member gossips elsewhere, there is no such address.
+     * Sets the address at which other members reach the HTTP interface. It is published in the reserved key
+     * {@code gossip:http}.
+     *
+     * <p>The default is the advertised gossip host with the bound HTTP port. If HTTP listens only on the loopback
+     * interface and gossip does not, no address is advertised by default.
+     *
+     * @param value {@code host:port}, where the host is not a wildcard and port 0 means the bound port; null for the
+     *     default
      */
     public GossipWebOptions setAdvertiseAddress(@Nullable String value) {
         return set(ADVERTISE_ADDRESS, value);
     }
 
-    /** {@return who may use it, and how it protects itself; the object itself, to be changed in place} */
+    /** {@return the security options; not a copy, so they can be modified in place} */
     public WebSecurityOptions getSecurity() {
         return values.get(SECURITY);
     }
 
-    /** Sets who may use it, and how it protects itself (the options; not copied). */
+    /** Sets the security options, without copying them. */
     public GossipWebOptions setSecurity(WebSecurityOptions value) {
         return set(SECURITY, value);
     }
 
     /**
-     * {@return whether all options are the same}
+     * {@return whether all options are equal}
      *
-     * @param other what to compare with
+     * @param other the object to compare with
      */
     @Override
     public boolean equals(@Nullable Object other) {
@@ -241,13 +258,13 @@ public class GossipWebOptions {
         return values.hashCode();
     }
 
-    /** {@return the options as JSON, with the roles of the tokens only} */
+    /** {@return the options as JSON, with each token replaced by its role} */
     @Override
     public String toString() {
         return withoutSecrets().encode();
     }
 
-    /** For logs. */
+    /** Returns the options as JSON that is safe to log. */
     JsonObject withoutSecrets() {
         return toJson().put("security", getSecurity().withoutSecrets());
     }

@@ -19,53 +19,55 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows one node over HTTP: {@code GET /}, {@code /set_kv}, {@code GET /members}, {@code /update_service},
- * {@code GET /health/live}, {@code GET /health/ready}, {@code GET /metrics}, the API under {@code /api/v1} and a page for
- * people at {@code /dashboard}. Deploy it beside a {@link io.gossip.eventbus.GossipVerticle} of the same address prefix, in
- * any order: as long as that one does not serve, readers get 503. By class name it takes the JSON of
- * {@link GossipWebOptions} as its configuration.
+ * Serves the HTTP interface of one node: the API under {@code /api/v1}, the dashboard at {@code /dashboard}, the health
+ * checks under {@code /health}, {@code /metrics}, and the chitchat-compatible routes {@code /}, {@code /members},
+ * {@code /set_kv} and {@code /update_service}.
  *
- * <p>Readers get bytes made once for each change of the picture that the node shares with them. However many poll, the node is
- * asked at most once per gossip interval for what is not in it, seed nodes and heartbeats in {@code GET /}, and at most ten
- * times a second how it fares, for {@code /health/…} and vitals.
+ * <p>Deploy it with a {@link io.gossip.eventbus.GossipVerticle} that has the same address prefix, in either order.
+ * While that verticle is not running, reads get status 503. When deployed by class name, this verticle reads
+ * {@link GossipWebOptions} from the deployment configuration.
+ *
+ * <p>A response is rendered once per change of the node's snapshot and is shared by all clients. Regardless of the
+ * number of clients, the node is queried at most once per gossip interval for the seed nodes and heartbeats in
+ * {@code GET /}, and at most ten times per second for its status, which the health checks and vitals use.
  */
 public class GossipWebVerticle extends VerticleBase {
     private static final long SHUTDOWN_SECONDS = 2;
 
     private final @Nullable GossipWebOptions givenOptions;
     private final Promise<Void> termination = Promise.promise();
-    private volatile NodeConstraints rules = NodeConstraints.of(new GossipOptions());
+    private volatile NodeConstraints constraints = NodeConstraints.of(new GossipOptions());
     private volatile int actualPort = -1;
     private @Nullable HttpServer server;
-    private volatile @Nullable GossipWebOptions inForce; // never changed once it is here
+    private volatile @Nullable GossipWebOptions currentOptions; // replaced, never modified
     private @Nullable HttpListener listener;
     private @Nullable PortClaim claim;
     private @Nullable MeterRegistry registry;
     private @Nullable Supplier<Future<JsonObject>> reloader;
     private Runnable afterLeave = () -> {};
-    private Future<Reconfiguration> changing = Future.succeededFuture(Reconfiguration.NOTHING);
+    private Future<Reconfiguration> pendingChange = Future.succeededFuture(Reconfiguration.NOTHING);
     private volatile @Nullable WebApi api;
 
-    /** A verticle that takes its options from the deployment's configuration. */
+    /** Creates a verticle that reads its options from the deployment configuration. */
     public GossipWebVerticle() {
         givenOptions = null;
     }
 
     /**
-     * A verticle with given options.
+     * Creates a verticle with the given options.
      *
-     * @param options how it is set up; copied
+     * @param options the configuration, which is copied
      */
     public GossipWebVerticle(GossipWebOptions options) {
         givenOptions = new GossipWebOptions(options);
     }
 
     /**
-     * Has the meters {@code gossip.http.*} registered while a node serves, and {@code GET /metrics} show all meters of the
-     * registry if it is, or contains, one of Prometheus. To be called before the verticle is deployed; without it,
-     * Micrometer need not be on the class path.
+     * Sets the registry for the {@code gossip.http.*} meters, which are registered once a node is running. If it is, or
+     * contains, a Prometheus registry, {@code GET /metrics} serves all its meters. Call this method before deployment.
+     * If it is not called, Micrometer is not needed on the class path.
      *
-     * @param value the registry, best the one of the {@link io.gossip.eventbus.GossipVerticle}
+     * @param value the registry, usually the one that the {@link io.gossip.eventbus.GossipVerticle} uses
      */
     public GossipWebVerticle meterRegistry(MeterRegistry value) {
         registry = value;
@@ -73,34 +75,39 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     /**
-     * Has {@code /openapi.json} tell the rules of this node: which services it may offer, which keys it may set, how large
-     * they may be. To be called before the verticle is deployed, and again, from any thread, when the node has taken over
-     * other options; without it, the document tells those of a node with default options. What is really allowed, the node
-     * alone decides.
+     * Sets the node options that {@code /openapi.json} describes: the allowed service types, the allowed keys and the
+     * maximum entry size. Call this method before deployment, and again, from any thread, after the node is
+     * reconfigured. By default, the document describes a node with default options. This affects only the document; the
+     * node itself validates writes.
      *
-     * @param value the options of the {@link io.gossip.eventbus.GossipVerticle}; looked at now
-     * @throws IllegalArgumentException if a name of a service type is blank
+     * @param value the options of the {@link io.gossip.eventbus.GossipVerticle}, which are read immediately
+     * @throws IllegalArgumentException if the name of a service type is blank
      */
     public GossipWebVerticle nodeOptions(GossipOptions value) {
-        rules = NodeConstraints.of(value);
-        if (inForce != null) {
+        constraints = NodeConstraints.of(value);
+        if (currentOptions != null) {
             context.runOnContext(ignored -> {
-                Objects.requireNonNull(api).rules(rules);
+                Objects.requireNonNull(api).constraints(constraints);
             });
         }
         return this;
     }
 
     /**
-     * Has {@code POST /api/v1/reload} read the configuration again. To be called before the verticle is deployed; without
-     * it, that request is answered 409.
+     * Sets the function with which {@code POST /api/v1/reload} reloads the configuration. Call this method before
+     * deployment. Without a function, that request gets status 409.
      *
-     * @param value is called on an event loop, which it must not block, and never while an earlier call is under way. Its
-     *     future yields {@code {"applied":[NAME…],"need_restart":[NAME…]}}: the options that have another value now, and
-     *     those that will only after a restart. If what was read cannot be used, nothing must have changed and the future
-     *     fails with an {@link IllegalArgumentException}; its message, one line that says what to change, is shown to the
-     *     client with status 422. Any other failure is not the configuration's: it is logged and answered 503, with the
-     *     message shown only of a {@link io.gossip.transport.store.NotStoredException}, which says that all is in effect
+     * <p>The function runs on an event loop and must not block. It is never called while an earlier reload is in
+     * progress. Its future yields {@code {"applied":[NAME…],"need_restart":[NAME…]}}, which lists the options that have
+     * changed and those that will change after a restart.
+     *
+     * <p>If the new configuration is invalid, the function must change nothing and fail with an
+     * {@link IllegalArgumentException}. The message, one line that says what to change, is sent to the client with
+     * status 422. Any other failure is logged and results in status 503. Its message is sent to the client only for a
+     * {@link io.gossip.transport.store.NotStoredException}, which means that the configuration was applied but not
+     * persisted.
+     *
+     * @param value the function that reloads the configuration
      */
     public GossipWebVerticle reloader(Supplier<Future<JsonObject>> value) {
         reloader = value;
@@ -108,11 +115,12 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     /**
-     * Says what happens when the member has left because of {@code POST /api/v1/leave}. To be called before the verticle is
-     * deployed; without it, the web interface stays and answers 503 until another node serves the same prefix.
+     * Sets the action to run after {@code POST /api/v1/leave} has made the member leave. Call this method before
+     * deployment. By default, the HTTP interface keeps running and responds with 503 until another node serves the same
+     * address prefix.
      *
-     * @param value is called on an event loop, which it must not block, when the goodbye was sent and the client has its
-     *     answer or is gone
+     * @param value runs on an event loop, and must not block, after the leave was announced and the client has received
+     *     its response or disconnected
      */
     public GossipWebVerticle afterLeave(Runnable value) {
         afterLeave = value;
@@ -120,67 +128,68 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     /**
-     * Listens, then follows the cluster.
+     * Binds the HTTP port and starts tracking the cluster.
      *
-     * @return completes when the port is bound and, if a node serves already, its picture is there; fails with one line
-     *     that names host and port
+     * @return a future that completes when the port is bound and, if a node is already running, its snapshot is
+     *     available. If binding fails, the one-line message names the host and port
      */
     @Override
     public Future<?> start() {
         GossipWebOptions options = givenOptions != null ? givenOptions : new GossipWebOptions(config());
         HostPort address = new HostPort(options.getHost(), options.getPort());
-        PortClaim held = PortClaim.of(vertx, address, "HTTP of '" + options.getAddressPrefix() + "'");
-        return start(options).onFailure(failure -> held.release()).onSuccess(started -> claim = held);
+        PortClaim portClaim = PortClaim.of(vertx, address, "HTTP of '" + options.getAddressPrefix() + "'");
+        return start(options).onFailure(failure -> portClaim.release()).onSuccess(started -> claim = portClaim);
     }
 
     private Future<?> start(GossipWebOptions options) {
-        WebApi shown =
-                new WebApi(vertx, options, this::actualPort, new WebApi.Owner(rules, registry, reloader, afterLeave));
-        api = shown;
+        WebApi webApi = new WebApi(
+                vertx, options, this::actualPort, new WebApi.Integration(constraints, registry, reloader, afterLeave));
+        api = webApi;
         HttpListener listening =
-                new HttpListener(vertx, options, (request, status) -> shown.count(request, Optional.empty(), status));
+                new HttpListener(vertx, options, (request, status) -> webApi.count(request, Optional.empty(), status));
         listener = listening;
-        return listening.listen(shown.router(listening.connections())).compose(bound -> {
+        return listening.listen(webApi.router(listening.connections())).compose(bound -> {
             server = bound;
             actualPort = bound.actualPort();
-            inForce = new GossipWebOptions(options);
-            shown.rules(rules); // who told other options of the node until now did not do so
-            return shown.start();
+            currentOptions = new GossipWebOptions(options);
+            webApi.constraints(constraints); // nodeOptions() may have been called during startup
+            return webApi.start();
         });
     }
 
     /**
-     * Takes no more connections, lets answers under way finish for at most 2 s, and closes everything.
+     * Stops accepting connections, waits up to 2 s for responses in progress, and closes all connections.
      *
-     * @return completes when the port is free again
+     * @return a future that completes when the port is released
      */
     @Override
     public Future<?> stop() {
-        inForce = null;
-        WebApi shown = api;
+        currentOptions = null;
+        WebApi webApi = api;
         HttpServer bound = server;
-        Future<Void> unfollowed = shown == null ? Future.succeededFuture() : shown.close();
+        Future<Void> apiClosed = webApi == null ? Future.succeededFuture() : webApi.close();
         Future<Void> closed =
                 bound == null ? Future.succeededFuture() : bound.shutdown(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
-        return Future.join(unfollowed, closed)
+        return Future.join(apiClosed, closed)
                 .<Void>mapEmpty()
                 .onComplete(done -> release())
                 .onComplete(termination);
     }
 
     private void release() {
-        PortClaim held = claim;
-        if (held != null) {
-            held.release();
+        PortClaim portClaim = claim;
+        if (portClaim != null) {
+            portClaim.release();
         }
     }
 
     /**
-     * Looks at the files of the TLS certificate now instead of within ten seconds. New connections get what is in them; the
-     * listener and open connections stay. May be called from any thread.
+     * Reloads the TLS certificate and key now, instead of at the next check, which happens every ten seconds. New
+     * connections use the new certificate; the listener and open connections are unaffected. May be called from any
+     * thread.
      *
-     * @return whether something else is used from now on; fails, and changes nothing, if the files cannot be used or TLS
-     *     is not configured
+     * @return whether the certificate or key changed. The future fails, and nothing changes, if the files are unusable
+     *     or TLS is not configured
      */
     public Future<Boolean> reloadTls() {
         Promise<Boolean> reloaded = Promise.promise();
@@ -195,77 +204,79 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     /**
-     * Goes over to other options without closing the listener or a connection. Everything is checked before anything is
-     * changed: tokens, names and origins, limits, and the files of the TLS certificate, which are read at once. What needs a
-     * restart is named in the result and left as it was. Event streams end when the tokens change, so that whose token is
-     * gone is out; the others come again. May be called from any thread.
+     * Applies new options without closing the listener or any connection. Tokens, allowed hosts, origins, limits and
+     * the TLS files can change; the files are read immediately. All options are validated before any is applied.
+     * Options that require a restart keep their current values and are listed in the result.
      *
-     * @param wanted all options, also those that stay as they are; copied
-     * @return what was changed and what needs a restart, named as in {@link GossipWebOptions#toJson()}, with {@code
-     *     security.} before the options of that part. Fails, and changes nothing, if the certificate cannot be used or the
-     *     web interface has not started
+     * <p>When the tokens change, all event streams end, so that clients must authenticate again when they reconnect.
+     * May be called from any thread.
+     *
+     * @param wanted the complete new options, including unchanged ones; they are copied
+     * @return the options that were applied and those that require a restart, named as in
+     *     {@link GossipWebOptions#toJson()}, with the prefix {@code security.} for security options. The future fails,
+     *     and nothing changes, if the certificate is unusable or the verticle has not started
      */
     public Future<Reconfiguration> reconfigure(GossipWebOptions wanted) {
         GossipWebOptions copy = new GossipWebOptions(wanted);
-        if (inForce == null) {
+        if (currentOptions == null) {
             return Future.failedFuture(new IllegalStateException("the web interface has not started"));
         }
         Promise<Reconfiguration> changed = Promise.promise();
         context.runOnContext(ignored -> {
-            changing = changing.transform(before -> change(copy));
-            changing.onComplete(changed);
+            pendingChange = pendingChange.transform(before -> change(copy));
+            pendingChange.onComplete(changed);
         });
         return changed.future();
     }
 
     private Future<Reconfiguration> change(GossipWebOptions wanted) {
-        GossipWebOptions present = inForce;
-        if (present == null) {
+        GossipWebOptions current = currentOptions;
+        if (current == null) {
             return Future.failedFuture(new IllegalStateException("the web interface has stopped"));
         }
-        WebReconfigurationPlan plan = WebReconfigurationPlan.of(present, wanted);
+        WebReconfigurationPlan plan = WebReconfigurationPlan.of(current, wanted);
         GossipWebOptions options = plan.options();
         return Objects.requireNonNull(listener)
                 .reconfigure(options.getSecurity())
                 .map(listening -> {
-                    if (inForce == null) { // while the files of the certificate were read
+                    if (currentOptions == null) { // stopped while the TLS files were being read
                         throw new IllegalStateException("the web interface has stopped");
                     }
-                    inForce = options;
-                    WebApi shown = Objects.requireNonNull(api);
-                    shown.reconfigure(options);
+                    currentOptions = options;
+                    WebApi webApi = Objects.requireNonNull(api);
+                    webApi.reconfigure(options);
                     if (plan.changesTokens()) {
-                        shown.endStreams("the tokens have changed");
+                        webApi.endStreams("the tokens have changed");
                     }
                     return plan.outcome();
                 });
     }
 
     /**
-     * The options in force. May be called from any thread.
+     * Returns the options that are in effect. May be called from any thread.
      *
      * @return a copy
-     * @throws IllegalStateException if the web interface has not started
+     * @throws IllegalStateException if the verticle is not running
      */
     public GossipWebOptions options() {
-        GossipWebOptions options = inForce;
+        GossipWebOptions options = currentOptions;
         if (options == null) {
             throw new IllegalStateException("the web interface has not started");
         }
         return new GossipWebOptions(options);
     }
 
-    /** {@return the TCP port that was really bound; -1 before the start. May be called from any thread} */
+    /** Returns the bound TCP port, or -1 before the verticle has started. May be called from any thread. */
     public int actualPort() {
         return actualPort;
     }
 
-    /** Completes when the verticle has stopped after it had started. */
+    /** Returns a future that completes when a started verticle has stopped. */
     Future<Void> termination() {
         return termination.future();
     }
 
-    /** All that is shown; null before the start. */
+    /** Returns the API implementation, or null before the verticle has started. */
     @Nullable
     WebApi api() {
         return api;

@@ -22,30 +22,29 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Listens for HTTP, with the limits that no client may exceed, and with TLS if that is configured.
+ * The HTTP server, with its request size limits, its connection limit and optional TLS.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 final class HttpListener {
-    // A key and a value of the largest entries that nodes accept by default still fit when every byte is
-    // percent-encoded.
+    // Fits the largest entry that a node accepts by default, even if every byte is percent-encoded.
     private static final int MAX_INITIAL_LINE_BYTES = 128 * 1024;
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final int MAX_FORM_FIELDS = 4_096;
-    // Longer than an answer is held; also ends readers that stopped reading in the middle of a body.
+    // Longer than the longest long poll. It also disconnects clients that stop reading in the middle of a body.
     private static final int IDLE_SECONDS = 90;
 
     private final Vertx vertx;
     private final GossipWebOptions options;
-    private final BiConsumer<HttpServerRequest, Integer> refused;
+    private final BiConsumer<HttpServerRequest, Integer> onInvalidRequest;
     private final @Nullable CertificateReloader tls;
     private final ConnectionLimit connections;
 
-    /** One that tells of requests that are no valid HTTP, with the status that they are answered. */
-    HttpListener(Vertx vertx, GossipWebOptions options, BiConsumer<HttpServerRequest, Integer> refused) {
+    /** Creates a listener that reports malformed requests and their response status to {@code onInvalidRequest}. */
+    HttpListener(Vertx vertx, GossipWebOptions options, BiConsumer<HttpServerRequest, Integer> onInvalidRequest) {
         this.vertx = vertx;
         this.options = options;
-        this.refused = refused;
+        this.onInvalidRequest = onInvalidRequest;
         String certificate = options.getSecurity().getTlsCertificatePath();
         String key = options.getSecurity().getTlsKeyPath();
         connections =
@@ -53,31 +52,31 @@ final class HttpListener {
         tls = certificate == null || key == null ? null : new CertificateReloader(vertx, certificate, key);
     }
 
-    /** What is to be told of each request. */
+    /** Returns the connection limit, whose handler must see every request. */
     ConnectionLimit connections() {
         return connections;
     }
 
-    /** Fails with one line that names host and port, or the file that cannot be used. */
+    /** Starts listening. On failure, the one-line message names the host and port, or the unusable TLS file. */
     Future<HttpServer> listen(Handler<HttpServerRequest> handler) {
         CertificateReloader reload = tls;
         if (reload == null) {
             return listen(limits(), handler);
         }
-        return reload.first()
+        return reload.loadInitial()
                 .compose(pair ->
                         listen(limits().setSsl(true).setUseAlpn(false).setKeyCertOptions(pair.keyCert()), handler))
                 .onSuccess(reload::watch);
     }
 
-    /** Looks at the files of the certificate now; whether something else is used from now on. */
+    /** Reloads the TLS files now, and returns whether they changed. */
     Future<Boolean> reloadTls() {
         return tls == null
                 ? Future.failedFuture(new IllegalStateException("TLS is not configured"))
                 : Objects.requireNonNull(tls).reload();
     }
 
-    /** Takes over what may change while it listens; fails, and changes nothing, if the files of TLS cannot be used. */
+    /** Applies the options that can change at runtime. Fails without changes if the TLS files are unusable. */
     Future<Void> reconfigure(WebSecurityOptions wanted) {
         CertificateReloader reload = tls;
         String certificate = wanted.getTlsCertificatePath();
@@ -95,10 +94,10 @@ final class HttpListener {
         return new HttpServerOptions()
                 .setMaxInitialLineLength(MAX_INITIAL_LINE_BYTES)
                 .setMaxHeaderSize(MAX_HEADER_BYTES)
-                .setMaxFormAttributeSize(RequestBody.MAX_BYTES) // Netty looks into forms before we do
+                .setMaxFormAttributeSize(RequestBody.MAX_BYTES) // Netty parses forms before the router does
                 .setMaxFormFields(MAX_FORM_FIELDS)
-                .setHttp2ClearTextEnabled(false) // its limits count the path among the headers
-                .setPerFrameWebSocketCompressionSupported(false) // there are no WebSockets: a handler less to make
+                .setHttp2ClearTextEnabled(false) // HTTP/2 counts the path towards the header limit
+                .setPerFrameWebSocketCompressionSupported(false) // no WebSockets are served; saves a handler
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setIdleTimeout(IDLE_SECONDS)
                 .setIdleTimeoutUnit(TimeUnit.SECONDS);
@@ -108,29 +107,29 @@ final class HttpListener {
         return vertx.createHttpServer(serverOptions)
                 .connectionHandler(connections::opened)
                 .requestHandler(handler)
-                .invalidRequestHandler(this::answerInvalid)
+                .invalidRequestHandler(this::rejectInvalid)
                 .listen(options.getPort(), options.getHost())
                 .recover(failure -> Future.failedFuture(cannotListen(failure)));
     }
 
     private IllegalStateException cannotListen(Throwable failure) {
         HostPort address = new HostPort(options.getHost(), options.getPort());
-        String line = failure instanceof IOException // also what the native transport throws
-                ? "cannot listen for HTTP at " + address + ": the port is in use or the host is not of this machine,"
-                        + " set another host or port"
+        String message = failure instanceof IOException // the native transports throw this too
+                ? "cannot listen for HTTP at " + address + ": the port is in use, or the host is not an address of this"
+                        + " machine; set another host or port"
                 : "cannot listen for HTTP at " + address + ": " + failure.getMessage();
-        return new IllegalStateException(line, failure);
+        return new IllegalStateException(message, failure);
     }
 
-    // What the HTTP decoder refuses never reaches the router.
-    private void answerInvalid(HttpServerRequest request) {
-        ProblemException problem = refusal(request.decoderResult().cause());
-        refused.accept(request, problem.status());
+    // Requests that the HTTP decoder rejects never reach the router.
+    private void rejectInvalid(HttpServerRequest request) {
+        ProblemException problem = problemFor(request.decoderResult().cause());
+        onInvalidRequest.accept(request, problem.status());
         request.response().putHeader("Connection", "close");
-        problem.answer(request, request.response());
+        problem.respond(request, request.response());
     }
 
-    private static ProblemException refusal(@Nullable Throwable cause) {
+    private static ProblemException problemFor(@Nullable Throwable cause) {
         if (cause instanceof TooLongHttpLineException) {
             return new ProblemException(414, "the request line must not exceed " + MAX_INITIAL_LINE_BYTES + " bytes");
         }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
-/** What the bearer of a token may do. */
+/** The permissions of an {@link AccessToken}. */
 public enum TokenRole {
-    /** See everything, metrics included. */
+    /** Permits all reads, including metrics. */
     READ,
-    /** See everything and change this member. */
+    /** Permits all reads and all changes to this member. */
     WRITE
 }

@@ -61,21 +61,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that is shown of one node, to whom, and what keeps it up to date.
+ * Assembles the HTTP resources of one node with their access policy, caches and timers.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 final class WebApi implements SnapshotListener {
-    private static final long KEEP_ALIVE_MILLIS = 15_000; // proxies close what is silent for 30 s or more
-    private static final long WATCH_MILLIS = 1_000;
-    private static final Duration STATUS_KEPT = Duration.ofMillis(100); // documented in docs/reference/http-api.md
+    private static final long KEEP_ALIVE_MILLIS = 15_000; // proxies may close connections after 30 idle seconds
+    private static final long NODE_CHECK_MILLIS = 1_000;
+    private static final Duration STATUS_MAX_AGE = Duration.ofMillis(100); // documented in docs/reference/http-api.md
     private static final String STOPPING = "the web interface is stopping";
 
     private final Vertx vertx;
     private final IntSupplier port;
     private final CachedQuery<HeartbeatSnapshot> heartbeats;
     private final SnapshotTracker cluster;
-    private final LongPolls held;
+    private final LongPolls longPolls;
     private final BodyWriters writers;
     private final EventStreams streams;
     private final ChitchatReadRoutes state;
@@ -83,41 +83,42 @@ final class WebApi implements SnapshotListener {
     private final HealthResources health;
     private final HttpAnnouncement announcement;
     private final @Nullable HttpMeters meters;
-    private final ResourceRouter resources = new ResourceRouter((context, needed) -> entry().check(context, needed));
-    private AccessPolicy entry; // replaced as a whole: no request is judged by half of the old and half of the new ones
-    private NodeConstraints rules;
+    private final ResourceRouter resources =
+            new ResourceRouter((context, required) -> accessPolicy().check(context, required));
+    private AccessPolicy accessPolicy; // replaced as a whole on reconfiguration
+    private NodeConstraints constraints;
 
     /**
-     * Shows a node.
+     * Creates the resources for a node.
      *
-     * @param port where is listened, once a node serves
-     * @param owner what else is known of the node
+     * @param port supplies the bound port; called only once a node is running
+     * @param integration the settings that the embedding application provides
      */
-    WebApi(Vertx vertx, GossipWebOptions options, IntSupplier port, Owner owner) {
+    WebApi(Vertx vertx, GossipWebOptions options, IntSupplier port, Integration integration) {
         this.vertx = vertx;
         this.port = port;
-        entry = new AccessPolicy(options);
-        rules = owner.rules();
+        accessPolicy = new AccessPolicy(options);
+        constraints = integration.constraints();
         GossipService service = GossipService.create(vertx, options.getAddressPrefix());
-        CachedQuery<NodeStatus> statuses = new CachedQuery<>(service::status, STATUS_KEPT, System::nanoTime);
+        CachedQuery<NodeStatus> statuses = new CachedQuery<>(service::status, STATUS_MAX_AGE, System::nanoTime);
         Duration interval = Duration.ofMillis(options.getGossipIntervalMillis());
         heartbeats =
                 new CachedQuery<>(() -> service.snapshot().map(HeartbeatSnapshot::new), interval, System::nanoTime);
-        held = new LongPolls(vertx, FileDescriptorBudget.longConnections(options.getMaxHeldAnswers()));
+        longPolls = new LongPolls(vertx, FileDescriptorBudget.longConnections(options.getMaxHeldAnswers()));
         writers = new BodyWriters(vertx);
         streams = new EventStreams(
                 vertx, FileDescriptorBudget.longConnections(options.getMaxEventStreams()), options.getEventLogBytes());
         cluster = new SnapshotTracker(vertx, options.getAddressPrefix(), service, interval, System::nanoTime)
-                .tell(held)
-                .tell(streams)
-                .tell(this);
+                .addListener(longPolls)
+                .addListener(streams)
+                .addListener(this);
         WebSecurityOptions security = options.getSecurity();
         announcement =
                 new HttpAnnouncement(service, options.getHost(), options.getAdvertiseAddress(), security.isTls());
-        MeterRegistry registry = owner.registry();
+        MeterRegistry registry = integration.registry();
         meters = registry == null ? null : new HttpMeters(registry, streams::size);
 
-        ConditionalReads reads = new ConditionalReads(cluster, held, writers);
+        ConditionalReads reads = new ConditionalReads(cluster, longPolls, writers);
         ConditionalWrites writes = new ConditionalWrites(cluster, service);
         state = new ChitchatReadRoutes(vertx, cluster, reads, heartbeats);
         members = new MemberResources(vertx, cluster, reads);
@@ -131,67 +132,71 @@ final class WebApi implements SnapshotListener {
         members.addTo(resources, new MemberRemoval(cluster, service));
         new KeyResources(vertx, reads, writes).addTo(resources);
         new OwnersResource(reads).addTo(resources);
-        new NodeResource(vertx, statuses, rules.maxDatagramBytes(), System::currentTimeMillis).addTo(resources);
-        new BusResource(new CachedQuery<>(service::bus, STATUS_KEPT, System::nanoTime)).addTo(resources);
-        new MapsResource(new CachedQuery<>(service::clusterManagerStatus, STATUS_KEPT, System::nanoTime))
+        new NodeResource(vertx, statuses, constraints.maxDatagramBytes(), System::currentTimeMillis).addTo(resources);
+        new BusResource(new CachedQuery<>(service::bus, STATUS_MAX_AGE, System::nanoTime)).addTo(resources);
+        new MapsResource(new CachedQuery<>(service::clusterManagerStatus, STATUS_MAX_AGE, System::nanoTime))
                 .addTo(resources);
-        new LeaveResource(service, owner.afterLeave()).addTo(resources);
-        new ReloadResource(owner.reloader()).addTo(resources);
+        new LeaveResource(service, integration.afterLeave()).addTo(resources);
+        new ReloadResource(integration.reloader()).addTo(resources);
         new EventResource(cluster, streams).addTo(resources);
         new DiffResource(vertx, cluster, options.isCompareMembers()).addTo(resources);
         new DashboardPage().addTo(resources);
         health.addTo(resources);
-        CachedQuery<Optional<GroupStatus>> groups = new CachedQuery<>(service::group, STATUS_KEPT, System::nanoTime);
+        CachedQuery<Optional<GroupStatus>> groups = new CachedQuery<>(service::group, STATUS_MAX_AGE, System::nanoTime);
         health.addGroupTo(resources, groups);
         new GroupResources(service, cluster, groups).addTo(resources);
-        new SingletonsResource(new CachedQuery<>(service::singletons, STATUS_KEPT, System::nanoTime)).addTo(resources);
+        new SingletonsResource(new CachedQuery<>(service::singletons, STATUS_MAX_AGE, System::nanoTime))
+                .addTo(resources);
         new MetricsResource(vertx, registry).addTo(resources);
-        describe();
+        updateOpenApi();
     }
 
     /**
-     * What is known of the node apart from the bus.
+     * The settings that the embedding application provides in addition to the options.
      *
-     * @param rules what it lets its member write
-     * @param registry where to register meters; null for nowhere
-     * @param reloader has the configuration read again; null if nobody does that
-     * @param afterLeave is run when the member has left
+     * @param constraints the node's constraints on writes
+     * @param registry the meter registry, or null for no meters
+     * @param reloader reloads the configuration; null if reloading is not supported
+     * @param afterLeave runs after the member has left
      */
-    record Owner(
-            NodeConstraints rules,
+    record Integration(
+            NodeConstraints constraints,
             @Nullable MeterRegistry registry,
             @Nullable Supplier<Future<JsonObject>> reloader,
             Runnable afterLeave) {}
 
-    /** What answers requests; {@code connections} is told of each. */
+    /** Creates the request router, which reports every request to {@code connections}. */
     Router router(ConnectionLimit connections) {
         Router router = Router.router(vertx);
         router.route().handler(HttpDate::handle);
         router.route().handler(connections::handle);
         router.route().handler(this::count);
-        router.route().handler(AllowedHosts::requireOne);
-        router.route().failureHandler(WebApi::answerFailure);
-        router.errorHandler(404, context -> new ProblemException(404, "there is nothing at this path").answer(context));
-        router.errorHandler(400, WebApi::answerFailure);
-        router.errorHandler(500, WebApi::answerFailure);
-        router.route().handler(context -> entry.crossOrigin(context));
+        router.route().handler(AllowedHosts::requireSingleHost);
+        router.route().failureHandler(WebApi::sendFailure);
+        router.errorHandler(
+                404,
+                context -> new ProblemException(404, "no resource at this path; see /docs for the available routes")
+                        .respond(context));
+        router.errorHandler(400, WebApi::sendFailure);
+        router.errorHandler(500, WebApi::sendFailure);
+        router.route().handler(context -> accessPolicy.cors(context));
         resources.addTo(router);
         return router;
     }
 
-    private static void answerFailure(RoutingContext context) {
-        boolean isForNobody =
+    private static void sendFailure(RoutingContext context) {
+        boolean lacksHost =
                 context.failure() instanceof VertxException && context.request().authority() == null;
-        ProblemException problem = isForNobody
-                ? new ProblemException(400, AllowedHosts.ONE_HOST)
+        ProblemException problem = lacksHost
+                ? new ProblemException(400, AllowedHosts.INVALID_HOST)
                 : ProblemException.of(context.failure(), context.statusCode());
-        EntityTagCondition.explained(context, problem).answer(context);
+        EntityTagCondition.withWeakTagHint(context, problem).respond(context);
     }
 
-    /** Counts a request when it is answered, then lets it go on. */
+    /** Arranges for a request to be counted when its response ends, and calls the next handler. */
     private void count(RoutingContext context) {
         context.addEndHandler(ended -> {
-            if (context.response().headWritten()) { // else the client went before there was an answer
+            if (context.response().headWritten()) { // false if the client disconnected before the response
                 count(
                         context.request(),
                         HttpResource.pattern(context),
@@ -201,95 +206,97 @@ final class WebApi implements SnapshotListener {
         context.next();
     }
 
-    /** Counts an answer; one that came from the decoder has no route. */
+    /** Counts a response. Requests that the HTTP decoder rejected have no route. */
     void count(HttpServerRequest request, Optional<String> route, int status) {
         if (meters != null) {
-            meters.answered(request.method(), route, status);
+            meters.countResponse(request.method(), route, status);
         }
     }
 
-    /** Takes over what may change while this runs. */
+    /** Applies the options that can change at runtime. */
     void reconfigure(GossipWebOptions wanted) {
-        entry = new AccessPolicy(wanted);
-        describe();
-        held.limit(FileDescriptorBudget.longConnections(wanted.getMaxHeldAnswers()));
+        accessPolicy = new AccessPolicy(wanted);
+        updateOpenApi();
+        longPolls.limit(FileDescriptorBudget.longConnections(wanted.getMaxHeldAnswers()));
         streams.limit(FileDescriptorBudget.longConnections(wanted.getMaxEventStreams()));
         Duration interval = Duration.ofMillis(wanted.getGossipIntervalMillis());
         cluster.interval(interval);
-        heartbeats.keep(interval);
+        heartbeats.setMaxAge(interval);
         health.interval(interval);
     }
 
-    /** Tells other rules of the node from now on, and finds out what else of it has changed that no publication tells. */
-    void rules(NodeConstraints present) {
-        rules = present;
-        describe();
-        cluster.askAgain();
-        watch();
+    /**
+     * Updates the OpenAPI document after the node was reconfigured, and refreshes the settings that are not published.
+     */
+    void constraints(NodeConstraints current) {
+        constraints = current;
+        updateOpenApi();
+        cluster.invalidateSettings();
+        checkNode();
     }
 
-    private void describe() {
-        OpenApiResources.addTo(resources, rules, new SecurityRequirements(entry.needsTokens()));
+    private void updateOpenApi() {
+        OpenApiResources.addTo(resources, constraints, new SecurityRequirements(accessPolicy.needsTokens()));
     }
 
-    private AccessPolicy entry() {
-        return entry;
+    private AccessPolicy accessPolicy() {
+        return accessPolicy;
     }
 
-    /** Ends all event streams: their readers come again, and are let in by the rules of then. */
+    /** Ends all event streams, so that their clients reconnect under the current access policy. */
     void endStreams(String reason) {
-        streams.lost(reason);
+        streams.onNodeLost(reason);
     }
 
-    /** Follows the node; completes after the first attempt, whatever came of it. */
+    /** Starts the timers and tracks the node. Completes after the first attempt to find the node. */
     Future<Void> start() {
         vertx.setPeriodic(KEEP_ALIVE_MILLIS, timer -> streams.keepAlive());
         vertx.setPeriodic(BodyWriters.CHECK_MILLIS, timer -> writers.check());
-        vertx.setPeriodic(WATCH_MILLIS, timer -> watch());
-        return cluster.start().compose(following -> announcement.settled());
+        vertx.setPeriodic(NODE_CHECK_MILLIS, timer -> checkNode());
+        return cluster.start().compose(following -> announcement.completion());
     }
 
     @Override
-    public void started(ClusterPicture picture) {
+    public void onSnapshot(ClusterPicture picture) {
         announcement.announce(picture.self(), port.getAsInt());
         if (meters != null) {
             meters.register(picture.clusterId());
         }
     }
 
-    /** Tells the others that nothing is served here any longer, ends what is held and what streams, and stops to follow. */
+    /** Withdraws the advertised HTTP address, ends long polls and streams, and stops tracking the node. */
     Future<Void> close() {
         if (meters != null) {
             meters.close();
         }
-        // Who unfollows while the node publishes the withdrawal has Vert.x warn of a message that nobody takes.
+        // Unsubscribing while the node publishes the withdrawal would make Vert.x warn about a discarded message.
         return announcement.withdraw().eventually(() -> {
             streams.close(STOPPING);
             Future<Void> closed = cluster.close(STOPPING);
-            held.release();
+            longPolls.completeChanged();
             return closed;
         });
     }
 
-    /** How many members' fragments were written so far. */
-    long fragmentsMade() {
-        return state.fragmentsMade() + members.fragmentsMade();
+    /** Returns the number of member fragments rendered so far. */
+    long fragmentsRendered() {
+        return state.fragmentsRendered() + members.fragmentsRendered();
     }
 
-    /** How many event streams are open. */
+    /** Returns the number of open event streams. */
     int openStreams() {
         return streams.size();
     }
 
-    /** How many answers are held. */
-    int heldAnswers() {
-        return held.size();
+    /** Returns the number of pending long polls. */
+    int pendingLongPolls() {
+        return longPolls.size();
     }
 
-    // Who waits asks nothing, so somebody else must find out that the node is gone.
-    private void watch() {
-        if (streams.size() + held.size() > 0) {
-            cluster.settled();
+    // Waiting clients cause no queries, so this periodic check detects that the node has stopped.
+    private void checkNode() {
+        if (streams.size() + longPolls.size() > 0) {
+            cluster.refreshSettings();
         }
     }
 }

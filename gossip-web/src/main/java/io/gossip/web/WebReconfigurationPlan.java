@@ -11,39 +11,39 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What is to become of wanted options of the web interface.
+ * The planned result of reconfiguring the HTTP interface.
  *
- * @param options those in force afterwards
- * @param outcome what changes and what does not
+ * @param options the options that will be in effect
+ * @param outcome the options that are applied and those that require a restart
  */
 record WebReconfigurationPlan(GossipWebOptions options, Reconfiguration outcome) {
     private static final Set<Option<?>> TLS_FILES = Set.of(WebOptionTable.TLS_CERTIFICATE, WebOptionTable.TLS_KEY);
 
-    static WebReconfigurationPlan of(GossipWebOptions now, GossipWebOptions wanted) {
-        GossipWebOptions options = new GossipWebOptions(now);
-        // Whether there is TLS at all is decided when the port is bound.
-        boolean keepsTls = now.getSecurity().isTls() && wanted.getSecurity().isTls();
+    static WebReconfigurationPlan of(GossipWebOptions current, GossipWebOptions wanted) {
+        GossipWebOptions options = new GossipWebOptions(current);
+        // TLS can be enabled or disabled only when the port is bound.
+        boolean keepsTls = current.getSecurity().isTls() && wanted.getSecurity().isTls();
         Reconfiguration general = take(options.values(), wanted.values(), Option::isLive);
-        Reconfiguration ofSecurity = take(
+        Reconfiguration securityResult = take(
                 options.getSecurity().values(),
                 wanted.getSecurity().values(),
                 option -> option.isLive() && (keepsTls || !TLS_FILES.contains(option)));
         String security = WebOptionTable.SECURITY.name();
-        return new WebReconfigurationPlan(options, general.without(security).and(ofSecurity.under(security)));
+        return new WebReconfigurationPlan(options, general.without(security).and(securityResult.under(security)));
     }
 
     boolean changesTokens() {
         return outcome.applied().contains("security.tokens");
     }
 
-    private static Reconfiguration take(OptionValues now, OptionValues wanted, Predicate<Option<?>> changes) {
+    private static Reconfiguration take(OptionValues current, OptionValues wanted, Predicate<Option<?>> canApply) {
         List<String> applied = new ArrayList<>();
         List<String> needRestart = new ArrayList<>();
-        List<Option<?>> differing = new ArrayList<>(now.differences(wanted));
+        List<Option<?>> differing = new ArrayList<>(current.differences(wanted));
         differing.sort(Comparator.comparing(Option::name));
         for (Option<?> option : differing) {
-            if (changes.test(option)) {
-                now.copy(option, wanted);
+            if (canApply.test(option)) {
+                current.copy(option, wanted);
                 applied.add(option.name());
             } else {
                 needRestart.add(option.name());

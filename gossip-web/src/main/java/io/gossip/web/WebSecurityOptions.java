@@ -12,31 +12,32 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may use a web interface, and how it protects itself. In JSON every option has the name of its property, a token is
- * {@code {"token","role":"read"|"write"}}, and an unknown name is refused.
+ * The security options of the HTTP interface: tokens, allowed hosts, CORS, TLS and the connection limit. In JSON, each
+ * option has the name of its property, a token is {@code {"token":"…","role":"read"|"write"}}, and unknown names are
+ * rejected.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public class WebSecurityOptions {
-    /** Default: how many connections may be open at a time. */
+    /** The default maximum number of open connections. */
     public static final int DEFAULT_MAX_CONNECTIONS = 4_096;
 
     private final OptionValues values;
 
-    /** The defaults: no tokens, no TLS, no foreign origins. */
+    /** Creates options with default values: no tokens, no TLS and no cross-origin access. */
     public WebSecurityOptions() {
         values = new OptionValues(SECURITY_OPTIONS);
     }
 
-    /** A copy. */
+    /** Creates a deep copy. */
     public WebSecurityOptions(WebSecurityOptions other) {
         values = new OptionValues(other.values);
     }
 
     /**
-     * Reads what {@link #toJson()} wrote; what is missing or null keeps its default.
+     * Creates options from the format of {@link #toJson()}. A missing or null field keeps its default.
      *
-     * @throws IllegalArgumentException naming the field, for an unknown one or a bad value
+     * @throws IllegalArgumentException if a field is unknown or has an invalid value; the message names the field
      */
     public WebSecurityOptions(JsonObject json) {
         this();
@@ -56,123 +57,124 @@ public class WebSecurityOptions {
         return this;
     }
 
-    /** The values themselves, for those who compare options one by one. */
+    /** Returns the underlying values, for comparing options one by one. */
     OptionValues values() {
         return values;
     }
 
-    /** {@return the options as JSON, with the tokens in clear text} */
+    /** {@return the options as JSON, including the tokens in plain text} */
     public JsonObject toJson() {
         return values.toJson();
     }
 
-    /** {@return who is let in; if empty, everyone is; unmodifiable} */
+    /** {@return the accepted tokens as an unmodifiable list; if it is empty, authentication is disabled} */
     public List<AccessToken> getTokens() {
         return values.get(TOKENS);
     }
 
     /**
-     * Sets who is let in: from the first token on, nobody without one, but for health and pages that hold no data
-     * (tokens; empty to let everyone in; copied).
+     * Sets the accepted bearer tokens; the list is copied. If it is not empty, every request needs a token, except for
+     * health checks and static pages. The default is an empty list, which disables authentication.
      */
     public WebSecurityOptions setTokens(List<AccessToken> value) {
         return set(TOKENS, value);
     }
 
-    /** {@return whether {@code /health/live} and {@code /health/ready} need a token, too} */
+    /** {@return whether the health checks under {@code /health} require a token} */
     public boolean isHealthNeedsToken() {
         return values.get(HEALTH_NEEDS_TOKEN);
     }
 
     /**
-     * Sets whether {@code /health/live} and {@code /health/ready} need a token, too (whether they do). It makes no
-     * difference without tokens.
+     * Sets whether the health checks under {@code /health} require a token. The default is {@code false}. This option
+     * has no effect without tokens.
      */
     public WebSecurityOptions setHealthNeedsToken(boolean value) {
         return set(HEALTH_NEEDS_TOKEN, value);
     }
 
-    /** {@return names by which clients may call this node; unmodifiable} */
+    /** {@return the additional names that are accepted in the {@code Host} header, as an unmodifiable list} */
     public List<String> getAllowedHosts() {
         return values.get(ALLOWED_HOSTS);
     }
 
     /**
-     * Sets names by which clients may call this node, beside IP addresses, {@code localhost} and the host that is listened
-     * at. If there are any, or if the node listens at the loopback only, requests for other names are refused: that is how
-     * a web page gets at nodes in its visitor's network (DNS rebinding).
+     * Sets the names that are accepted in the {@code Host} header, in addition to IP addresses, {@code localhost} and
+     * the listen host. If the list is not empty, or the node listens only on the loopback interface, requests for other
+     * names are rejected. This prevents DNS rebinding, by which a web page reaches nodes in its visitor's network. The
+     * default is an empty list.
      *
-     * @param value host names without port, compared without regard to case; copied
-     * @throws IllegalArgumentException if one is no name, or has a port
+     * @param value host names without ports, which are compared case-insensitively; the list is copied
+     * @throws IllegalArgumentException if an element is not a host name or has a port
      */
     public WebSecurityOptions setAllowedHosts(List<String> value) {
         return set(ALLOWED_HOSTS, value);
     }
 
-    /** {@return origins whose pages may use this node; unmodifiable} */
+    /** {@return the origins that may make cross-origin requests, as an unmodifiable list} */
     public List<String> getCorsOrigins() {
         return values.get(CORS_ORIGINS);
     }
 
     /**
-     * Sets origins whose pages may read from and write to this node (CORS).
+     * Sets the origins whose pages may read from and write to this node (CORS). The default is an empty list.
      *
-     * @param value like {@code https://ui.example:8443}; no {@code *}; copied
-     * @throws IllegalArgumentException if one is no origin
+     * @param value origins such as {@code https://ui.example:8443}, but not {@code *}; the list is copied
+     * @throws IllegalArgumentException if an element is not an origin
      */
     public WebSecurityOptions setCorsOrigins(List<String> value) {
         return set(CORS_ORIGINS, value);
     }
 
-    /** {@return the file with the certificate chain; null without TLS} */
+    /** {@return the path of the certificate chain, or null if TLS is disabled} */
     public @Nullable String getTlsCertificatePath() {
         return values.find(TLS_CERTIFICATE);
     }
 
-    /** {@return the file with the private key; null without TLS} */
+    /** {@return the path of the private key, or null if TLS is disabled} */
     public @Nullable String getTlsKeyPath() {
         return values.find(TLS_KEY);
     }
 
-    /** {@return whether TLS is spoken} */
+    /** {@return whether TLS is enabled} */
     public boolean isTls() {
         return values.isSet(TLS_CERTIFICATE);
     }
 
     /**
-     * Has TLS spoken. Both files are looked at again every ten seconds; what changed is used for new connections.
+     * Enables TLS. Both files are checked for changes every ten seconds, and new connections use the new content.
      *
-     * @param certificatePath PEM file with the certificate and those that vouch for it
-     * @param keyPath PEM file with the private key: RSA or EC, not encrypted
-     * @throws IllegalArgumentException if one is blank
+     * @param certificatePath a PEM file with the certificate, followed by its chain
+     * @param keyPath a PEM file with the unencrypted RSA or EC private key
+     * @throws IllegalArgumentException if either path is blank
      */
     public WebSecurityOptions setTls(String certificatePath, String keyPath) {
         if (certificatePath.isBlank() || keyPath.isBlank()) {
-            throw new IllegalArgumentException("TLS needs both, tlsCertificatePath and tlsKeyPath");
+            throw new IllegalArgumentException("TLS requires both tlsCertificatePath and tlsKeyPath");
         }
         values.set(TLS_CERTIFICATE, certificatePath);
         return set(TLS_KEY, keyPath);
     }
 
-    /** {@return how many connections may be open at a time} */
+    /** {@return the maximum number of open connections} */
     public int getMaxConnections() {
         return values.get(MAX_CONNECTIONS);
     }
 
     /**
-     * Sets how many connections may be open at a time. One more is closed at once.
+     * Sets the maximum number of open connections. Further connections are closed immediately. The default is 4,096.
      *
      * @param value 1 to 1,000,000
-     * @throws IllegalArgumentException if it is out of bounds
+     * @throws IllegalArgumentException if the value is out of range
      */
     public WebSecurityOptions setMaxConnections(int value) {
         return set(MAX_CONNECTIONS, value);
     }
 
     /**
-     * {@return whether all options are the same}
+     * {@return whether all options are equal}
      *
-     * @param other what to compare with
+     * @param other the object to compare with
      */
     @Override
     public boolean equals(@Nullable Object other) {
@@ -184,13 +186,13 @@ public class WebSecurityOptions {
         return values.hashCode();
     }
 
-    /** {@return the options as JSON, with the roles of the tokens only} */
+    /** {@return the options as JSON, with each token replaced by its role} */
     @Override
     public String toString() {
         return withoutSecrets().encode();
     }
 
-    /** For logs. */
+    /** Returns the options as JSON that is safe to log. */
     JsonObject withoutSecrets() {
         return toJson().put(
                         "tokens",

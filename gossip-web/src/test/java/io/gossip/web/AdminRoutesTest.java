@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What an operator asks of real nodes, over a network in memory. */
+/** Tests the administrative routes with real nodes on an in-memory network. */
 class AdminRoutesTest {
     private static final Map<String, String> FOREIGN = Map.of("Origin", "http://evil.example");
     private static final String TOKEN = "read-0123456789abcdef";
@@ -93,26 +93,26 @@ class AdminRoutesTest {
                 .orElse("unknown");
     }
 
-    private void meet(Member one, Member two) {
+    private void awaitMutuallyLive(Member one, Member two) {
         WebFixture.await(
-                "they meet",
+                "they see each other",
                 () -> state(one, "two").equals("live") && state(two, "one").equals("live"));
     }
 
-    private static String detail(HttpResponse<Buffer> answer, int status) {
-        assertThat(answer.statusCode()).isEqualTo(status);
-        return answer.bodyAsJsonObject().getString("detail");
+    private static String detail(HttpResponse<Buffer> response, int status) {
+        assertThat(response.statusCode()).isEqualTo(status);
+        return response.bodyAsJsonObject().getString("detail");
     }
 
     @Test
-    void aMemberLeavesAndWhoRunsItIsToldAfterTheAnswer() {
-        Promise<Void> told = Promise.promise();
-        Member one = start("one", 7001, one().afterLeave(told::complete));
+    void leavesAndNotifiesTheApplicationAfterTheResponse() {
+        Promise<Void> notified = Promise.promise();
+        Member one = start("one", 7001, one().afterLeave(notified::complete));
         Member two = start("two", 7002);
-        meet(one, two);
+        awaitMutuallyLive(one, two);
 
         assertThat(detail(send(HttpMethod.POST, one, "/api/v1/leave?node_id=one", FOREIGN), 403))
-                .contains("foreign origin");
+                .contains("cross-origin");
         assertThat(detail(send(HttpMethod.POST, one, "/api/v1/leave?now=1"), 400))
                 .contains("'now'");
         assertThat(detail(send(HttpMethod.POST, one, "/api/v1/leave"), 400)).contains("'node_id'");
@@ -121,24 +121,24 @@ class AdminRoutesTest {
         HttpResponse<Buffer> get = send(HttpMethod.GET, one, "/api/v1/leave");
         assertThat(get.statusCode()).isEqualTo(405);
         assertThat(get.getHeader("Allow")).isEqualTo("POST, OPTIONS");
-        assertThat(told.future().isComplete()).isFalse();
+        assertThat(notified.future().isComplete()).isFalse();
 
         HttpResponse<Buffer> left = send(HttpMethod.POST, one, "/api/v1/leave?node_id=one");
 
         assertThat(left.statusCode()).isEqualTo(200);
         assertThat(left.bodyAsJsonObject().getJsonObject("left").getString("node_id"))
                 .isEqualTo("one");
-        WebFixture.await(told.future());
-        WebFixture.await("the other is told", () -> state(two, "one").equals("left"));
+        WebFixture.await(notified.future());
+        WebFixture.await("the other member sees it", () -> state(two, "one").equals("left"));
         assertThat(detail(send(HttpMethod.POST, one, "/api/v1/leave?node_id=one"), 503))
                 .contains("left the cluster");
     }
 
     @Test
-    void aMemberThatLeftOrDiedIsForgottenAndALiveOneIsNot() {
+    void removesADepartedMemberButNotALiveOne() {
         Member one = start("one", 7001);
         Member two = start("two", 7002);
-        meet(one, two);
+        awaitMutuallyLive(one, two);
         String generation = get(one, "/api/v1/members/two").getJsonObject("id").getValue("generation_id") + "";
 
         assertThat(detail(send(HttpMethod.DELETE, one, "/api/v1/members/two"), 409))
@@ -146,7 +146,7 @@ class AdminRoutesTest {
         assertThat(detail(send(HttpMethod.DELETE, one, "/api/v1/members/one"), 409))
                 .contains("one");
         assertThat(detail(send(HttpMethod.DELETE, one, "/api/v1/members/two", FOREIGN), 403))
-                .contains("foreign");
+                .contains("cross-origin");
         WebFixture.await(vertx.undeploy(two.deployment()));
         WebFixture.await("it left", () -> state(one, "two").equals("left"));
         assertThat(detail(send(HttpMethod.DELETE, one, "/api/v1/members/two?generation=1"), 404))
@@ -170,11 +170,11 @@ class AdminRoutesTest {
     }
 
     @Test
-    void sinceWhenAMemberIsInItsStateTheNodeRemembersForEveryWebInterface() {
+    void reportsStateChangeTimesToALaterWebInterface() {
         long start = System.currentTimeMillis();
         Member one = start("one", 7001);
         Member two = start("two", 7002);
-        meet(one, two);
+        awaitMutuallyLive(one, two);
         long live = get(one, "/api/v1/members/two").getLong("since_ms");
         assertThat(live).isBetween(start, System.currentTimeMillis());
 
@@ -187,13 +187,13 @@ class AdminRoutesTest {
 
         assertThat(left).isBetween(live, System.currentTimeMillis());
         assertThat(get(again, "/api/v1/members/two").getLong("since_ms"))
-                .as("told by the node, when it had published the change")
+                .as("the time at which the node published the change")
                 .isBetween(live, left);
         assertThat(get(again, "/api/v1/members/one").getLong("since_ms")).isBetween(start, live);
     }
 
     @Test
-    void whatIsReadAgainIsToldByWhoRunsTheNode() {
+    void returnsTheResultOfTheReloader() {
         Queue<Promise<JsonObject>> asked = new ConcurrentLinkedQueue<>();
         Member one = start("one", 7001, one().reloader(() -> {
             Promise<JsonObject> reload = Promise.promise();
@@ -210,19 +210,21 @@ class AdminRoutesTest {
                         .put("applied", new JsonArray().add("seedNodes"))
                         .put("need_restart", new JsonArray().add("nodeId"))
                         .put("else", 1));
-        HttpResponse<Buffer> answer = one.contract().check(HttpMethod.POST, "/api/v1/reload", WebFixture.await(first));
-        assertThat(answer.bodyAsString()).isEqualTo("{\"applied\":[\"seedNodes\"],\"need_restart\":[\"nodeId\"]}");
+        HttpResponse<Buffer> response =
+                one.contract().check(HttpMethod.POST, "/api/v1/reload", WebFixture.await(first));
+        assertThat(response.bodyAsString()).isEqualTo("{\"applied\":[\"seedNodes\"],\"need_restart\":[\"nodeId\"]}");
 
         Future<HttpResponse<Buffer>> second =
                 client.post(one.port(), "127.0.0.1", "/api/v1/reload").send();
         WebFixture.await("it is asked again", () -> asked.size() == 1);
         asked.remove().fail(new IllegalArgumentException("fanout must be between 1 and 64, was 0"));
         HttpResponse<Buffer> broken = one.contract().check(HttpMethod.POST, "/api/v1/reload", WebFixture.await(second));
-        assertThat(detail(broken, 422)).isEqualTo("nothing is changed: fanout must be between 1 and 64, was 0");
+        assertThat(detail(broken, 422))
+                .isEqualTo("invalid configuration, nothing was changed: fanout must be between 1 and 64, was 0");
     }
 
     @Test
-    void aReloaderThatThrowsIsAskedAgainNextTime() {
+    void callsAThrowingReloaderAgain() {
         Member one = start("one", 7001, one().reloader(() -> {
             throw new IllegalArgumentException("no file");
         }));
@@ -230,11 +232,11 @@ class AdminRoutesTest {
         assertThat(detail(send(HttpMethod.POST, one, "/api/v1/reload"), 422)).endsWith("no file");
         assertThat(detail(send(HttpMethod.POST, one, "/api/v1/reload"), 422)).endsWith("no file");
         assertThat(detail(send(HttpMethod.POST, one, "/api/v1/reload", FOREIGN), 403))
-                .contains("foreign");
+                .contains("cross-origin");
     }
 
     @Test
-    void onlyAMistakeInTheConfigurationIsSaidToHaveChangedNothing() {
+    void reportsNoChangeOnlyForAnInvalidConfiguration() {
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>(List.of(
                 new NotStoredException("in effect, but not stored", new IOException("no room")),
                 new IllegalStateException("inner secrets")));
@@ -243,17 +245,17 @@ class AdminRoutesTest {
         assertThat(detail(send(HttpMethod.POST, one, "/api/v1/reload"), 503)).isEqualTo("in effect, but not stored");
         assertThat(detail(send(HttpMethod.POST, one, "/api/v1/reload"), 503))
                 .contains("see the log")
-                .doesNotContain("secrets", "nothing is changed");
+                .doesNotContain("secrets", "nothing was changed");
     }
 
     @Test
-    void aNodeWithoutAConfigurationSaysSo() {
+    void responds409WithoutAReloader() {
         assertThat(detail(send(HttpMethod.POST, start("one", 7001), "/api/v1/reload"), 409))
                 .contains("no configuration");
     }
 
     @Test
-    void aReaderMayNotOperate() {
+    void requiresTheWriteRole() {
         GossipWebOptions options = new GossipWebOptions().setPort(0).setAddressPrefix("one");
         options.getSecurity().setTokens(List.of(new AccessToken(TOKEN, TokenRole.READ)));
         Member one = start("one", 7001, new GossipWebVerticle(options));
@@ -270,11 +272,11 @@ class AdminRoutesTest {
     }
 
     @Test
-    void aNodeTellsHowItFares() {
+    void reportsTheStatusOfTheNode() {
         long before = System.currentTimeMillis();
         Member one = start("one", 7001);
         Member two = start("two", 7002);
-        WebFixture.await("they meet", () -> state(one, "two").equals("live"));
+        WebFixture.await("they see each other", () -> state(one, "two").equals("live"));
 
         WebFixture.await(
                 "it knows that it was answered", () -> get(one, "/api/v1/node").getBoolean("answered"));
@@ -286,7 +288,7 @@ class AdminRoutesTest {
         assertThat(node.getJsonObject("digest").getInteger("limit")).isEqualTo(65_507);
         assertThat(node.getJsonObject("transport").getString("state")).isEqualTo("open");
         WebFixture.await(
-                "the other tells what it is",
+                "the other member advertises HTTP",
                 () -> get(one, "/api/v1/members/two").getString("http") != null);
         JsonObject other = get(one, "/api/v1/members/two");
         assertThat(other.getString("http")).isEqualTo("127.0.0.1:" + two.port());

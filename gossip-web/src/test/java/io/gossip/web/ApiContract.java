@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** What the OpenAPI document of a running node promises, held against what the node answers. */
+/** Validates the responses of a running node against its OpenAPI document. */
 public final class ApiContract {
     private static final String LOCATION = "mem:/openapi.json";
     private static final Set<String> METHODS =
@@ -39,7 +39,7 @@ public final class ApiContract {
                 Dialects.getOpenApi31(), builder -> builder.schemas(Map.of(LOCATION, document.encode())));
     }
 
-    /** One operation of the document; the pointer leads to it. */
+    /** An operation of the document, with its JSON pointer. */
     public record Operation(String path, String method, JsonObject json, String pointer) {
         boolean isAt(String rawPath) {
             StringBuilder regex = new StringBuilder();
@@ -71,8 +71,8 @@ public final class ApiContract {
         return found;
     }
 
-    /** Follows a reference, if it is one. */
-    public JsonObject followed(JsonObject value) {
+    /** Resolves a {@code $ref}, or returns the value if it has none. */
+    public JsonObject resolve(JsonObject value) {
         String reference = value.getString("$ref");
         if (reference == null) {
             return value;
@@ -84,46 +84,46 @@ public final class ApiContract {
         return at;
     }
 
-    /** Whether a value, as JSON text, fits the schema at a place in the document. */
+    /** Returns whether JSON text is valid for the schema at a JSON pointer. */
     public boolean fits(String pointer, String json) {
         return errors(pointer, json).isEmpty();
     }
 
-    /** Checks status, headers, media type and body of an answer. Returns it. */
-    public HttpResponse<Buffer> check(HttpMethod method, String uri, HttpResponse<Buffer> answer) {
-        if (!answer.followedRedirects().isEmpty()) {
-            return answer; // it is that of another path
+    /** Checks the status, headers, media type and body of a response, and returns it. */
+    public HttpResponse<Buffer> check(HttpMethod method, String uri, HttpResponse<Buffer> response) {
+        if (!response.followedRedirects().isEmpty()) {
+            return response; // the response belongs to another path
         }
         String rawPath = uri.split("[?#]", 2)[0];
         String what =
-                method + " " + (uri.length() > 200 ? uri.substring(0, 200) + "…" : uri) + " → " + answer.statusCode();
+                method + " " + (uri.length() > 200 ? uri.substring(0, 200) + "…" : uri) + " → " + response.statusCode();
         List<Operation> exactly = at(rawPath);
         List<Operation> here =
                 exactly.isEmpty() ? at(rawPath.replaceAll("/+", "/").replaceAll("(?<=.)/$", "")) : exactly;
         Optional<Operation> operation = here.stream()
                 .filter(candidate -> candidate.httpMethod().equals(method))
                 .findFirst();
-        assertThat(answer.statusCode()).as(what).isNotEqualTo(500);
+        assertThat(response.statusCode()).as(what).isNotEqualTo(500);
         if (operation.isPresent()) {
-            checkDeclared(what, operation.get(), answer);
+            checkDeclared(what, operation.get(), response);
         } else if (here.isEmpty()) {
-            checkProblem(what, answer, Set.of(400, 404, 405, 414, 431));
+            checkProblem(what, response, Set.of(400, 404, 405, 414, 431));
         } else {
-            checkProblem(what, answer, Set.of(405, 400, 414, 431));
-            assertThat(allowed(answer)).as(what).isEqualTo(declared(here));
+            checkProblem(what, response, Set.of(405, 400, 414, 431));
+            assertThat(allowed(response)).as(what).isEqualTo(declared(here));
         }
-        return answer;
+        return response;
     }
 
-    /** The methods that the document has for the path of an operation. */
-    public Set<String> declaredBeside(Operation operation) {
+    /** Returns the methods that the document declares for the path of an operation. */
+    public Set<String> methodsAtPathOf(Operation operation) {
         return declared(operations().stream()
                 .filter(other -> other.path().equals(operation.path()))
                 .toList());
     }
 
-    public static Set<String> allowed(HttpResponse<Buffer> answer) {
-        String allow = answer.getHeader("Allow");
+    public static Set<String> allowed(HttpResponse<Buffer> response) {
+        String allow = response.getHeader("Allow");
         return allow == null ? Set.of() : new TreeSet<>(List.of(allow.split(", ", -1)));
     }
 
@@ -143,17 +143,17 @@ public final class ApiContract {
         return names;
     }
 
-    private void checkDeclared(String what, Operation operation, HttpResponse<Buffer> answer) {
+    private void checkDeclared(String what, Operation operation, HttpResponse<Buffer> response) {
         JsonObject responses = operation.json().getJsonObject("responses");
-        String status = String.valueOf(answer.statusCode());
+        String status = String.valueOf(response.statusCode());
         assertThat(responses.fieldNames()).as(what + " is documented").contains(status);
-        JsonObject response = followed(responses.getJsonObject(status));
+        JsonObject declared = resolve(responses.getJsonObject(status));
         String pointer = pointer(operation, status);
-        checkHeaders(what, response, pointer, answer);
+        checkHeaders(what, declared, pointer, response);
         if (!operation.method().equals("head")) {
-            checkBody(what, response, pointer, answer);
+            checkBody(what, declared, pointer, response);
         } else {
-            assertThat(answer.body()).as(what).isNull();
+            assertThat(response.body()).as(what).isNull();
         }
     }
 
@@ -166,17 +166,17 @@ public final class ApiContract {
         return reference == null ? operation.pointer() + "/responses/" + status : reference.substring(1);
     }
 
-    /** What is wrong with a body, as JSON text, that an operation is to answer. */
+    /** Returns the schema violations of a JSON response body. */
     List<String> errors(Operation operation, String status, String mediaType, String json) {
         return errors(pointer(operation, status) + "/content/" + escaped(mediaType) + "/schema", json);
     }
 
-    private void checkHeaders(String what, JsonObject response, String pointer, HttpResponse<Buffer> answer) {
-        JsonObject headers = response.getJsonObject("headers", new JsonObject());
+    private void checkHeaders(String what, JsonObject declared, String pointer, HttpResponse<Buffer> response) {
+        JsonObject headers = declared.getJsonObject("headers", new JsonObject());
         for (String name : headers.fieldNames()) {
             JsonObject given = headers.getJsonObject(name);
-            JsonObject header = followed(given);
-            String value = answer.getHeader(name);
+            JsonObject header = resolve(given);
+            String value = response.getHeader(name);
             if (header.getBoolean("required", false)) {
                 assertThat(value).as(what + ", header " + name).isNotNull();
             }
@@ -194,32 +194,32 @@ public final class ApiContract {
         }
     }
 
-    private void checkBody(String what, JsonObject response, String pointer, HttpResponse<Buffer> answer) {
-        JsonObject content = response.getJsonObject("content");
+    private void checkBody(String what, JsonObject declared, String pointer, HttpResponse<Buffer> response) {
+        JsonObject content = declared.getJsonObject("content");
         if (content == null) {
-            assertThat(answer.body())
+            assertThat(response.body())
                     .as(what)
                     .satisfiesAnyOf(
                             body -> assertThat(body).isNull(),
                             body -> assertThat(body.length()).isZero());
             return;
         }
-        String type = answer.getHeader("Content-Type");
+        String type = response.getHeader("Content-Type");
         assertThat(type).as(what).isNotNull();
         String mediaType = type.split(";", 2)[0];
         assertThat(content.fieldNames()).as(what).contains(mediaType);
         if (mediaType.endsWith("json")) {
-            assertThat(errors(pointer + "/content/" + escaped(mediaType) + "/schema", answer.bodyAsString()))
+            assertThat(errors(pointer + "/content/" + escaped(mediaType) + "/schema", response.bodyAsString()))
                     .as(what)
                     .isEmpty();
         }
     }
 
-    private void checkProblem(String what, HttpResponse<Buffer> answer, Set<Integer> statuses) {
-        assertThat(statuses).as(what).contains(answer.statusCode());
-        if (answer.body() != null) {
-            assertThat(answer.getHeader("Content-Type")).as(what).isEqualTo("application/problem+json");
-            assertThat(errors("/components/schemas/Problem", answer.bodyAsString()))
+    private void checkProblem(String what, HttpResponse<Buffer> response, Set<Integer> statuses) {
+        assertThat(statuses).as(what).contains(response.statusCode());
+        if (response.body() != null) {
+            assertThat(response.getHeader("Content-Type")).as(what).isEqualTo("application/problem+json");
+            assertThat(errors("/components/schemas/Problem", response.bodyAsString()))
                     .as(what)
                     .isEmpty();
         }

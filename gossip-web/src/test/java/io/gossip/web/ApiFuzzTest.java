@@ -22,9 +22,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends what the OpenAPI document allows, and what it does not, to a real node: the first is accepted, or does not go with
- * what there is (404, 409, 412, 429), the second is refused, and every answer is one that the document describes. Values come
- * from a pool; the schema says which of them it allows.
+ * Sends valid and invalid requests, according to the OpenAPI document, to a real node. A valid request must succeed or
+ * conflict with the current state (404, 409, 412, 429). An invalid one must be rejected. Every response must match the
+ * document. Values come from a pool, and the schemas decide which are valid.
  */
 class ApiFuzzTest {
     private static final int ROUNDS = 25;
@@ -90,8 +90,8 @@ class ApiFuzzTest {
                     client.get(server.httpPort(), "127.0.0.1", "/openapi.json").send())
             .bodyAsJsonObject());
 
-    /** A request as it is put together. */
-    private static final class Draft {
+    /** A request under construction. */
+    private static final class GeneratedRequest {
         String path = "";
         final List<String> query = new ArrayList<>();
         final List<String[]> headers = new ArrayList<>();
@@ -106,77 +106,78 @@ class ApiFuzzTest {
     }
 
     @Test
-    void acceptsWhatTheDocumentAllowsAndRefusesTheRest() {
+    void acceptsValidRequestsAndRejectsInvalidOnes() {
         System.out.println("random seed " + seed);
         List<ApiContract.Operation> operations = contract.operations().stream()
-                .filter(operation -> !operation.path().equals("/api/v1/events")) // a stream without end
+                .filter(operation -> !operation.path().equals("/api/v1/events")) // an endless stream
                 .toList();
         for (int round = 0; round < ROUNDS; round++) {
             for (ApiContract.Operation operation : operations) {
-                send(operation, draft(operation, round % 2 == 1));
+                send(operation, generated(operation, round % 2 == 1));
             }
         }
     }
 
-    private void send(ApiContract.Operation operation, Draft draft) {
-        String uri = draft.path + (draft.query.isEmpty() ? "" : "?" + String.join("&", draft.query));
+    private void send(ApiContract.Operation operation, GeneratedRequest generated) {
+        String uri = generated.path + (generated.query.isEmpty() ? "" : "?" + String.join("&", generated.query));
         HttpMethod method = operation.httpMethod();
         HttpRequest<Buffer> request =
                 client.request(method, server.httpPort(), "127.0.0.1", uri).followRedirects(false);
-        draft.headers.forEach(header -> request.putHeader(header[0], header[1]));
-        HttpResponse<Buffer> answer = contract.check(
+        generated.headers.forEach(header -> request.putHeader(header[0], header[1]));
+        HttpResponse<Buffer> response = contract.check(
                 method,
                 uri,
                 WebFixture.await(
-                        draft.body.isEmpty() && draft.headers.isEmpty()
+                        generated.body.isEmpty() && generated.headers.isEmpty()
                                 ? request.send()
-                                : request.sendBuffer(Buffer.buffer(draft.body))));
-        boolean late = operation.path().startsWith("/health/") && answer.statusCode() == 503; // when the machine stalls
-        // No schema says that only some types of services have shards.
-        boolean ofTwo = draft.allowed && operation.path().equals("/update_service") && answer.statusCode() == 400;
-        if (late || ofTwo) {
+                                : request.sendBuffer(Buffer.buffer(generated.body))));
+        boolean late = operation.path().startsWith("/health/") && response.statusCode() == 503; // if the machine stalls
+        // No schema can express that only some service types have shards.
+        boolean shardConflict =
+                generated.allowed && operation.path().equals("/update_service") && response.statusCode() == 400;
+        if (late || shardConflict) {
             return;
         }
-        if (draft.allowed) {
-            assertThat(answer.statusCode())
-                    .as(operation + " " + uri + " " + draft.body)
+        if (generated.allowed) {
+            assertThat(response.statusCode())
+                    .as(operation + " " + uri + " " + generated.body)
                     .isIn(200, 201, 204, 303, 304, 404, 409, 412, 429);
-        } else if (answer.statusCode() != 303) { // who is sent elsewhere may meet the conditions there
-            assertThat(answer.statusCode())
-                    .as(operation + " " + uri + " " + draft.body)
+        } else if (response.statusCode() != 303) { // a redirect does not evaluate preconditions
+            assertThat(response.statusCode())
+                    .as(operation + " " + uri + " " + generated.body)
                     .isBetween(400, 499);
         }
     }
 
-    private Draft draft(ApiContract.Operation operation, boolean mayBreak) {
-        Draft draft = new Draft();
-        draft.path = operation.path();
+    private GeneratedRequest generated(ApiContract.Operation operation, boolean mayBreak) {
+        GeneratedRequest generated = new GeneratedRequest();
+        generated.path = operation.path();
         JsonArray parameters = operation.json().getJsonArray("parameters", new JsonArray());
         for (int i = 0; i < parameters.size(); i++) {
             JsonObject given = parameters.getJsonObject(i);
             String pointer = given.containsKey("$ref")
                     ? given.getString("$ref").substring(1)
                     : operation.pointer() + "/parameters/" + i;
-            boolean breaks = mayBreak && !draft.broken && random.nextInt(3) == 0;
-            add(draft, contract.followed(given), pointer + "/schema", breaks);
+            boolean breaks = mayBreak && !generated.broken && random.nextInt(3) == 0;
+            add(generated, contract.resolve(given), pointer + "/schema", breaks);
         }
         if (operation.json().containsKey("requestBody")) {
-            addBody(draft, operation, mayBreak && !draft.broken);
+            addBody(generated, operation, mayBreak && !generated.broken);
         }
         boolean strict =
                 operation.path().startsWith("/api/v1") && !operation.method().equals("options");
-        if (mayBreak && !draft.broken && strict) {
-            draft.query.add("unknown=1");
-            draft.broken = true;
-            draft.allowed = false;
+        if (mayBreak && !generated.broken && strict) {
+            generated.query.add("unknown=1");
+            generated.broken = true;
+            generated.allowed = false;
         }
-        return draft;
+        return generated;
     }
 
-    private void add(Draft draft, JsonObject parameter, String schema, boolean breaks) {
+    private void add(GeneratedRequest generated, JsonObject parameter, String schema, boolean breaks) {
         boolean required = parameter.getBoolean("required", false);
         String in = parameter.getString("in");
-        JsonObject type = contract.followed(parameter.getJsonObject("schema"));
+        JsonObject type = contract.resolve(parameter.getJsonObject("schema"));
         if (!required && !breaks && random.nextBoolean()) {
             return;
         }
@@ -184,45 +185,46 @@ class ApiFuzzTest {
         Predicate<String> fits = value -> contract.fits(schema, json(kind, value));
         List<String> choice = POOL.stream()
                 .filter(value -> fits.test(value) != breaks)
-                .filter(value -> !(in.equals("path") && value.isEmpty())) // without it, it is the path before
+                .filter(value -> !(in.equals("path") && value.isEmpty())) // an empty segment selects the parent path
                 .filter(value -> !(in.equals("header") && value.chars().anyMatch(c -> c < 0x20 || c > 0x7e)))
                 .toList();
         if (choice.isEmpty() && breaks) {
-            add(draft, parameter, schema, false); // there is nothing that it does not allow
+            add(generated, parameter, schema, false); // the schema allows every value
             return;
         }
         String value = choice.get(random.nextInt(choice.size()));
-        draft.broken |= breaks;
-        draft.allowed &= !breaks;
+        generated.broken |= breaks;
+        generated.allowed &= !breaks;
         switch (in) {
             case "path" ->
-                draft.path = draft.path.replace("{" + parameter.getString("name") + "}", ApiReadTest.encoded(value));
-            case "query" -> draft.query.add(parameter.getString("name") + "=" + ApiReadTest.encoded(value));
-            default -> draft.headers.add(new String[] {parameter.getString("name"), value});
+                generated.path =
+                        generated.path.replace("{" + parameter.getString("name") + "}", ApiReadTest.encoded(value));
+            case "query" -> generated.query.add(parameter.getString("name") + "=" + ApiReadTest.encoded(value));
+            default -> generated.headers.add(new String[] {parameter.getString("name"), value});
         }
     }
 
-    private void addBody(Draft draft, ApiContract.Operation operation, boolean breaks) {
+    private void addBody(GeneratedRequest generated, ApiContract.Operation operation, boolean breaks) {
         JsonObject content = operation.json().getJsonObject("requestBody").getJsonObject("content");
         List<String> types = List.copyOf(content.fieldNames());
         String type = types.get(random.nextInt(types.size()));
         String value = POOL.get(random.nextInt(POOL.size()));
         if (breaks) {
-            draft.allowed = false;
-            draft.broken = true;
+            generated.allowed = false;
+            generated.broken = true;
             type = random.nextBoolean() && !types.contains("application/xml") ? "application/xml" : type;
         }
-        draft.headers.add(new String[] {"Content-Type", type});
+        generated.headers.add(new String[] {"Content-Type", type});
         switch (type) {
             case "text/plain" -> {
-                draft.body = value;
+                generated.body = value;
                 if (breaks) {
-                    draft.headers.set(
-                            draft.headers.size() - 1, new String[] {"Content-Type", "text/plain;charset=utf-16"});
+                    generated.headers.set(
+                            generated.headers.size() - 1, new String[] {"Content-Type", "text/plain;charset=utf-16"});
                 }
             }
             case "application/json" ->
-                draft.body = breaks
+                generated.body = breaks
                         ? List.of(
                                         "{}",
                                         "[]",
@@ -233,10 +235,10 @@ class ApiFuzzTest {
                                 .get(random.nextInt(6))
                         : new JsonObject().put("value", value).encode();
             case "application/x-www-form-urlencoded" ->
-                draft.body = breaks
+                generated.body = breaks
                         ? "value=1"
                         : "key=k" + ApiReadTest.encoded(value) + "&value=" + ApiReadTest.encoded(value);
-            default -> draft.body = "<value/>";
+            default -> generated.body = "<value/>";
         }
     }
 

@@ -80,14 +80,14 @@ class ApiReadTest {
 
     @Test
     void showsTheClusterAtAGlance() {
-        HttpResponse<Buffer> answer = web.get("/api/v1/cluster");
+        HttpResponse<Buffer> response = web.get("/api/v1/cluster");
 
-        assertThat(answer.bodyAsString())
+        assertThat(response.bodyAsString())
                 .isEqualTo("{\"sequence\":0,\"cluster_id\":\"c\",\"self\":{\"node_id\":\"self\",\"generation_id\":7,"
                         + "\"gossip_advertise_addr\":\"127.0.0.1:10000\"},\"protocol_version\":\"v0\","
                         + "\"protocol_versions\":[\"v0\",\"v1\",\"v2\"],\"members\":{\"live\":2,\"dead\":1,\"left\":1},"
                         + "\"keys\":5}");
-        assertThat(answer.getHeader("ETag")).isEqualTo("W/\"7-0-cluster\"");
+        assertThat(response.getHeader("ETag")).isEqualTo("W/\"7-0-cluster\"");
     }
 
     @Test
@@ -121,7 +121,7 @@ class ApiReadTest {
         web.node.with(
                 member(SELF, MemberState.LIVE, 1, entry(name, "own", 1)),
                 member(identity(name, 1, "127.0.0.1:2"), MemberState.LIVE, 1, entry(name, "other", 1)));
-        web.node.skip(); // the next picture comes with a snapshot
+        web.node.skip(); // forces a new snapshot
         web.node.publish("again", "2", 11);
         String part = encoded(name);
 
@@ -143,7 +143,7 @@ class ApiReadTest {
         web.node.with(
                 member(SELF, MemberState.LIVE, 1),
                 member(identity(nodeId, 1, "127.0.0.1:2"), MemberState.LIVE, 1, entry(key, "v", 1)));
-        web.node.skip(); // the next picture comes with a snapshot
+        web.node.skip(); // forces a new snapshot
         web.node.publish("b", "1", 3);
 
         WebFixture.await("it is listed", () -> names("").size() == 2);
@@ -165,12 +165,12 @@ class ApiReadTest {
         "//, /",
         "/openapi.json/, /openapi.json"
     })
-    void slashesTooManyDoNotCount(String uri, String meant) {
+    void ignoresExtraSlashes(String uri, String meant) {
         assertThat(web.get(uri).bodyAsString()).isEqualTo(web.get(meant).bodyAsString());
     }
 
     @Test
-    void slashesOfAKeyCount() {
+    void preservesSlashesInAKey() {
         assertThat(web.get("/api/v1/keys/a/").statusCode()).isEqualTo(404);
         assertThat(web.get("/api/v1/keys//a").statusCode()).isEqualTo(404);
     }
@@ -193,7 +193,7 @@ class ApiReadTest {
     }
 
     @Test
-    void readsOneKeyWithItsVersionAndHidesWhatIsDeleted() {
+    void readsOneKeyWithItsVersionAndHidesTombstones() {
         assertThat(web.get("/api/v1/keys/ttl").bodyAsString())
                 .isEqualTo("{\"key\":\"ttl\",\"value\":\"x\",\"version\":5,\"status\":\"DeleteAfterTtl\"}");
         assertThat(web.get("/api/v1/keys/gossip:http").statusCode()).isEqualTo(200);
@@ -215,7 +215,7 @@ class ApiReadTest {
                 "/openapi.json",
                 "/docs"
             })
-    void answers304ToWhoHasItAndHeadersToHead(String uri) {
+    void supportsIfNoneMatchAndHead(String uri) {
         HttpResponse<Buffer> first = web.get(uri);
         String tag = first.getHeader("ETag");
 
@@ -234,16 +234,16 @@ class ApiReadTest {
     }
 
     @Test
-    void vitalsAreNeverKept() {
-        HttpResponse<Buffer> answer = web.get("/api/v1/vitals");
+    void vitalsAreNotCacheable() {
+        HttpResponse<Buffer> response = web.get("/api/v1/vitals");
 
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.getHeader("ETag")).isNull();
-        assertThat(answer.getHeader("Cache-Control")).isEqualTo("no-store");
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.getHeader("ETag")).isNull();
+        assertThat(response.getHeader("Cache-Control")).isEqualTo("no-store");
     }
 
     @Test
-    void tellsWhoListensToWhichAddressOfTheBus() {
+    void listsTheConsumersOfEachBusAddress() {
         NodeIdentity two = identity("two", -1, "127.0.0.1:3");
         TreeMap<String, Map<NodeIdentity, Integer>> consumers = new TreeMap<>(Utf8::compare);
         consumers.put("<b>news</b>", Map.of(SELF, 2));
@@ -300,25 +300,25 @@ class ApiReadTest {
                 "/api/v1/bus?wait=1s",
                 "/api/v1/events?x"
             })
-    void refusesWhatTheDocumentDoesNotAllow(String uri) {
+    void rejectsInvalidParameters(String uri) {
         assertThat(web.get(uri).statusCode()).isEqualTo(400);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"10%20s", "1.5s", "1MIN", "PT10S", "30+seconds", "0"})
-    void takesTimesAsOptionsDo(String wait) {
+    void acceptsTheDurationFormatsOfOptions(String wait) {
         assertThat(web.get("/api/v1/members?wait=" + wait).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void saysWhatToWriteForATimeWithoutAUnit() {
+    void suggestsAUnitForADurationWithoutOne() {
         assertThat(web.get("/api/v1/members?wait=10").bodyAsJsonObject().getString("detail"))
                 .startsWith("parameter 'wait'")
                 .endsWith("write 10s or 10ms");
     }
 
     @Test
-    void refusesWhatTheReaderDoesNotAccept() {
+    void responds406WhenAcceptExcludesTheMediaType() {
         assertThat(web.get("/api/v1/cluster", Map.of("Accept", "text/html")).statusCode())
                 .isEqualTo(406);
         assertThat(web.get("/api/v1/cluster", Map.of("Accept", "application/json;q=0, */*"))
@@ -333,24 +333,24 @@ class ApiReadTest {
     }
 
     @Test
-    void everyPathTellsItsMethodsAndRefusesOthers() {
+    void everyPathListsItsMethodsAndRejectsOthers() {
         for (ApiContract.Operation operation : web.contract().operations()) {
             String uri = operation.path().replaceAll("\\{\\w+}", "x");
             for (String method : ApiContract.methods()) {
                 HttpMethod sent = HttpMethod.valueOf(method.toUpperCase(java.util.Locale.ROOT));
-                if (!web.contract().declaredBeside(operation).contains(sent.name())
+                if (!web.contract().methodsAtPathOf(operation).contains(sent.name())
                         || sent.equals(HttpMethod.OPTIONS)) {
-                    HttpResponse<Buffer> answer = web.send(sent, uri);
-                    assertThat(answer.statusCode()).isEqualTo(sent.equals(HttpMethod.OPTIONS) ? 204 : 405);
-                    assertThat(ApiContract.allowed(answer))
-                            .isEqualTo(web.contract().declaredBeside(operation));
+                    HttpResponse<Buffer> response = web.send(sent, uri);
+                    assertThat(response.statusCode()).isEqualTo(sent.equals(HttpMethod.OPTIONS) ? 204 : 405);
+                    assertThat(ApiContract.allowed(response))
+                            .isEqualTo(web.contract().methodsAtPathOf(operation));
                 }
             }
         }
     }
 
     @Test
-    void thePageLoadsNothingFromElsewhere() {
+    void theDocsPageLoadsNoExternalResources() {
         HttpResponse<Buffer> page = web.get("/docs");
 
         assertThat(page.getHeader("Content-Type")).startsWith("text/html");

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The folders are the architecture diagram; this keeps the diagram true. */
+/** Enforces the layering of the packages and the extent of the public API. */
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.web";
 
-    /** Each package may use those before it, never one after it; the root puts them together. */
+    /** The internal packages. Each may use only those before it, and the root package assembles them. */
     private static final List<String> LAYERS = List.of(
             "routing",
             "rendering",
@@ -38,7 +38,7 @@ class ArchitectureTest {
             .importPackages(ROOT);
 
     @Test
-    void everyPackageHasItsPlace() {
+    void everyPackageIsAKnownLayer() {
         Set<String> packages = WEB.stream()
                 .map(JavaClass::getPackageName)
                 .filter(name -> !name.equals(ROOT))
@@ -51,7 +51,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @MethodSource("layers")
-    void usesOnlyTheLayersBefore(String layer) {
+    void dependsOnlyOnLowerLayers(String layer) {
         String[] after = LAYERS.subList(LAYERS.indexOf(layer) + 1, LAYERS.size()).stream()
                 .map(ArchitectureTest::packageOf)
                 .toArray(String[]::new);
@@ -68,7 +68,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void usersSeeWhatTheyDeployAndConfigure() {
+    void exposesOnlyTheIntendedApi() {
         Set<String> offered = WEB.stream()
                 .filter(type -> type.getPackageName().equals(ROOT))
                 .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))

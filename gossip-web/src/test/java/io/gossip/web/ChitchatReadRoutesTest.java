@@ -58,10 +58,10 @@ class ChitchatReadRoutesTest {
                 member(GONE, MemberState.LEFT, 0));
         web.start();
 
-        HttpResponse<Buffer> answer = web.get("/");
+        HttpResponse<Buffer> response = web.get("/");
 
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.getHeader("Content-Type")).isEqualTo("application/json");
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.getHeader("Content-Type")).isEqualTo("application/json");
         String states = "{\"cluster_id\":\"c\",\"cluster_state\":{\"node_states\":["
                 + "{\"chitchat_id\":" + SELF_JSON + ",\"heartbeat\":3,\"key_values\":{"
                 + "\"a\":{\"value\":\"1\",\"version\":2,\"status\":\"Set\"},"
@@ -76,7 +76,7 @@ class ChitchatReadRoutesTest {
                 + "{\"chitchat_id\":" + GONE_JSON
                 + ",\"heartbeat\":0,\"key_values\":{},\"max_version\":0,\"last_gc_version\":0}],"
                 + "\"seed_addrs\":[\"127.0.0.1:9\"]},";
-        assertThat(answer.bodyAsString())
+        assertThat(response.bodyAsString())
                 .isEqualTo(states + "\"live_nodes\":[" + SELF_JSON + "," + V6_JSON + "],\"dead_nodes\":[" + GONE_JSON
                         + "]}");
         assertThat(web.get("/?ids=short").bodyAsString())
@@ -106,7 +106,7 @@ class ChitchatReadRoutesTest {
     }
 
     @Test
-    void oneMembersTextThatIsNoTextDoesNotKeepTheOthersFromBeingShown() {
+    void replacesUnpairedSurrogatesInsteadOfFailing() {
         String hostile = "{\"type\":\"\\ud800\",\"sharded\":true,\"shard\":2,\"host\":\"127.0.0.1:8080\"}";
         web.node.with(member(SELF, MemberState.LIVE, 1, entry("service", hostile, 1)));
         web.start();
@@ -155,7 +155,7 @@ class ChitchatReadRoutesTest {
     }
 
     @Test
-    void membersAnswer304PerRepresentation() {
+    void eachMemberListHasItsOwnTag() {
         web.node.with(member(SELF, MemberState.LIVE, 1));
         web.start();
         String live = web.get("/members").getHeader("ETag");
@@ -169,7 +169,7 @@ class ChitchatReadRoutesTest {
     }
 
     @Test
-    void heartbeatsAreAskedForOncePerIntervalHoweverManyPoll() {
+    void queriesHeartbeatsOncePerInterval() {
         web.node.with(member(SELF, MemberState.LIVE, 1));
         web.start();
         int before = web.node.snapshots.get();
@@ -183,7 +183,7 @@ class ChitchatReadRoutesTest {
     }
 
     @Test
-    void aHundredPollersGetTheSameBytesMadeOnce() {
+    void rendersOnceForAHundredClients() {
         web.node.with(
                 member(SELF, MemberState.LIVE, 1, entry("a", "x".repeat(100_000), 1)), member(V6, MemberState.LIVE, 1));
         web.start();
@@ -195,27 +195,27 @@ class ChitchatReadRoutesTest {
         Buffer first = WebFixture.await(polls.get(0)).body();
         assertThat(first.length()).isGreaterThan(100_000);
         polls.forEach(poll -> assertThat(WebFixture.await(poll).body()).isEqualTo(first));
-        assertThat(web.fragmentsMade()).isEqualTo(2);
+        assertThat(web.fragmentsRendered()).isEqualTo(2);
 
-        web.node.publish("b", "1", 2); // only the changed member is written anew
+        web.node.publish("b", "1", 2); // only the changed member is rendered again
         WebFixture.await(
                 "the change is shown", () -> web.get("/").bodyAsString().contains("\"b\":"));
-        assertThat(web.fragmentsMade()).isEqualTo(3);
+        assertThat(web.fragmentsRendered()).isEqualTo(3);
     }
 
     @Test
-    void headSaysWhatGetWouldWithoutABodyOrTheLengthThatOnlyMakingItWouldTell() {
+    void headReturnsHeadersWithoutRendering() {
         web.node.with(member(SELF, MemberState.LIVE, 1));
         web.start();
 
         for (String uri : List.of("/", "/?ids=short", "/members")) {
-            long made = web.fragmentsMade();
+            long made = web.fragmentsRendered();
             int asked = web.node.snapshots.get();
             HttpResponse<Buffer> head = web.send(HttpMethod.HEAD, uri);
             assertThat(head.statusCode()).isEqualTo(200);
             assertThat(head.body()).isNull();
             assertThat(head.getHeader("Content-Length")).isNull();
-            assertThat(web.fragmentsMade()).isEqualTo(made);
+            assertThat(web.fragmentsRendered()).isEqualTo(made);
             assertThat(web.node.snapshots).hasValue(asked);
             HttpResponse<Buffer> get = web.get(uri);
             assertThat(head.getHeader("ETag")).isEqualTo(get.getHeader("ETag"));
@@ -224,7 +224,7 @@ class ChitchatReadRoutesTest {
     }
 
     @Test
-    void readersGet503UntilTheNodeServes() {
+    void responds503UntilTheNodeRuns() {
         web.node.with(member(SELF, MemberState.LIVE, 1));
         web.startWebOnly();
 
@@ -241,7 +241,7 @@ class ChitchatReadRoutesTest {
     }
 
     @Test
-    void theReaderThatFindsTheNodeGoneGets503AndOneAfterItsReturnThePicture() {
+    void responds503WhileTheNodeIsStoppedAndRecovers() {
         web.node.with(member(SELF, MemberState.LIVE, 1));
         web.start();
         WebFixture.await(web.node.stopServing());

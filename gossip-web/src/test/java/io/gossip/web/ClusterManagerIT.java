@@ -39,7 +39,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Members of a clustered Vert.x that show themselves over HTTP, with the node that clusters them. */
+/** Tests the HTTP interface on the node that a clustered Vert.x uses as its cluster manager. */
 class ClusterManagerIT {
     private static final String KEY = "session-4711";
     private static final String[] SECRETS = {KEY, "user-4711", "gossip:map/", "gossip:bus/"};
@@ -70,7 +70,7 @@ class ClusterManagerIT {
                 new GossipOptions().setNode(node).setJsonPublications(true), new GossipWebOptions().setPort(0));
     }
 
-    /** A process of a cluster: one Vert.x, one node, and all else beside it. */
+    /** Starts a clustered Vert.x with an HTTP interface on the cluster manager's node. */
     private GossipServer startMember(String nodeId) {
         GossipClusterManager manager = new GossipClusterManager(node(nodeId));
         Vertx vertx =
@@ -118,7 +118,7 @@ class ClusterManagerIT {
     }
 
     @Test
-    void asManyMembersAsProcesses() {
+    void sharesOneNodeWithTheClusterManager() {
         List<GossipServer> servers = List.of(startMember("a"), startMember("b"), startMember("c"));
         for (GossipServer server : servers) {
             WebFixture.await(
@@ -178,13 +178,13 @@ class ClusterManagerIT {
     }
 
     @Test
-    void nobodySeesTheEntriesOfMapsOrTheKeysOfTheBus() {
-        Queue<String> told = new ConcurrentLinkedQueue<>();
+    void neverExposesMapEntriesOrBusKeys() {
+        Queue<String> exposed = new ConcurrentLinkedQueue<>();
         Logger logger = Logger.getLogger("io.gossip");
         Handler log = new Handler() {
             @Override
             public void publish(LogRecord line) {
-                told.add(line.getMessage() + line.getThrown());
+                exposed.add(line.getMessage() + line.getThrown());
             }
 
             @Override
@@ -211,14 +211,14 @@ class ClusterManagerIT {
                             BusKeys.NODE, Optional.of(BusKeys.write(new NodeInfo("127.0.0.1", 1, null))))));
             WebFixture.await("the entry is in a gossip key", () -> hasMapKey(observer.node()));
 
-            listen(vertx, member, sessions, told);
-            listen(outside, observer, sessions, told);
+            listen(vertx, member, sessions, exposed);
+            listen(outside, observer, sessions, exposed);
         } finally {
             logger.setLevel(null);
             logger.removeHandler(log);
         }
 
-        assertThat(told)
+        assertThat(exposed)
                 .hasSizeGreaterThan(40)
                 .allSatisfy(text -> assertThat(text).doesNotContain(SECRETS));
     }
@@ -230,34 +230,34 @@ class ClusterManagerIT {
                         entry.key().startsWith(ReservedKeys.MAPS) && entry.key().contains(KEY));
     }
 
-    /** Collects all that a member tells while a session is written. */
-    private void listen(Vertx vertx, GossipServer server, AsyncMap<String, String> sessions, Queue<String> told) {
+    /** Collects everything that a member exposes while a session is written. */
+    private void listen(Vertx vertx, GossipServer server, AsyncMap<String, String> sessions, Queue<String> exposed) {
         ClusterView view = WebFixture.await(ClusterView.follow(vertx, "gossip"));
-        view.onPublication(publication -> told.add(publication.toString()));
-        view.onKeys("gossip:", event -> told.add(event.toString()));
+        view.onPublication(publication -> exposed.add(publication.toString()));
+        view.onKeys("gossip:", event -> exposed.add(event.toString()));
         for (String address : List.of("gossip.members", "gossip.keys")) {
-            vertx.eventBus().<ClusterPublication>localConsumer(address, message -> told.add("" + message.body()));
-            vertx.eventBus().localConsumer(address + ".json", message -> told.add("" + message.body()));
+            vertx.eventBus().<ClusterPublication>localConsumer(address, message -> exposed.add("" + message.body()));
+            vertx.eventBus().localConsumer(address + ".json", message -> exposed.add("" + message.body()));
         }
         EventReader events = EventReader.open(vertx, server.httpPort(), "/api/v1/events", Map.of());
         WebFixture.await("the member is seen", () -> version(view) > 0);
         long before = version(view);
         WebFixture.await(sessions.put(KEY, "user-4711 again"));
         WebFixture.await("the write is known", () -> version(view) > before);
-        WebFixture.await("and told", () -> events.text().contains("\"max_version\":" + version(view)));
+        WebFixture.await("the event arrives", () -> events.text().contains("\"max_version\":" + version(view)));
 
-        told.add(events.text());
-        told.add(view.current().toJson().encode());
+        exposed.add(events.text());
+        exposed.add(view.current().toJson().encode());
         String secretKey = URLEncoder.encode("gossip:map/8/sessions/s" + KEY, StandardCharsets.UTF_8);
         for (ApiContract.Operation operation : new ApiContract(get(server, "/openapi.json")).operations()) {
             if (operation.httpMethod().equals(HttpMethod.GET)
                     && !operation.path().equals("/api/v1/events")) {
                 String path = operation.path().replace("{nodeId}", "member").replace("{key}", secretKey);
-                told.add("" + send(HttpMethod.GET, server, path).bodyAsString());
+                exposed.add("" + send(HttpMethod.GET, server, path).bodyAsString());
             }
         }
-        told.add(get(server, "/api/v1/keys?node_id=member&reserved=true").encode());
-        told.add(get(server, "/api/v1/members/member/keys?reserved=true&prefix=gossip:")
+        exposed.add(get(server, "/api/v1/keys?node_id=member&reserved=true").encode());
+        exposed.add(get(server, "/api/v1/members/member/keys?reserved=true&prefix=gossip:")
                 .encode());
     }
 

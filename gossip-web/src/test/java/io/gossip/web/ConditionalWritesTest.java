@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** RFC 9110 §13 for the keys of a real node. */
+/** Tests conditional requests (RFC 9110 §13) on the keys of a real node. */
 class ConditionalWritesTest {
     private static final String COLOR = "/api/v1/keys/color";
 
@@ -51,17 +51,17 @@ class ConditionalWritesTest {
         WebFixture.await(vertx.close());
     }
 
-    private Future<HttpResponse<Buffer>> ask(HttpMethod method, String uri, String body, String... headers) {
+    private Future<HttpResponse<Buffer>> sendAsync(HttpMethod method, String uri, String body, String... headers) {
         HttpRequest<Buffer> request = client.request(method, server.httpPort(), "127.0.0.1", uri);
         for (int i = 0; i < headers.length; i += 2) {
             request.headers().add(headers[i], headers[i + 1]);
         }
         return (body.isEmpty() ? request.send() : request.sendBuffer(Buffer.buffer(body)))
-                .map(answer -> contract.check(method, uri, answer));
+                .map(response -> contract.check(method, uri, response));
     }
 
     private HttpResponse<Buffer> send(HttpMethod method, String uri, String body, String... headers) {
-        return WebFixture.await(ask(method, uri, body, headers));
+        return WebFixture.await(sendAsync(method, uri, body, headers));
     }
 
     private HttpResponse<Buffer> put(String uri, String value, String... headers) {
@@ -77,7 +77,7 @@ class ConditionalWritesTest {
     }
 
     @Test
-    void theTagOfAnEntryIsStrongAndTheSameOnEachWayToIt() {
+    void anEntryHasTheSameStrongTagOnEveryRoute() {
         assertThat(tag).matches("\"[0-9]+\\.[0-9]+\"");
         for (String uri : List.of(
                 COLOR,
@@ -122,7 +122,7 @@ class ConditionalWritesTest {
     }
 
     @Test
-    void aWriteOverWhatWasReadHappensOnce() {
+    void aTagAllowsOnlyOneWrite() {
         HttpResponse<Buffer> first = put(COLOR, "blue", "If-Match", tag);
         HttpResponse<Buffer> second = put(COLOR, "green", "If-Match", tag);
 
@@ -139,11 +139,11 @@ class ConditionalWritesTest {
             String read = get(COLOR).getHeader("ETag");
             List<Future<HttpResponse<Buffer>>> answers = new ArrayList<>();
             for (int writer = 0; writer < 8; writer++) {
-                answers.add(ask(HttpMethod.PUT, COLOR, round + "/" + writer, "If-Match", read));
+                answers.add(sendAsync(HttpMethod.PUT, COLOR, round + "/" + writer, "If-Match", read));
             }
 
             List<Integer> statuses = answers.stream()
-                    .map(answer -> WebFixture.await(answer).statusCode())
+                    .map(response -> WebFixture.await(response).statusCode())
                     .toList();
 
             assertThat(statuses).containsOnlyOnce(200).containsOnly(200, 412);
@@ -164,7 +164,7 @@ class ConditionalWritesTest {
                 "If-Match, '\"x\", W/\"y\"'",
                 "If-Match, ''"
             })
-    void aConditionThatDoesNotHoldKeepsEveryWayToWriteFromIt(String header, String value) {
+    void aFailedPreconditionBlocksEveryWriteRoute(String header, String value) {
         String named = value.replace("TAG", tag);
         String[] condition = {header, named};
         String[] form = {header, named, "Content-Type", "application/x-www-form-urlencoded"};
@@ -192,13 +192,13 @@ class ConditionalWritesTest {
                 "If-Match, '\"x\"', false",
                 "If-None-Match, W/TAG, false"
             })
-    void whoSendsAWeakTagIsToldThatNoneEverMatches(String header, String value, boolean told) {
-        for (HttpResponse<Buffer> answer : List.of(
+    void explainsThatWeakTagsNeverMatch(String header, String value, boolean hasHint) {
+        for (HttpResponse<Buffer> response : List.of(
                 put(COLOR, "blue", header, value.replace("TAG", tag)),
                 send(HttpMethod.DELETE, COLOR, "", header, value.replace("TAG", tag)))) {
-            assertThat(answer.statusCode()).isEqualTo(412);
-            assertThat(answer.bodyAsJsonObject().getString("detail").contains("weak tags"))
-                    .isEqualTo(told);
+            assertThat(response.statusCode()).isEqualTo(412);
+            assertThat(response.bodyAsJsonObject().getString("detail").contains("weak tags"))
+                    .isEqualTo(hasHint);
         }
         HttpResponse<Buffer> read = get("/members", "If-Match", get("/members").getHeader("ETag"));
         assertThat(read.bodyAsJsonObject().getString("detail")).contains("weak tags");
@@ -215,7 +215,7 @@ class ConditionalWritesTest {
                 "If-Unmodified-Since, 'Thu, 01 Jan 1970 00:00:00 GMT'",
                 "If-Modified-Since, 'Fri, 01 Jan 2100 00:00:00 GMT'"
             })
-    void aConditionThatHoldsOrIsAboutDatesLetsTheWriteThrough(String header, String value) {
+    void writesIfThePreconditionHoldsOrIsADate(String header, String value) {
         assertThat(put(COLOR, "blue", header, value.replace("TAG", tag)).statusCode())
                 .isEqualTo(200);
         assertThat(color()).isEqualTo("blue");
@@ -239,7 +239,7 @@ class ConditionalWritesTest {
     }
 
     @Test
-    void aKeyThatIsNotThereIsCreatedOnceAndNeverReplaced() {
+    void ifNoneMatchWildcardOnlyCreates() {
         assertThat(put("/api/v1/keys/new", "1", "If-Match", "*").statusCode()).isEqualTo(412);
         assertThat(put("/api/v1/keys/new", "1", "If-Match", tag).statusCode()).isEqualTo(412);
         assertThat(put("/api/v1/keys/new", "1", "If-None-Match", "*").statusCode())
@@ -253,18 +253,18 @@ class ConditionalWritesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"red", "\"red", "w/\"1.2\"", "*, \"1.2\"", "\"1.2\" \"1.3\"", "W/ \"1.2\""})
-    void aMalformedConditionIsToldAndNothingIsWritten(String value) {
+    void rejectsAMalformedPrecondition(String value) {
         for (String header : List.of("If-Match", "If-None-Match")) {
-            HttpResponse<Buffer> answer = put(COLOR, "blue", header, value);
+            HttpResponse<Buffer> response = put(COLOR, "blue", header, value);
 
-            WriteRoutesTest.assertProblem(answer, 400, "Bad Request");
-            assertThat(answer.bodyAsJsonObject().getString("detail")).contains(header, "quotes");
+            WriteRoutesTest.assertProblem(response, 400, "Bad Request");
+            assertThat(response.bodyAsJsonObject().getString("detail")).contains(header, "quotes");
         }
         assertThat(color()).isEqualTo("red");
     }
 
     @Test
-    void whatIsWrongWithoutAConditionStaysWrongForThatReason() {
+    void otherErrorsTakePrecedenceOverPreconditions() {
         assertThat(put("/api/v1/keys/gossip:http", "1", "If-None-Match", "*").statusCode())
                 .isEqualTo(403);
         assertThat(send(HttpMethod.DELETE, "/api/v1/keys/none", "", "If-Match", tag)
@@ -274,7 +274,7 @@ class ConditionalWritesTest {
     }
 
     @Test
-    void theOfferedServiceIsAKeyLikeOthers() {
+    void appliesPreconditionsToTheServiceKey() {
         String offer = "/update_service?service_type=storage&shard=";
         HttpResponse<Buffer> offered = get(offer + 1, "If-None-Match", "*");
 
@@ -288,7 +288,7 @@ class ConditionalWritesTest {
     }
 
     @Test
-    void aReadIsRefusedToWhoWantsAnotherState() {
+    void appliesIfMatchToReads() {
         assertThat(get(COLOR, "If-Match", tag).statusCode()).isEqualTo(200);
         assertThat(get(COLOR, "If-Match", "\"1.2\"").statusCode()).isEqualTo(412);
         assertThat(get("/members", "If-Match", "*").statusCode()).isEqualTo(200);
@@ -298,7 +298,7 @@ class ConditionalWritesTest {
     }
 
     @Test
-    void aPartOfAValueIsNotTakenForTheWhole() {
+    void rejectsPartialWrites() {
         assertThat(put(COLOR, "bl", "Content-Range", "bytes 0-1/4").statusCode())
                 .isEqualTo(400);
         assertThat(get(COLOR, "Range", "bytes=0-1").statusCode()).isEqualTo(200);
@@ -306,7 +306,7 @@ class ConditionalWritesTest {
     }
 
     @Test
-    void theTagOfAnEntryIsNoPlaceInTheStreamOfEvents() {
+    void anEntryTagIsNotAnEventId() {
         EventReader events = EventReader.open(
                 vertx, server.httpPort(), "/api/v1/events", Map.of("Last-Event-ID", tag.replace("\"", "")));
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A page whose name was made to resolve to this machine is of the same origin for the browser, but not for us. */
+/** Tests the defences against DNS rebinding, where a browser considers an attacker's page same-origin. */
 class CsrfGuardTest {
     private final WebFixture web = new WebFixture();
 
@@ -56,7 +56,7 @@ class CsrfGuardTest {
                 "127.1",
                 "2130706433"
             })
-    void refusesWritesOfBrowsersToANameThatIsNotOurs(String host) {
+    void rejectsBrowserWritesToAnUnknownHost(String host) {
         HttpResponse<Buffer> byOrigin = write(host, "Origin", "http://" + host);
         HttpResponse<Buffer> bySite = write(host, "Sec-Fetch-Site", "same-origin");
 
@@ -82,24 +82,24 @@ class CsrfGuardTest {
                 "LocalHost",
                 "localhost.:1"
             })
-    void acceptsWritesOfBrowsersToAnAddressOrLocalhost(String host) {
+    void acceptsBrowserWritesToAnAddressOrLocalhost(String host) {
         assertThat(write(host, "Origin", "http://" + host).statusCode()).isEqualTo(200);
         assertThat(write(host, "Sec-Fetch-Site", "same-origin").statusCode()).isEqualTo(200);
     }
 
-    private int writeThrough(String host, String origin, String... told) {
+    private int writeThrough(String host, String origin, String... forwardingHeaders) {
         HttpRequest<Buffer> request = web.request(HttpMethod.POST, "/set_kv?key=k&value=v")
                 .putHeader("Host", host)
                 .putHeader("Origin", origin)
                 .putHeader("Sec-Fetch-Site", "same-origin");
-        for (String header : told) {
+        for (String header : forwardingHeaders) {
             request.putHeader(header.split(": ", 2)[0], header.split(": ", 2)[1]);
         }
         return WebFixture.await(request.send()).statusCode();
     }
 
     @Test
-    void acceptsWritesThroughAProxyThatTellsWhatTheBrowserAskedFor() {
+    void acceptsSameOriginWritesThroughAProxy() {
         String page = "https://gossip.example";
         allow("gossip.example", "my_gossip");
 
@@ -118,14 +118,14 @@ class CsrfGuardTest {
                         "Forwarded: for=_a;proto=https;host=\"gossip.example:8443\", for=b;host=c"))
                 .isEqualTo(200);
         assertThat(writeThrough("127.0.0.1:9", page))
-                .as("the proxy tells nothing, but the browser does")
+                .as("no forwarding header, but Sec-Fetch-Site")
                 .isEqualTo(200);
         assertThat(writeThrough("gossip.example", page, "X-Forwarded-Proto: https"))
                 .isEqualTo(200);
     }
 
     @Test
-    void aProxyMakesNoForeignPageOurs() {
+    void rejectsCrossOriginWritesThroughAProxy() {
         allow("gossip.example");
 
         for (String page :
@@ -135,7 +135,7 @@ class CsrfGuardTest {
                     .as(page)
                     .isEqualTo(403);
         }
-        // A name that its owner lets resolve to the proxy.
+        // An attacker's name that resolves to the proxy.
         assertThat(writeThrough("127.0.0.1:9", "https://evil.example", "X-Forwarded-Host: evil.example"))
                 .isEqualTo(403);
         assertThat(writeThrough("evil.example", "https://gossip.example", "X-Forwarded-Host: gossip.example"))

@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ticks on an event loop once a millisecond, and tells of each turn: how late the tick came, what the thread worked
- * meanwhile, and how long it was ready to run but had no processor, where Linux says so. A tick costs the loop about 10 µs.
+ * Ticks on an event loop once per millisecond. For each turn, it reports the latency, the CPU time and, on Linux, the
+ * time spent waiting for a CPU. A tick costs the loop about 10 µs.
  *
- * <p><b>Threads:</b> ticks on the loop; looked at by a sampler from elsewhere.
+ * <p><b>Threads:</b> ticks run on the loop, and a sampler reads from another thread.
  */
 final class EventLoopProbe {
     private static final long PERIOD_NANOS = 1_000_000;
@@ -33,15 +33,15 @@ final class EventLoopProbe {
     private long lastWaited;
 
     /**
-     * What a loop did from one tick to the next.
+     * The activity of a loop between two ticks.
      *
-     * @param loop name of its thread
-     * @param startNanos when the tick before was
-     * @param endNanos when this one was
-     * @param lateNanos how much later than planned: what something else would have waited
-     * @param workedNanos processor time of the thread
-     * @param waitedNanos time for which the thread was ready and another one had the processor; 0 where that is not told
-     * @param samples what it was seen doing, if it was late
+     * @param loop the thread name
+     * @param startNanos the time of the previous tick
+     * @param endNanos the time of this tick
+     * @param lateNanos the delay of this tick, which any other task would also have had
+     * @param workedNanos the CPU time of the thread
+     * @param waitedNanos the time the thread was runnable but waiting for a CPU; 0 if unknown
+     * @param samples stack traces taken while the tick was overdue
      */
     record Turn(
             String loop,
@@ -60,7 +60,7 @@ final class EventLoopProbe {
         lastWaited = waited();
     }
 
-    /** Watches a loop until that is closed. */
+    /** Monitors a loop until it shuts down. */
     static EventLoopProbe on(EventExecutor loop, Consumer<Turn> turns) {
         EventLoopProbe watch = loop.submit(() -> new EventLoopProbe(turns))
                 .syncUninterruptibly()
@@ -70,7 +70,7 @@ final class EventLoopProbe {
         return watch;
     }
 
-    /** Notes what the loop is doing if it is late by more than that; called by the sampler. */
+    /** Records a stack trace if the next tick is overdue by more than {@code nanos}. The sampler calls this. */
     void sampleIfLate(long nanos) {
         if (System.nanoTime() - lastNanos - PERIOD_NANOS > nanos) {
             samples.add(thread.getStackTrace());
@@ -98,7 +98,7 @@ final class EventLoopProbe {
 
     private static @Nullable RandomAccessFile scheduling() {
         try {
-            return new RandomAccessFile("/proc/thread-self/schedstat", "r"); // stays with the thread that opens it
+            return new RandomAccessFile("/proc/thread-self/schedstat", "r"); // stays bound to the opening thread
         } catch (IOException noLinux) {
             return null;
         }

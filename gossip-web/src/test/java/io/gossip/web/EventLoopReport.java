@@ -20,8 +20,8 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingStream;
 
 /**
- * Watches all event loops of a Vert.x, and tells which turns were longest, by what, and what of it was not their work: pauses
- * of the whole JVM, and waiting for a processor.
+ * Monitors all event loops of a Vert.x instance. It reports the longest turns, what they were doing, and how much of
+ * their time was JVM pauses or waiting for a CPU.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -50,34 +50,34 @@ final class EventLoopReport implements AutoCloseable {
         sampler.start();
     }
 
-    /** The threads of the loops. */
+    /** Returns the thread ids of the event loops. */
     List<Long> threadIds() {
         return loops.stream().map(EventLoopProbe::threadId).toList();
     }
 
-    /** Forgets what was seen so far. */
+    /** Discards all observations. */
     synchronized void restart() {
         turns.clear();
         pauses.clear();
     }
 
-    /** What was seen since the restart: one line of figures, then the longest turns. */
-    String tell() {
-        LockSupport.parkNanos(Duration.ofMillis(1_500).toNanos()); // until the pauses are told, once a second
+    /** Returns a line of statistics since the last restart, followed by the longest turns. */
+    String summary() {
+        LockSupport.parkNanos(Duration.ofMillis(1_500).toNanos()); // JFR delivers pauses once per second
         List<EventLoopProbe.Turn> seen;
         synchronized (this) {
             seen = List.copyOf(turns);
         }
         StringBuilder text = new StringBuilder("  late ");
-        figures(text, seen, EventLoopProbe.Turn::lateNanos);
-        figures(text.append("; without JVM pauses and waiting for a processor "), seen, this::ownNanos);
-        figures(text.append("; processor time of a turn "), seen, EventLoopProbe.Turn::workedNanos);
+        appendPercentiles(text, seen, EventLoopProbe.Turn::lateNanos);
+        appendPercentiles(text.append("; without JVM pauses and waiting for a processor "), seen, this::ownNanos);
+        appendPercentiles(text.append("; processor time of a turn "), seen, EventLoopProbe.Turn::workedNanos);
         longest(text, "longest by work", seen, EventLoopProbe.Turn::workedNanos);
         longest(text, "latest", seen, EventLoopProbe.Turn::lateNanos);
         return text.toString();
     }
 
-    /** How late one loop came to other work at most since the restart: by so much it can have delayed a round. */
+    /** Returns the highest latency of a loop since the last restart, which bounds the delay of a gossip round. */
     synchronized double latestMillis(String loop) {
         return turns.stream()
                         .filter(turn -> turn.loop().equals(loop))
@@ -130,9 +130,9 @@ final class EventLoopReport implements AutoCloseable {
         return Math.max(0, turn.lateNanos() - foreign);
     }
 
-    private static void figures(
-            StringBuilder text, List<EventLoopProbe.Turn> turns, ToLongFunction<EventLoopProbe.Turn> figure) {
-        long[] sorted = turns.stream().mapToLong(figure).sorted().toArray();
+    private static void appendPercentiles(
+            StringBuilder text, List<EventLoopProbe.Turn> turns, ToLongFunction<EventLoopProbe.Turn> metric) {
+        long[] sorted = turns.stream().mapToLong(metric).sorted().toArray();
         if (sorted.length > 0) {
             text.append(String.format(
                     "p99 %.1f, p99.9 %.1f, longest %.1f ms",
@@ -146,9 +146,9 @@ final class EventLoopReport implements AutoCloseable {
             StringBuilder text,
             String title,
             List<EventLoopProbe.Turn> turns,
-            ToLongFunction<EventLoopProbe.Turn> figure) {
+            ToLongFunction<EventLoopProbe.Turn> metric) {
         turns.stream()
-                .sorted(Comparator.comparingLong(figure).reversed())
+                .sorted(Comparator.comparingLong(metric).reversed())
                 .limit(LONGEST)
                 .forEach(turn -> text.append(String.format(
                         "%n  %s: %s late %.1f, worked %.1f, no processor %.1f, JVM paused %.1f ms; %s",
@@ -167,7 +167,9 @@ final class EventLoopReport implements AutoCloseable {
                 .collect(Collectors.groupingBy(name -> name, TreeMap::new, Collectors.counting()));
     }
 
-    /** Where it was, and for whom: the topmost frame, the topmost of the project, and the lowest that is not the loop's. */
+    /**
+     * Summarizes a stack by its top frame, its top project frames and its lowest frame outside the event loop itself.
+     */
     private static String name(StackTraceElement[] stack) {
         if (stack.length == 0) {
             return "ended";

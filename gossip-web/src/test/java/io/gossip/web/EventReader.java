@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A client of the event stream that keeps all it reads. */
+/** An event stream client that keeps everything it reads. */
 public final class EventReader {
     private final StringBuilder text = new StringBuilder(); // guarded by itself
     private final HttpClient client;
     private final HttpClientResponse response;
     private volatile boolean ended;
 
-    /** One event. */
+    /** A parsed event. */
     public record Event(String name, String id, JsonObject data) {}
 
     private EventReader(HttpClient client, HttpClientResponse response) {
@@ -38,7 +38,7 @@ public final class EventReader {
 
     public static EventReader open(Vertx vertx, int port, String uri, Map<String, String> headers) {
         HttpClient client =
-                vertx.createHttpClient(new HttpClientOptions().setReceiveBufferSize(64 << 10)); // or it would grow
+                vertx.createHttpClient(new HttpClientOptions().setReceiveBufferSize(64 << 10)); // prevents auto-tuning
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.GET)
                 .setHost("127.0.0.1")
@@ -85,7 +85,7 @@ public final class EventReader {
         WebFixture.await(client.close());
     }
 
-    /** All events read whole so far. */
+    /** Returns all complete events that were read so far. */
     public List<Event> events() {
         String read = text();
         int whole = read.lastIndexOf("\n\n");

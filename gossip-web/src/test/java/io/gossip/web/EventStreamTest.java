@@ -40,13 +40,13 @@ class EventStreamTest {
     }
 
     @Test
-    void tellsWhatChangesInTheShapeOfThePublications() {
+    void streamsChangesInThePublicationFormat() {
         web.start();
         EventReader reader = open();
         assertThat(reader.status()).isEqualTo(200);
         assertThat(reader.header("Content-Type")).isEqualTo("text/event-stream");
         assertThat(reader.header("Cache-Control")).isEqualTo("no-store");
-        WebFixture.await("it is told where it is", () -> reader.text().equals("retry: 1000\nid: 7-0\n\n"));
+        WebFixture.await("the preamble arrives", () -> reader.text().equals("retry: 1000\nid: 7-0\n\n"));
 
         long before = System.currentTimeMillis();
 
@@ -68,7 +68,7 @@ class EventStreamTest {
     }
 
     @Test
-    void resumesBehindTheLastEventOrSaysThatItCannot() {
+    void resumesAfterTheLastEventOrSendsAReset() {
         web.start();
         for (int i = 1; i <= 5; i++) {
             web.node.publish("a", "v" + i, i + 1);
@@ -96,7 +96,7 @@ class EventStreamTest {
     }
 
     @Test
-    void beginsWithPastEventsForThoseWhoAskForThem() {
+    void replaysPastEventsOnRequest() {
         web.start();
         for (int i = 1; i <= 5; i++) {
             web.node.publish("a", "v" + i, i + 1);
@@ -112,14 +112,14 @@ class EventStreamTest {
         WebFixture.await("all arrive", () -> ids(all).equals(List.of("7-1", "7-2", "7-3", "7-4", "7-5")));
         WebFixture.await("only what is new arrives", () -> ids(back).equals(List.of("7-5")));
         for (String wrong : List.of("-1", "8193", "x", "")) {
-            var answer = web.get("/api/v1/events?past=" + wrong);
-            assertThat(answer.statusCode()).as(wrong).isEqualTo(400);
-            assertThat(answer.bodyAsString()).contains("between 0 and 8192");
+            var response = web.get("/api/v1/events?past=" + wrong);
+            assertThat(response.statusCode()).as(wrong).isEqualTo(400);
+            assertThat(response.bodyAsString()).contains("between 0 and 8192");
         }
     }
 
     @Test
-    void aSlowReaderIsCutWithAClearLastEventAndCostsNobodyElse() {
+    void endsASlowClientWithAReasonWithoutAffectingOthers() {
         web.options.setEventLogBytes(1024 * 1024);
         web.start();
         EventReader slow = open();
@@ -128,7 +128,7 @@ class EventStreamTest {
         slow.pause();
         String value = "v".repeat(60_000);
         int published = 0;
-        // Until what lies in the buffers of the connection and in the log is less than what was published.
+        // Publishes more than the connection's buffers and the log can hold together.
         for (int round = 0; round < 40; round++) {
             for (int i = 0; i < 5; i++) {
                 web.node.publish("a", value + published, ++published + 1);
@@ -139,20 +139,20 @@ class EventStreamTest {
 
         slow.resume();
 
-        WebFixture.await("the slow one is cut", slow::ended);
+        WebFixture.await("the slow stream ends", slow::ended);
         List<EventReader.Event> events = slow.events();
         EventReader.Event last = events.get(events.size() - 1);
         assertThat(last.name()).isEqualTo("end");
         assertThat(last.id()).isEmpty();
         assertThat(last.data().getString("reason")).contains("too slow");
         assertThat(events.size()).isLessThan(published);
-        assertThat(events.get(events.size() - 2).id()).isEqualTo("7-" + (events.size() - 1)); // none is left out
+        assertThat(events.get(events.size() - 2).id()).isEqualTo("7-" + (events.size() - 1)); // no event was skipped
         assertThat(fast.ended()).isFalse();
         WebFixture.await("it is forgotten", () -> web.api().openStreams() == 1);
     }
 
     @Test
-    void thereAreNeverMoreThanTheLimit() {
+    void limitsTheNumberOfStreams() {
         web.options.setMaxEventStreams(1);
         web.start();
         EventReader first = open();
@@ -166,7 +166,7 @@ class EventStreamTest {
     }
 
     @Test
-    void headHoldsNoStream() {
+    void headOpensNoStream() {
         web.start();
 
         assertThat(web.send(HttpMethod.HEAD, "/api/v1/events").statusCode()).isEqualTo(200);
@@ -199,10 +199,10 @@ class EventStreamTest {
     }
 
     @Test
-    void startsOverWhenEventsWereMissed() {
+    void sendsAResetWhenEventsWereMissed() {
         web.start();
         EventReader reader = open();
-        WebFixture.await("it is told where it is", () -> reader.text().contains("id: 7-0"));
+        WebFixture.await("the preamble arrives", () -> reader.text().contains("id: 7-0"));
 
         web.node.skip();
         web.node.publish("a", "2", 2);

@@ -52,12 +52,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Plays the member behind a web interface: shows what the test put there, and remembers what was asked. */
+/**
+ * A scripted node behind the HTTP interface. It serves the state that a test sets, and records the calls it receives.
+ */
 public final class FakeNode {
     public static final NodeIdentity SELF = identity("self", 7, "127.0.0.1:10000");
 
     public final Queue<JsonObject> writes = new ConcurrentLinkedQueue<>();
-    public final Queue<Runnable> goodbyes = new ConcurrentLinkedQueue<>();
+    public final Queue<Runnable> pendingLeaves = new ConcurrentLinkedQueue<>();
     public final Queue<String> announcements = new ConcurrentLinkedQueue<>();
     public volatile Readiness readiness = new Readiness(true, "fake");
     public final Queue<List<Object>> awaited = new ConcurrentLinkedQueue<>();
@@ -72,7 +74,7 @@ public final class FakeNode {
     private final GossipAddresses addresses = new GossipAddresses(GossipAddresses.DEFAULT_PREFIX);
     private final List<MemberSnapshot> members = new CopyOnWriteArrayList<>();
     private final AtomicLong sequence = new AtomicLong();
-    private volatile @Nullable Refusal refusal;
+    private volatile @Nullable Rejection rejection;
     private volatile @Nullable LocalMember serving;
     private volatile boolean skipped;
 
@@ -104,15 +106,15 @@ public final class FakeNode {
         return this;
     }
 
-    /** From now on, writes fail so. */
-    public void refuse(int code, String message) {
-        refusal = new Refusal(code, message);
+    /** Makes all later writes fail with the given code and message. */
+    public void rejectWrites(int code, String message) {
+        rejection = new Rejection(code, message);
     }
 
     public Future<Void> serve() {
         LocalMember member = LocalMember.claim(vertx, addresses);
         member.serve((GossipService) Proxy.newProxyInstance(
-                FakeNode.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::answer));
+                FakeNode.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
         member.show(picture());
         serving = member;
         return Future.succeededFuture();
@@ -123,7 +125,7 @@ public final class FakeNode {
         return Future.succeededFuture();
     }
 
-    /** Publishes one key of this member, without changing what a snapshot shows. */
+    /** Publishes one key of this member, without changing the snapshot. */
     public void publish(String key, String value, long version) {
         KeyChange change = new KeyChange(key, value, version, KeyChange.Kind.SET);
         KeysPublication publication =
@@ -137,7 +139,7 @@ public final class FakeNode {
         }
     }
 
-    /** Leaves a gap before the next publication. */
+    /** Skips a sequence number, which makes the next publication a reset. */
     public void skip() {
         sequence.incrementAndGet();
         skipped = true;
@@ -147,7 +149,7 @@ public final class FakeNode {
         return ClusterPicture.of(sequence.get(), new ClusterSnapshot("c", SELF, members, seedAddresses));
     }
 
-    private Object answer(Object proxy, Method call, @Nullable Object @Nullable [] arguments) {
+    private Object invoke(Object proxy, Method call, @Nullable Object @Nullable [] arguments) {
         return switch (call.getName()) {
             case "onlyIf" -> proxy;
             case "snapshot" -> {
@@ -171,21 +173,21 @@ public final class FakeNode {
             }
             case "leave" -> {
                 Promise<Void> left = Promise.promise();
-                goodbyes.add(left::complete);
+                pendingLeaves.add(left::complete);
                 yield left.future();
             }
             default -> write(call.getName(), arguments == null ? new Object[0] : arguments);
         };
     }
 
-    /** A node answers on its own context. */
-    private <T> Future<T> later(Supplier<T> answer) {
+    /** Completes asynchronously, as a real node does. */
+    private <T> Future<T> later(Supplier<T> invoke) {
         Promise<T> promise = Promise.promise();
-        vertx.runOnContext(nothing -> promise.complete(answer.get()));
+        vertx.runOnContext(nothing -> promise.complete(invoke.get()));
         return promise.future();
     }
 
-    /** Remembers a write as the JSON request that would ask for it. */
+    /** Records a write as its equivalent JSON request. */
     private Future<WriteReply> write(String action, @Nullable Object[] arguments) {
         List<String> names = action.equals("setService") ? List.of("type", "shard", "host") : List.of("key", "value");
         JsonObject asked = new JsonObject().put("action", action);
@@ -195,7 +197,7 @@ public final class FakeNode {
             }
         }
         writes.add(asked);
-        Refusal present = refusal;
+        Rejection present = rejection;
         return present == null
                 ? Future.succeededFuture(new WriteReply(1, WriteResult.Outcome.CREATED))
                 : Future.failedFuture(
@@ -212,5 +214,5 @@ public final class FakeNode {
                 sequence.get(), "c", SELF, protocolVersion, health, store, stats, List.of(), readiness, seedAddresses);
     }
 
-    private record Refusal(int code, String message) {}
+    private record Rejection(int code, String message) {}
 }

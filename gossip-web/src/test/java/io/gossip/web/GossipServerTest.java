@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The real node under the web interface, over a network in memory. */
+/** Tests the HTTP interface with real nodes on an in-memory network. */
 class GossipServerTest {
     private final Vertx vertx = Vertx.vertx();
     private final WebClient client = WebClient.create(vertx);
@@ -62,7 +62,7 @@ class GossipServerTest {
     }
 
     @Test
-    void servesHttpAtTheHostAndPortNumberOfTheGossipUnlessToldOtherwise() throws IOException {
+    void listensOnTheGossipHostAndPortByDefault() throws IOException {
         int free = freePort();
         GossipServerOptions options = options("a", free, 0).setWeb(new GossipWebOptions());
 
@@ -86,8 +86,8 @@ class GossipServerTest {
         return WebFixture.await(client.get(server.httpPort(), "127.0.0.1", uri).send());
     }
 
-    private static int members(HttpResponse<Buffer> answer) {
-        return answer.bodyAsJsonObject().getJsonArray("members").size();
+    private static int members(HttpResponse<Buffer> response) {
+        return response.bodyAsJsonObject().getJsonArray("members").size();
     }
 
     private JsonObject nodeState(GossipServer server, String nodeId) {
@@ -104,7 +104,7 @@ class GossipServerTest {
     }
 
     @Test
-    void whatIsWrittenAtOneMemberIsReadAtTheOther() {
+    void aWriteAtOneMemberIsVisibleAtTheOther() {
         GossipServer one = start("one", 7001);
         GossipServer two = start("two", 7002);
         WebFixture.await(
@@ -133,7 +133,7 @@ class GossipServerTest {
     }
 
     @Test
-    void theNodesRefusalsHaveTheirOwnCodes() {
+    void mapsRejectedWritesToStatusCodes() {
         GossipServer server = start("one", 7001);
 
         assertThat(get(server, "/set_kv?key=gossip%3Astate&value=v").statusCode())
@@ -157,29 +157,29 @@ class GossipServerTest {
     }
 
     @Test
-    void readersGet503OnceTheNodeHasLeft() {
+    void responds503AfterTheNodeHasLeft() {
         GossipServer server = start("one", 7001);
         int port = server.httpPort();
         String tag = get(server, "/").getHeader("ETag");
 
         WebFixture.await(server.service().leave());
 
-        assertTellsThatTheNodeIsGone(port, tag);
+        assertNodeUnavailable(port, tag);
     }
 
     @Test
-    void readersGet503OnceTheNodeWasStoppedByItself() {
+    void responds503AfterTheNodeWasAborted() {
         GossipServer server = start("one", 7001);
         int port = server.httpPort();
         String tag = get(server, "/").getHeader("ETag");
 
         WebFixture.await(server.node().abort());
 
-        assertTellsThatTheNodeIsGone(port, tag);
+        assertNodeUnavailable(port, tag);
     }
 
     @Test
-    void readersGet503OnceTheNodeIsUndeployedUntilAnotherServesItsPrefix() {
+    void responds503UntilAnUndeployedNodeIsReplaced() {
         GossipServerOptions options = options("one", 7001, 0);
         GossipWebVerticle web = new GossipWebVerticle(
                 new GossipWebOptions().setPort(0).setAddressPrefix("one").setGossipIntervalMillis(20));
@@ -188,7 +188,7 @@ class GossipServerTest {
         WebFixture.await(vertx.deployVerticle(web));
         int port = web.actualPort();
         WebFixture.await(
-                "it tells where it is, which changes the state",
+                "the address is advertised, which changes the state",
                 () -> get(port, "/api/v1/keys?reserved=true&prefix=gossip:http", "")
                         .bodyAsString()
                         .contains("127.0.0.1"));
@@ -197,15 +197,15 @@ class GossipServerTest {
 
         WebFixture.await(vertx.undeploy(node));
 
-        assertTellsThatTheNodeIsGone(port, tag);
+        assertNodeUnavailable(port, tag);
 
         WebFixture.await(vertx.deployVerticle(new GossipVerticle(options.getGossip(), network.transport())));
         WebFixture.await("the new node is found", () -> get(port, "/", tag).statusCode() == 200);
         assertThat(get(port, "/members", "").statusCode()).isEqualTo(200);
     }
 
-    private void assertTellsThatTheNodeIsGone(int port, String tag) {
-        WebFixture.await("the reader is told", () -> get(port, "/members", "").statusCode() == 503);
+    private void assertNodeUnavailable(int port, String tag) {
+        WebFixture.await("reads fail", () -> get(port, "/members", "").statusCode() == 503);
         HttpResponse<Buffer> state = get(port, "/", tag);
         assertThat(state.statusCode()).isEqualTo(503);
         assertThat(state.getHeader("Content-Type")).isEqualTo("application/problem+json");
@@ -232,14 +232,14 @@ class GossipServerTest {
     }
 
     @Test
-    void closingLeavesNoMessageThatNobodyTakes() {
+    void closingDiscardsNoBusMessage() {
         Logger logger = Logger.getLogger("io.vertx.core.eventbus.impl.MessageConsumerImpl");
         List<String> warnings = Collections.synchronizedList(new ArrayList<>());
         logger.setFilter(line -> warnings.add(line.getMessage()));
 
         for (int i = 0; i < 5; i++) {
             GossipServer server = start("one", 7001);
-            WebFixture.await("it tells where it is", () -> announces(server));
+            WebFixture.await("the address is advertised", () -> announces(server));
             WebFixture.await(server.close());
         }
 
@@ -254,7 +254,7 @@ class GossipServerTest {
     }
 
     @Test
-    void aTakenPortLeavesNothingBehind() {
+    void aPortConflictLeavesNothingDeployed() {
         GossipServer first = start("one", 7001);
         GossipServerOptions options = options("two", 7002, first.httpPort());
 

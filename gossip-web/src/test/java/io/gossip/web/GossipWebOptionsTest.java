@@ -33,7 +33,7 @@ class GossipWebOptionsTest {
             .setEventLogBytes(8);
 
     @Test
-    void survivesTheWayThroughJsonAndACopy() {
+    void survivesAJsonRoundTripAndACopy() {
         JsonObject json = changed.toJson();
 
         assertThat(new GossipWebOptions(json).toJson()).isEqualTo(json);
@@ -82,7 +82,7 @@ class GossipWebOptionsTest {
                 "{\"eventLogBytes\":-1}",
                 "{\"other\":1}"
             })
-    void namesTheOptionThatIsWrong(String text) {
+    void namesTheInvalidOption(String text) {
         JsonObject json = new JsonObject(text);
 
         assertThatThrownBy(() -> new GossipWebOptions(json))
@@ -100,7 +100,7 @@ class GossipWebOptionsTest {
                 "{\"healthNeedsToken\":\"0123456789abcdef\"}",
                 "{\"tlsKeyPath\":[\"0123456789abcdef\"]}"
             })
-    void doesNotQuoteWhatMayBeASecretInTheWrongPlace(String text) {
+    void neverQuotesAMisplacedSecret(String text) {
         JsonObject json = new JsonObject().put("security", new JsonObject(text));
 
         assertThatThrownBy(() -> new GossipWebOptions(json))

@@ -41,7 +41,7 @@ class GossipWebVerticleTest {
                 .doesNotContain("\n");
     }
 
-    /** Below those that the system hands out: nobody gets it by chance before it is used. */
+    /** Returns a free port below the ephemeral range, so that the system does not assign it before it is used. */
     private static int freePort() throws IOException {
         Random random = new Random();
         for (int attempt = 0; attempt < 100; attempt++) {
@@ -49,7 +49,7 @@ class GossipWebVerticleTest {
             try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return free.getLocalPort();
             } catch (BindException taken) {
-                // Another one, then.
+                // Try another port.
             }
         }
         throw new AssertionError("no free port");
@@ -85,7 +85,7 @@ class GossipWebVerticleTest {
     }
 
     @Test
-    void namesTheHostThatCannotBeListenedAt() {
+    void namesTheHostThatCannotBeBound() {
         GossipWebVerticle foreign = new GossipWebVerticle(new GossipWebOptions().setHost("no-such-host.invalid"));
 
         assertThatThrownBy(() -> WebFixture.await(web.vertx.deployVerticle(foreign)))
@@ -115,7 +115,7 @@ class GossipWebVerticleTest {
     }
 
     @Test
-    void refusesOptionsThatItDoesNotKnow() {
+    void rejectsUnknownOptions() {
         DeploymentOptions options = new DeploymentOptions().setConfig(new JsonObject().put("prot", 1));
 
         assertThatThrownBy(() -> WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(), options)))
@@ -127,7 +127,7 @@ class GossipWebVerticleTest {
         web.node.with(member(SELF, MemberState.LIVE, 1));
         web.start();
         int port = web.port();
-        NetClient client = web.vertx.createNetClient(); // kept: a client that is collected closes its connections
+        NetClient client = web.vertx.createNetClient(); // a garbage-collected client closes its connections
         NetSocket idle = WebFixture.await(client.connect(port, "127.0.0.1"));
         AtomicBoolean closed = new AtomicBoolean();
         idle.closeHandler(nothing -> closed.set(true));

@@ -41,50 +41,51 @@ class HealthTest {
         web.start();
     }
 
-    /** A machine that stalls makes the node late by more than a probe waits. */
+    /** Retries, because a stalled machine can delay the node beyond the timeout of a probe. */
     private HttpResponse<Buffer> getOnceUp(String uri) {
-        return onceSo(HttpMethod.GET, uri, answer -> answer.statusCode() == 200);
+        return retryUntil(HttpMethod.GET, uri, response -> response.statusCode() == 200);
     }
 
-    private HttpResponse<Buffer> onceSo(HttpMethod method, String uri, Predicate<HttpResponse<Buffer>> wanted) {
-        HttpResponse<Buffer> answer = web.send(method, uri);
-        for (int again = 0; again < 20 && !wanted.test(answer); again++) {
-            answer = web.send(method, uri);
+    private HttpResponse<Buffer> retryUntil(HttpMethod method, String uri, Predicate<HttpResponse<Buffer>> wanted) {
+        HttpResponse<Buffer> response = web.send(method, uri);
+        for (int again = 0; again < 20 && !wanted.test(response); again++) {
+            response = web.send(method, uri);
         }
-        return answer;
+        return response;
     }
 
-    private static void assertHealth(HttpResponse<Buffer> answer, int status, String reason) {
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(answer.getHeader("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.getHeader("Cache-Control")).isEqualTo("no-store");
-        JsonObject body = answer.bodyAsJsonObject();
+    private static void assertHealth(HttpResponse<Buffer> response, int status, String reason) {
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.getHeader("Content-Type")).isEqualTo("application/json");
+        assertThat(response.getHeader("Cache-Control")).isEqualTo("no-store");
+        JsonObject body = response.bodyAsJsonObject();
         assertThat(body.getString("status")).isEqualTo(status == 200 ? "UP" : "DOWN");
         assertThat(body.getString("reason", "")).contains(reason);
     }
 
     @Test
-    void isUpWhenTheNodeAnswersAndIsReady() {
+    void isUpWhenTheNodeRespondsAndIsReady() {
         startWithANode();
 
         assertHealth(getOnceUp("/health/live"), 200, "");
         assertHealth(getOnceUp("/health/ready"), 200, "fake");
-        HttpResponse<Buffer> head = onceSo(HttpMethod.HEAD, "/health/ready", answer -> answer.statusCode() == 200);
+        HttpResponse<Buffer> head =
+                retryUntil(HttpMethod.HEAD, "/health/ready", response -> response.statusCode() == 200);
         assertThat(head.statusCode()).isEqualTo(200);
         assertThat(head.body()).isNull();
     }
 
     @Test
-    void tellsWhyTheNodeIsNotReady() {
+    void reportsWhyTheNodeIsNotReady() {
         startWithANode();
         web.node.readiness = new Readiness(false, "no peer has answered yet");
 
         String reason = "no peer has answered yet";
         assertHealth(
-                onceSo(
+                retryUntil(
                         HttpMethod.GET,
                         "/health/ready",
-                        answer -> answer.bodyAsString().contains(reason)),
+                        response -> response.bodyAsString().contains(reason)),
                 503,
                 reason);
         assertHealth(getOnceUp("/health/live"), 200, "");
@@ -100,16 +101,16 @@ class HealthTest {
     }
 
     @Test
-    void aNodeWhoseLoopDoesNotAnswerIsNeitherAliveNorReady() {
+    void anUnresponsiveNodeIsNeitherAliveNorReady() {
         startWithANode();
         web.node.silent = true;
 
-        assertHealth(web.get("/health/live"), 503, "has not answered for 2 s");
-        assertHealth(web.get("/health/ready"), 503, "has not answered for 2 s");
+        assertHealth(web.get("/health/live"), 503, "has not responded for 2 s");
+        assertHealth(web.get("/health/ready"), 503, "has not responded for 2 s");
     }
 
     @Test
-    void probesAndVitalsShareOneQuestionToTheNode() {
+    void probesAndVitalsShareOneQuery() {
         startWithANode();
         web.node.silent = true;
         int before = web.node.statuses.get();
@@ -121,14 +122,14 @@ class HealthTest {
                 web.request(HttpMethod.GET, "/api/v1/vitals").send();
 
         assertThat(WebFixture.await(Future.all(probes)).<HttpResponse<Buffer>>list())
-                .allSatisfy(answer -> assertHealth(answer, 503, "has not answered for 2 s"));
+                .allSatisfy(response -> assertHealth(response, 503, "has not responded for 2 s"));
         assertThat(unanswered.isComplete()).isFalse();
         assertThat(web.node.statuses.get() - before).isEqualTo(1);
     }
 
     @Test
     void aNodeThatRunsNoRoundsIsNotAlive() {
-        web.node.with(member(SELF, MemberState.LIVE, 1)); // it never runs a round
+        web.node.with(member(SELF, MemberState.LIVE, 1)); // never runs a round
         WebFixture.await(web.node.serve());
         AtomicLong nanos = new AtomicLong(-5);
         ResourceRouter resources = new ResourceRouter((context, needed) -> {});
@@ -145,9 +146,7 @@ class HealthTest {
         int asked = web.node.statuses.get();
         nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(99));
         assertHealth(get(port), 200, "");
-        assertThat(web.node.statuses)
-                .as("a question of a moment ago serves again")
-                .hasValue(asked);
+        assertThat(web.node.statuses).as("a recent result is reused").hasValue(asked);
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(49) - TimeUnit.MILLISECONDS.toNanos(99));
         assertHealth(get(port), 200, "");
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));

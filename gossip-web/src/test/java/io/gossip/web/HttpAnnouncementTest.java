@@ -28,7 +28,7 @@ class HttpAnnouncementTest {
     @CsvSource(
             nullValues = "-",
             value = {
-                // bound to, configured, gossips at, expected
+                // bound host, configured address, gossip address, expected address
                 "0.0.0.0, -, 10.0.0.7:7280, 10.0.0.7:80",
                 "'::', -, [2001:db8::7]:7280, [2001:db8::7]:80",
                 "192.168.0.3, -, 10.0.0.7:7280, 10.0.0.7:80",
@@ -40,7 +40,8 @@ class HttpAnnouncementTest {
                 "127.0.0.1, proxy.example:8443, 10.0.0.7:7280, proxy.example:8443",
                 "0.0.0.0, 10.1.1.1:0, 10.0.0.7:7280, 10.1.1.1:80"
             })
-    void knowsWhereOthersReachIt(String bound, @Nullable String configured, String gossip, @Nullable String expected) {
+    void derivesTheAdvertisedAddress(
+            String bound, @Nullable String configured, String gossip, @Nullable String expected) {
         GossipService service = GossipService.create(web.vertx, "any");
         HttpAnnouncement announcement = new HttpAnnouncement(service, bound, configured, false);
 
@@ -49,20 +50,20 @@ class HttpAnnouncementTest {
     }
 
     @Test
-    void tellsItOfEachNodeThatServesAndTakesItBack() {
+    void advertisesAndWithdrawsTheAddress() {
         web.node.with(member(SELF, MemberState.LIVE, 1));
         web.start();
-        WebFixture.await("it is told", () -> web.node.announcements.contains("127.0.0.1:" + web.port()));
+        WebFixture.await("the address is advertised", () -> web.node.announcements.contains("127.0.0.1:" + web.port()));
 
         String deployment = web.vertx.deploymentIDs().iterator().next();
         WebFixture.await(web.vertx.undeploy(deployment));
 
-        WebFixture.await("it is taken back", () -> web.node.announcements.size() == 2);
+        WebFixture.await("the address is withdrawn", () -> web.node.announcements.size() == 2);
         assertThat(web.node.announcements).last().isEqualTo("");
     }
 
     @Test
-    void refusesToAdvertiseAWildcard() {
+    void rejectsAWildcardAddress() {
         GossipWebOptions options = new GossipWebOptions();
 
         assertThatThrownBy(() -> options.setAdvertiseAddress("0.0.0.0:80")).hasMessageContaining("wildcard");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What RFC 9110 and 9112 ask of every request and every answer, byte for byte. */
+/** Tests the requirements of RFC 9110 and RFC 9112 on raw requests and responses. */
 class HttpMessageTest {
     private static final String HOST = "Host: localhost\r\n";
 
@@ -36,17 +36,17 @@ class HttpMessageTest {
     }
 
     private String send(String lines) {
-        Promise<String> answer = Promise.promise();
-        Buffer heard = Buffer.buffer();
+        Promise<String> response = Promise.promise();
+        Buffer received = Buffer.buffer();
         web.vertx
                 .createNetClient()
                 .connect(web.port(), "127.0.0.1")
-                .onFailure(answer::fail)
+                .onFailure(response::fail)
                 .onSuccess(socket -> {
-                    socket.handler(heard::appendBuffer).closeHandler(end -> answer.complete(heard.toString()));
+                    socket.handler(received::appendBuffer).closeHandler(end -> response.complete(received.toString()));
                     socket.write(lines + "Connection: close\r\n\r\n");
                 });
-        return WebFixture.await(answer.future());
+        return WebFixture.await(response.future());
     }
 
     @ParameterizedTest
@@ -64,11 +64,11 @@ class HttpMessageTest {
                 "GET / HTTP/1.0\r\n",
                 "GET / HTTP/1.1\r\nnonsense\r\n" + HOST
             })
-    void everyAnswerSaysWhenItWasMade(String request) {
-        String answer = send(request);
+    void everyResponseHasADate(String request) {
+        String response = send(request);
 
-        assertThat(answer).startsWith("HTTP/1.").containsOnlyOnce("\r\nDate: ");
-        String date = answer.split("\r\nDate: ", 2)[1].split("\r\n", 2)[0];
+        assertThat(response).startsWith("HTTP/1.").containsOnlyOnce("\r\nDate: ");
+        String date = response.split("\r\nDate: ", 2)[1].split("\r\n", 2)[0];
         assertThat(date).matches("[A-Z][a-z]{2}, [0-9]{2} [A-Z][a-z]{2} [0-9]{4} [0-9:]{8} GMT");
         assertThat(ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)
                         .toInstant())
@@ -85,21 +85,21 @@ class HttpMessageTest {
                 "Host: localhost:99999\r\n",
                 "Host: me@localhost\r\n"
             })
-    void aRequestIsForOneHost(String host) {
+    void requiresExactlyOneValidHost(String host) {
         for (String path : new String[] {"/members", "/health/live", "/nothing"}) {
             assertThat(send("GET " + path + " HTTP/1.1\r\n" + host))
                     .startsWith("HTTP/1.1 400 Bad Request")
-                    .contains("there must be one Host");
+                    .contains("exactly one valid Host header");
         }
     }
 
     @Test
-    void theStatusLineHasTodaysNamesToo() {
+    void usesCurrentReasonPhrases() {
         assertThat(send("GET /" + "x".repeat(132_000) + " HTTP/1.1\r\n" + HOST)).contains(" 414 URI Too Long\r\n");
     }
 
     @Test
-    void whoAsksBeforeItSendsABodyIsToldToGoOnOrNot() {
+    void handlesExpectContinue() {
         String asking = " HTTP/1.1\r\n" + HOST + "Expect: 100-continue\r\nContent-Length: 0\r\n";
 
         assertThat(send("PUT /api/v1/keys/k" + asking)).startsWith("HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 400 ");

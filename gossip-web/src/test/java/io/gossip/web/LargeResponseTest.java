@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LargeResponseTest {
-    private static final int CHUNK = ChunkedBodyBuilder.CHUNK;
+    private static final int CHUNK_BYTES = ChunkedBodyBuilder.CHUNK_BYTES;
 
     @Test
     void servesTenMegabytesWholeToASlowReaderWhileOthersAreServed() throws IOException {
@@ -59,8 +59,8 @@ class LargeResponseTest {
     }
 
     @Test
-    void cutsBytesIntoChunksAndTakesOverLargeOnesByReference() {
-        byte[] large = new byte[3 * CHUNK + 17];
+    void splitsIntoChunksAndSharesLargeOnes() {
+        byte[] large = new byte[3 * CHUNK_BYTES + 17];
         for (int i = 0; i < large.length; i++) {
             large[i] = (byte) (i * 31);
         }
@@ -74,7 +74,7 @@ class LargeResponseTest {
         ChunkedBody all = second.finish();
 
         assertThat(ready.length()).isEqualTo(large.length);
-        assertThat(ready.buffers()).allMatch(chunk -> chunk.length() <= CHUNK);
+        assertThat(ready.buffers()).allMatch(chunk -> chunk.length() <= CHUNK_BYTES);
         assertThat(all.length()).isEqualTo(large.length + 2);
         assertThat(all.buffers().get(1)).isSameAs(ready.buffers().get(0));
         Buffer joined = Buffer.buffer();

@@ -24,33 +24,33 @@ class LeaveResourceTest {
     }
 
     @Test
-    void whoeverRunsItIsToldAlsoIfTheClientIsGoneBeforeTheGoodbyeIsSent() throws IOException {
-        Promise<Void> told = Promise.promise();
+    void runsAfterLeaveEvenIfTheClientDisconnectsFirst() throws IOException {
+        Promise<Void> notified = Promise.promise();
         web.options.getSecurity().setMaxConnections(1);
         web.node.with(member(SELF, MemberState.LIVE, 1));
         WebFixture.await(web.node.serve());
-        GossipWebVerticle verticle = new GossipWebVerticle(web.options).afterLeave(told::complete);
+        GossipWebVerticle verticle = new GossipWebVerticle(web.options).afterLeave(notified::complete);
         WebFixture.await(web.vertx.deployVerticle(verticle));
-        try (Socket hasty = new Socket(InetAddress.getLoopbackAddress(), verticle.actualPort())) {
-            hasty.getOutputStream()
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), verticle.actualPort())) {
+            socket.getOutputStream()
                     .write("POST /api/v1/leave?node_id=self HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n"
                             .getBytes(US_ASCII));
-            WebFixture.await("it is to leave", () -> !web.node.goodbyes.isEmpty());
+            WebFixture.await("it is to leave", () -> !web.node.pendingLeaves.isEmpty());
         }
-        // There is room for one connection: who gets an answer knows that the other is closed.
+        // Only one connection is allowed, so a response proves that the first connection is closed.
         WebFixture.await("the server knows that the client is gone", () -> isAnswered(verticle.actualPort()));
-        assertThat(told.future().isComplete()).isFalse();
+        assertThat(notified.future().isComplete()).isFalse();
 
-        web.node.goodbyes.remove().run();
+        web.node.pendingLeaves.remove().run();
 
-        WebFixture.await(told.future());
+        WebFixture.await(notified.future());
     }
 
     private boolean isAnswered(int port) {
         return WebFixture.await(web.client
                 .request(HttpMethod.GET, port, "127.0.0.1", "/health/live")
                 .send()
-                .map(answer -> true)
+                .map(response -> true)
                 .otherwise(false));
     }
 }

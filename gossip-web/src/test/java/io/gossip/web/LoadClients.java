@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The readers of {@link LoadMeasurement}, in a process of their own, so that neither their garbage nor their loops are
- * counted as the server's. Does what it is told on standard input, a command a line, and answers with a line each.
+ * The clients of {@link LoadMeasurement}. They run in a separate process, so that their garbage and event loops are not
+ * attributed to the server. The process reads one command per line from standard input, and prints one line for each.
  */
 final class LoadClients {
     private static final int CONNECTIONS = 8;
@@ -39,18 +39,18 @@ final class LoadClients {
         this.port = port;
     }
 
-    /** Arguments: the server's port. */
+    /** Runs the clients. The only argument is the server's port. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         LoadClients clients = new LoadClients(Integer.parseInt(arguments[0]));
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
             String[] words = line.split(" ", -1);
-            System.out.println(clients.answer(words[0], Integer.parseInt(words[1])));
+            System.out.println(clients.execute(words[0], Integer.parseInt(words[1])));
         }
         System.exit(0);
     }
 
-    private String answer(String command, int number) throws InterruptedException {
+    private String execute(String command, int number) throws InterruptedException {
         switch (command) {
             case "stream" -> repeat(number, this::stream);
             case "poll" -> repeat(number, this::poll);
@@ -84,18 +84,18 @@ final class LoadClients {
         client.request(request("/api/v1/events"))
                 .onSuccess(streams::add)
                 .compose(HttpClientRequest::send)
-                .onSuccess(response -> {
+                .onSuccess(execute -> {
                     opened.incrementAndGet();
-                    response.handler(chunk -> received.addAndGet(chunk.length()));
+                    execute.handler(chunk -> received.addAndGet(chunk.length()));
                 });
     }
 
     private void poll() {
         client.request(request("/"))
                 .compose(HttpClientRequest::send)
-                .compose(response -> {
-                    response.handler(chunk -> received.addAndGet(chunk.length()));
-                    return response.end();
+                .compose(execute -> {
+                    execute.handler(chunk -> received.addAndGet(chunk.length()));
+                    return execute.end();
                 })
                 .onComplete(done -> {
                     polled.incrementAndGet();
@@ -106,7 +106,7 @@ final class LoadClients {
     private String unchanged(int requests) throws InterruptedException {
         String tag = WebFixture.await(client.request(request("/"))
                 .compose(HttpClientRequest::send)
-                .compose(response -> response.body().map(body -> response.getHeader("ETag"))));
+                .compose(execute -> execute.body().map(body -> execute.getHeader("ETag"))));
         CountDownLatch left = new CountDownLatch(requests);
         AtomicLong toSend = new AtomicLong(requests);
         long start = System.nanoTime();
@@ -124,7 +124,7 @@ final class LoadClients {
         }
         client.request(request("/").putHeader("If-None-Match", tag))
                 .compose(HttpClientRequest::send)
-                .compose(response -> response.end().map(response.statusCode()))
+                .compose(execute -> execute.end().map(execute.statusCode()))
                 .onComplete(answered -> {
                     if (!Integer.valueOf(304).equals(answered.result())) {
                         throw new IllegalStateException("not 304 but " + answered);

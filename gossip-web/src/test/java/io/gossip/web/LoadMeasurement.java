@@ -20,11 +20,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What readers cost a node with 10 MB of state: how long its event loops are kept from other work and by what, how its
- * rounds go on, what an unchanged poll costs, and whether memory stays. A program, not a test: it prints numbers and judges
- * nothing. On a machine that others use as well, a loop waits for a processor too; what it <i>worked</i> is its own.
+ * Measures the cost of HTTP clients for a node with 10 MB of state: event loop latency and its causes, missed gossip
+ * rounds, the cost of an unchanged poll, and heap growth. This is a program that prints numbers, not a test. On a
+ * shared machine, latency includes waiting for a CPU, so the CPU time of each turn is reported too.
  *
- * <p>The readers are another process. Arguments: seconds of load, pollers, streams, keys that share the 10 MB.
+ * <p>The clients run in another process. The arguments are the seconds of load and the numbers of pollers, streams and
+ * keys.
  */
 final class LoadMeasurement {
     private static final int STATE_BYTES = 10_400_000;
@@ -64,14 +65,14 @@ final class LoadMeasurement {
         pause(3);
         report("idle", server, 5, () -> {});
         polls();
-        report(streams + " streams opened at once, the first time", server, 5, () -> tell("stream " + streams));
-        tell("hangup 0");
+        report(streams + " streams opened at once, the first time", server, 5, () -> sendCommand("stream " + streams));
+        sendCommand("hangup 0");
         pause(2);
-        report(streams + " streams opened at once, again", server, 5, () -> tell("stream " + streams));
+        report(streams + " streams opened at once, again", server, 5, () -> sendCommand("stream " + streams));
         report(streams + " streams, 10 changes/s", server, seconds, () -> change(server, seconds));
-        tell("poll " + pollers);
+        sendCommand("poll " + pollers);
         report(pollers + " pollers too, 10 changes/s", server, seconds, () -> change(server, seconds));
-        process().getOutputStream().close(); // which ends it
+        process().getOutputStream().close(); // ends the process
         loops.close();
         WebFixture.await(peer.close());
         WebFixture.await(server.close());
@@ -107,8 +108,8 @@ final class LoadMeasurement {
         return java.util.Objects.requireNonNull(clients);
     }
 
-    /** Tells the clients to do something; {@return their answer} */
-    private String tell(String command) {
+    /** Sends a command to the clients, and returns their reply. */
+    private String sendCommand(String command) {
         try {
             Writer commands = process().outputWriter(StandardCharsets.UTF_8);
             commands.write(command + "\n");
@@ -123,15 +124,15 @@ final class LoadMeasurement {
     private void report(String what, GossipServer server, int seconds, Runnable load) {
         long rounds = rounds(server);
         long heap = heapAfterCollection();
-        pauseMillis(100); // the collection stops all loops, which must not count as theirs
-        tell("tell 0");
+        pauseMillis(100); // the GC pause must not count as event loop latency
+        sendCommand("tell 0");
         loops.restart();
         long start = System.nanoTime();
         load.run();
         pause(seconds - (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         double late = loops.latestMillis(roundsLoop(server));
-        String told = loops.tell();
+        String reply = loops.summary();
         System.out.printf(
                 "%s: %d ms, rounds %d of %d, at most %.1f ms late; %s; heap %d → %d MB%n%s%n",
                 what,
@@ -139,17 +140,17 @@ final class LoadMeasurement {
                 rounds(server) - rounds,
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / GOSSIP_MILLIS,
                 late,
-                tell("tell 0"),
+                sendCommand("tell 0"),
                 heap >> 20,
                 heapAfterCollection() >> 20,
-                told);
+                reply);
     }
 
     private static long rounds(GossipServer server) {
         return WebFixture.await(server.service().status()).stats().rounds();
     }
 
-    /** The thread that runs the member's rounds. */
+    /** Returns the name of the thread that runs the member's gossip rounds. */
     private static String roundsLoop(GossipServer server) {
         return WebFixture.await(
                 server.node().withState(state -> Thread.currentThread().getName()));
@@ -168,12 +169,12 @@ final class LoadMeasurement {
     }
 
     private void polls() {
-        tell("unchanged " + POLLS / 2);
+        sendCommand("unchanged " + POLLS / 2);
         long before = allocated(loops.threadIds());
-        String told = tell("unchanged " + POLLS);
+        String reply = sendCommand("unchanged " + POLLS);
         System.out.printf(
                 "unchanged poll: %s, %d bytes allocated per request by the server's loops%n",
-                told, (allocated(loops.threadIds()) - before) / POLLS);
+                reply, (allocated(loops.threadIds()) - before) / POLLS);
     }
 
     private static long allocated(List<Long> ids) {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class LongPollsTest {
-    /** Below the minute that the answers are held for, or they would come even if nothing let them go. */
-    private static final int BOUND_SECONDS = 40;
+    /** Shorter than the one-minute wait of the polls, so that their timeout cannot make a test pass. */
+    private static final int TIMEOUT_SECONDS = 40;
 
     private final WebFixture web = new WebFixture();
 
@@ -39,17 +39,17 @@ class LongPollsTest {
 
     private Future<HttpResponse<Buffer>> held(String uri) {
         String tag = web.get(uri).getHeader("ETag");
-        int before = web.api().heldAnswers();
-        Future<HttpResponse<Buffer>> answer = web.request(
+        int before = web.api().pendingLongPolls();
+        Future<HttpResponse<Buffer>> response = web.request(
                         HttpMethod.GET, uri + (uri.contains("?") ? "&" : "?") + "wait=1m")
                 .putHeader("If-None-Match", tag)
                 .send();
-        WebFixture.await("the answer is held", () -> web.api().heldAnswers() == before + 1);
-        return answer;
+        WebFixture.await("the poll is pending", () -> web.api().pendingLongPolls() == before + 1);
+        return response;
     }
 
     @Test
-    void areGivenWhenSomethingChanges() {
+    void completeWhenTheStateChanges() {
         start();
         List<Future<HttpResponse<Buffer>>> answers = new ArrayList<>();
         for (String uri :
@@ -59,18 +59,18 @@ class LongPollsTest {
 
         web.node.publish("a", "2", 2);
 
-        for (Future<HttpResponse<Buffer>> answer : answers) {
-            HttpResponse<Buffer> changed = WebFixture.await(BOUND_SECONDS, answer);
+        for (Future<HttpResponse<Buffer>> response : answers) {
+            HttpResponse<Buffer> changed = WebFixture.await(TIMEOUT_SECONDS, response);
             assertThat(changed.statusCode()).isEqualTo(200);
             assertThat(changed.getHeader("ETag")).matches("W/\"7-1-.*|\"7\\.2\"");
         }
         assertThat(WebFixture.await(answers.get(3)).bodyAsJsonObject().getString("value"))
                 .isEqualTo("2");
-        assertThat(web.api().heldAnswers()).isZero();
+        assertThat(web.api().pendingLongPolls()).isZero();
     }
 
     @Test
-    void ofOneEntryAreNotGivenWhenAnotherChanges() {
+    void ofOneEntryIgnoreChangesOfOthers() {
         start();
         Future<HttpResponse<Buffer>> ofAll = held("/api/v1/keys");
         Future<HttpResponse<Buffer>> ofOne = held("/api/v1/keys/a");
@@ -85,7 +85,7 @@ class LongPollsTest {
     }
 
     @Test
-    void are304WhenTheTimeIsOver() {
+    void respond304AfterTheTimeout() {
         start();
         String tag = web.get("/members").getHeader("ETag");
 
@@ -94,7 +94,7 @@ class LongPollsTest {
     }
 
     @Test
-    void areNotHeldForReadersThatDoNotSayWhatTheyHave() {
+    void waitOnlyWithTheCurrentTag() {
         start();
 
         assertThat(web.get("/members?wait=60s").statusCode()).isEqualTo(200);
@@ -103,25 +103,25 @@ class LongPollsTest {
                 .isEqualTo(200);
         assertThat(web.get("/members?wait=60s", Map.of("If-None-Match", "*")).statusCode())
                 .isEqualTo(304);
-        assertThat(web.api().heldAnswers()).isZero();
+        assertThat(web.api().pendingLongPolls()).isZero();
     }
 
     @Test
-    void areForgottenWhenTheClientGoesAway() throws IOException {
+    void areDroppedWhenTheClientDisconnects() throws IOException {
         start();
         String tag = web.get("/members").getHeader("ETag");
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), web.port())) {
             String request = "GET /members?wait=1m HTTP/1.1\r\nHost: localhost\r\nIf-None-Match: " + tag + "\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(US_ASCII));
-            WebFixture.await("the answer is held", () -> web.api().heldAnswers() == 1);
+            WebFixture.await("the poll is pending", () -> web.api().pendingLongPolls() == 1);
         }
 
         WebFixture.await(
-                BOUND_SECONDS, "the request is forgotten", () -> web.api().heldAnswers() == 0);
+                TIMEOUT_SECONDS, "the request is forgotten", () -> web.api().pendingLongPolls() == 0);
     }
 
     @Test
-    void areNeverMoreThanTheLimit() {
+    void areLimitedInNumber() {
         web.options.setMaxHeldAnswers(1);
         start();
         Future<HttpResponse<Buffer>> first = held("/members");
@@ -131,21 +131,21 @@ class LongPollsTest {
 
         assertThat(second.statusCode()).isEqualTo(503);
         web.node.publish("a", "2", 2);
-        assertThat(WebFixture.await(BOUND_SECONDS, first).statusCode()).isEqualTo(200);
+        assertThat(WebFixture.await(TIMEOUT_SECONDS, first).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void are503WhenTheNodeIsGoneAndWhenTheVerticleStops() {
+    void respond503WhenTheNodeOrTheVerticleStops() {
         web.options.setGossipIntervalMillis(1);
         start();
         Future<HttpResponse<Buffer>> first = held("/members");
         WebFixture.await(web.node.stopServing());
-        assertThat(WebFixture.await(BOUND_SECONDS, first).statusCode()).isEqualTo(503);
+        assertThat(WebFixture.await(TIMEOUT_SECONDS, first).statusCode()).isEqualTo(503);
 
         WebFixture.await(web.node.serve());
         WebFixture.await("the node is found", () -> web.get("/members").statusCode() == 200);
         Future<HttpResponse<Buffer>> second = held("/members");
         WebFixture.await(web.vertx.undeploy(web.vertx.deploymentIDs().iterator().next()));
-        assertThat(WebFixture.await(BOUND_SECONDS, second).statusCode()).isEqualTo(503);
+        assertThat(WebFixture.await(TIMEOUT_SECONDS, second).statusCode()).isEqualTo(503);
     }
 }

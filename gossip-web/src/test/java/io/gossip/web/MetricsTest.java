@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Two members that gossip, and what a Prometheus server would read of the first. */
+/** Tests the Prometheus output of one member in a cluster of two. */
 class MetricsTest {
     private static final Pattern METRIC = Pattern.compile("\\bgossip_[a-z_]+");
     private static final Path DOCS = Path.of("..", "docs");
@@ -86,7 +86,7 @@ class MetricsTest {
         return get(server, "/metrics").bodyAsString();
     }
 
-    /** Starts two members and waits until they know each other, which the meters tell a second later. */
+    /** Starts two members and waits until the meters, which lag by a second, show both as live. */
     private GossipServer startCluster() {
         GossipServer server = start(prometheus);
         WebFixture.await(GossipServer.start(vertx, options("two", 7002), network.transport()));
@@ -102,13 +102,13 @@ class MetricsTest {
         get(server, "/members");
         get(server, "/nothing/here");
 
-        HttpResponse<Buffer> answer = get(server, "/metrics");
+        HttpResponse<Buffer> response = get(server, "/metrics");
 
-        assertThat(answer.getHeader("Content-Type")).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
-        assertThat(answer.getHeader("Cache-Control")).isEqualTo("no-store");
-        assertThat(answer.bodyAsString().lines().filter(line -> line.startsWith("gossip_")))
+        assertThat(response.getHeader("Content-Type")).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
+        assertThat(response.getHeader("Cache-Control")).isEqualTo("no-store");
+        assertThat(response.bodyAsString().lines().filter(line -> line.startsWith("gossip_")))
                 .allSatisfy(line -> assertThat(line).contains("cluster=\"metered\""));
-        assertThat(namesIn(answer.bodyAsString()))
+        assertThat(namesIn(response.bodyAsString()))
                 .contains(
                         "gossip_rounds_total",
                         "gossip_round_duration_seconds_count",
@@ -131,7 +131,7 @@ class MetricsTest {
                         "gossip_send_failures_total",
                         "gossip_http_requests_total",
                         "gossip_http_streams");
-        assertThat(answer.bodyAsString())
+        assertThat(response.bodyAsString())
                 .contains(
                         "gossip_http_requests_total{cluster=\"metered\",method=\"GET\",route=\"/members\",status=\"200\"} 1.0")
                 .contains(
@@ -139,7 +139,7 @@ class MetricsTest {
     }
 
     @Test
-    void theDashboardAndTheAlertsAskForMetricsThatExist() throws IOException {
+    void theDashboardAndTheAlertsUseExistingMetrics() throws IOException {
         GossipServer server = startCluster();
         ClusterManagerStatus status =
                 new ClusterManagerStatus(List.of(), List.of(), 0, 1, List.of(), List.of(), 0, Map.of());
@@ -166,7 +166,7 @@ class MetricsTest {
     }
 
     @Test
-    void whoScrapesWhileAnotherDoesSharesTheText() throws Exception {
+    void concurrentRequestsShareOneScrape() throws Exception {
         int scrapers = 30; // more than there are worker threads
         AtomicInteger scrapes = new AtomicInteger();
         CountDownLatch arrived = new CountDownLatch(scrapers);
@@ -190,14 +190,14 @@ class MetricsTest {
                 .toList();
 
         assertThat(WebFixture.await(Future.all(answers)).<HttpResponse<Buffer>>list())
-                .allSatisfy(answer -> assertThat(answer.bodyAsString()).contains("slow 1.0"));
+                .allSatisfy(response -> assertThat(response.bodyAsString()).contains("slow 1.0"));
         assertThat(scrapes).hasValue(1);
         many.close();
     }
 
     private static int slowly(CountDownLatch arrived, AtomicInteger scrapes) {
         try {
-            assertThat(arrived.await(WebFixture.BOUND_SECONDS, TimeUnit.SECONDS))
+            assertThat(arrived.await(WebFixture.TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .isTrue();
         } catch (InterruptedException stopped) {
             throw new AssertionError(stopped);
@@ -206,14 +206,14 @@ class MetricsTest {
     }
 
     @Test
-    void saysThatThereIsNothingToScrapeWithoutOne() {
+    void responds404WithoutAPrometheusRegistry() {
         GossipServer server = start(new SimpleMeterRegistry());
 
         WriteRoutesTest.assertProblem(get(server, "/metrics"), 404, "Not Found");
     }
 
     @Test
-    void closingTakesTheMetersOut() {
+    void closingRemovesTheMeters() {
         GossipServer server = startCluster();
         assertThat(prometheus.getMeters()).isNotEmpty();
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The document follows the configuration, and the node does what the document then says. */
+/** Tests that the OpenAPI document reflects the configuration, and that the node behaves as it describes. */
 class OpenApiDocumentTest {
     private static final String OWN_KEY = "/components/schemas/OwnKey";
     private static final String SERVICE_TYPE = "/components/parameters/ServiceType/schema";
@@ -85,7 +85,7 @@ class OpenApiDocumentTest {
     }
 
     @Test
-    void saysNothingOfTokensWhereThereAreNone() {
+    void omitsSecurityWithoutTokens() {
         String document = document(start()).encode();
 
         assertThat(document)
@@ -95,7 +95,7 @@ class OpenApiDocumentTest {
     }
 
     @Test
-    void saysThatAForeignHostIsRefused() {
+    void declares403ForTheHostCheck() {
         JsonObject document = document(start());
 
         assertThat(operation(document, "/members", "get")
@@ -108,9 +108,9 @@ class OpenApiDocumentTest {
                 .doesNotContain("403");
     }
 
-    /** Generated clients read a number without a format into 32 bits, and make no code that compiles of an object in a query. */
+    /** Generated clients parse numbers without a format as 32 bits, and do not compile with an object in a query. */
     @Test
-    void suitsGeneratorsOfClients() {
+    void suitsClientGenerators() {
         JsonObject document = document(start());
 
         assertThat(document.getJsonObject("components")
@@ -121,8 +121,8 @@ class OpenApiDocumentTest {
         ApiContract contract = new ApiContract(document);
         for (ApiContract.Operation operation : contract.operations()) {
             for (Object given : operation.json().getJsonArray("parameters", new JsonArray())) {
-                JsonObject parameter = contract.followed((JsonObject) given);
-                assertThat(contract.followed(parameter.getJsonObject("schema")).getString("type", "string"))
+                JsonObject parameter = contract.resolve((JsonObject) given);
+                assertThat(contract.resolve(parameter.getJsonObject("schema")).getString("type", "string"))
                         .as(operation + " " + parameter.getString("name"))
                         .isIn("string", "integer", "boolean");
             }
@@ -170,7 +170,7 @@ class OpenApiDocumentTest {
                 "db..shop:80",
                 "a b:80"
             })
-    void whereAServiceAnswersIsSaidAsTheNodeTakesIt(String host) {
+    void theServiceHostSchemaMatchesTheNode(String host) {
         GossipServer server = start();
 
         int status = get(server, "/update_service?service_type=storage&host=" + ApiReadTest.encoded(host))
@@ -181,13 +181,13 @@ class OpenApiDocumentTest {
     }
 
     @Test
-    void everyAnswerHasAnExampleThatFitsIt() {
+    void everyResponseHasAValidExample() {
         ApiContract contract = new ApiContract(document(start()));
         int bodies = 0;
         for (ApiContract.Operation operation : contract.operations()) {
             JsonObject responses = operation.json().getJsonObject("responses");
             for (String status : responses.fieldNames()) {
-                JsonObject response = contract.followed(responses.getJsonObject(status));
+                JsonObject response = contract.resolve(responses.getJsonObject(status));
                 for (Map.Entry<String, Object> content : response.getJsonObject("content", new JsonObject())) {
                     String what = operation + " " + status + " " + content.getKey();
                     JsonObject body = (JsonObject) content.getValue();
@@ -230,7 +230,7 @@ class OpenApiDocumentTest {
     }
 
     @Test
-    void tellsHowLargeAnEntryMayBe() {
+    void statesTheMaximumEntrySize() {
         gossip.getNode().setMaxEntryBytes(100);
         GossipServer server = start();
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A real node's own keys. */
+/** Tests reading and writing the keys of a real node. */
 class OwnKeysTest {
     private static final Map<String, String> TEXT = Map.of("Content-Type", "text/plain;charset=UTF-8");
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
@@ -112,7 +112,7 @@ class OwnKeysTest {
     }
 
     @Test
-    void whatWasWrittenCanBeReadAtOnce() {
+    void readsItsOwnWrites() {
         for (int i = 0; i < 200; i++) {
             assertThat(send("PUT", "/api/v1/keys/counter", TEXT, "v" + i).statusCode())
                     .isLessThan(300);
@@ -122,7 +122,7 @@ class OwnKeysTest {
     }
 
     @Test
-    void keysWithALifetimeSayWhatTheyAre() {
+    void reportsTheStatusOfKeysWithATtl() {
         assertThat(send("PUT", "/api/v1/keys/t?ttl=true", TEXT, "1").statusCode())
                 .isEqualTo(201);
         assertThat(get("/api/v1/keys/t").bodyAsJsonObject().getString("status")).isEqualTo("DeleteAfterTtl");
@@ -135,7 +135,7 @@ class OwnKeysTest {
     }
 
     @Test
-    void refusalsHaveTheirCodes() {
+    void mapsInvalidWritesToStatusCodes() {
         assertThat(send("PUT", "/api/v1/keys/", TEXT, "v").statusCode()).isEqualTo(400);
         assertThat(send("PUT", "/api/v1/keys", TEXT, "v").statusCode()).isEqualTo(400);
         assertThat(send("DELETE", "/api/v1/keys?key=", Map.of(), "").statusCode())
@@ -179,7 +179,7 @@ class OwnKeysTest {
                 "\"\\ud800\"",
                 "{\"value\":\"a\"} x"
             })
-    void refusesJsonThatIsNoValue(String body) {
+    void rejectsJsonThatIsNotAValue(String body) {
         assertThat(send("PUT", "/api/v1/keys/k", JSON, body).statusCode()).isEqualTo(400);
     }
 
@@ -191,7 +191,7 @@ class OwnKeysTest {
     }
 
     @Test
-    void aBodyWithoutATypeIsTextAndNoBodyIsAMistake() {
+    void treatsAnUntypedBodyAsTextAndRequiresABody() {
         assertThat(send("PUT", "/api/v1/keys/k", Map.of(), "plain").statusCode())
                 .isEqualTo(201);
         assertThat(get("/api/v1/keys/k").bodyAsJsonObject().getString("value")).isEqualTo("plain");

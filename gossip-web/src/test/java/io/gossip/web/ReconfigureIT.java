@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Three members over UDP, written to all the time, while interval, seed node and token change. Nobody is found dead. */
+/** Reconfigures three members on UDP under constant writes, and checks that none is declared dead. */
 class ReconfigureIT {
     private static final String OLD = "old-0123456789abc";
     private static final String NEW = "new-0123456789abc";
@@ -76,8 +76,8 @@ class ReconfigureIT {
         client.put(server.httpPort(), "127.0.0.1", "/set_kv?key=k&value=" + written.get())
                 .putHeader("Authorization", "Bearer " + token)
                 .send()
-                .onComplete(answer -> {
-                    if (answer.succeeded() && answer.result().statusCode() == 200) {
+                .onComplete(response -> {
+                    if (response.succeeded() && response.result().statusCode() == 200) {
                         written.incrementAndGet();
                     }
                     if (writing) {
@@ -110,7 +110,7 @@ class ReconfigureIT {
     }
 
     @Test
-    void nobodyFlapsWhenIntervalSeedNodeAndTokenChangeUnderTraffic() {
+    void noMemberFlapsWhenIntervalSeedNodeAndTokenChangeUnderTraffic() {
         GossipServer a = start("a", List.of());
         GossipServer b = start("b", List.of(address(a)));
         GossipServer c = start("c", List.of(address(a)));
@@ -119,7 +119,7 @@ class ReconfigureIT {
             WebFixture.await(view.await(
                     picture ->
                             picture.members().stream().filter(m -> m.isLive()).count() == 3,
-                    Duration.ofSeconds(WebFixture.BOUND_SECONDS - 1)));
+                    Duration.ofSeconds(WebFixture.TIMEOUT_SECONDS - 1)));
             watchForDeaths(name);
         }
         servers.forEach(this::writeAllTheTime);
@@ -141,7 +141,7 @@ class ReconfigureIT {
             wanted.getGossip()
                     .getNode()
                     .setGossipIntervalMillis(20)
-                    .setPhiThreshold(50) // which a stall of the machine does not reach
+                    .setPhiThreshold(50) // high enough to survive a stall of the machine
                     .setSamplingWindow(100);
             reconfigure(server, wanted);
         }
@@ -154,7 +154,7 @@ class ReconfigureIT {
     }
 
     @Test
-    void whatCannotWorkInOneHalfChangesNothingInTheOther() {
+    void invalidNodeOptionsLeaveTheWebOptionsUnchanged() {
         GossipServer a = start("a", List.of());
         GossipServerOptions wanted = withToken(a.options(), NEW);
         wanted.getGossip().getNode().setAdvertiseAddress("0.0.0.0:1");

@@ -42,7 +42,7 @@ class ReconfigureWebTest {
         return WebFixture.await(web.verticle().reconfigure(wanted));
     }
 
-    private GossipWebOptions inForce() {
+    private GossipWebOptions currentOptions() {
         return web.verticle().options();
     }
 
@@ -65,7 +65,7 @@ class ReconfigureWebTest {
         EventReader reader = EventReader.open(web.vertx, web.port(), "/api/v1/events", OLD);
         WebFixture.await("the stream is open", () -> web.api().openStreams() == 1);
 
-        Reconfiguration outcome = reconfigure(withToken(inForce(), "new-0123456789abc"));
+        Reconfiguration outcome = reconfigure(withToken(currentOptions(), "new-0123456789abc"));
 
         assertThat(outcome).isEqualTo(new Reconfiguration(List.of("security.tokens"), List.of()));
         assertThat(status("/", OLD)).isEqualTo(401);
@@ -75,12 +75,12 @@ class ReconfigureWebTest {
     }
 
     @Test
-    void tokensMayComeAndGoAndTheDocumentSaysSo() {
+    void enablesAndDisablesTokensAndUpdatesTheDocument() {
         web.start();
-        reconfigure(withToken(inForce(), "new-0123456789abc"));
+        reconfigure(withToken(currentOptions(), "new-0123456789abc"));
         assertThat(status("/", Map.of())).isEqualTo(401);
         assertThat(document()).contains("securitySchemes");
-        GossipWebOptions open = inForce();
+        GossipWebOptions open = currentOptions();
         open.getSecurity().setTokens(List.of());
         reconfigure(open);
         assertThat(status("/", Map.of())).isEqualTo(200);
@@ -93,26 +93,26 @@ class ReconfigureWebTest {
     }
 
     @Test
-    void theDocumentTellsTheRulesOfANodeThatHasTakenOverOtherOptions() {
+    void updatesTheDocumentWithNewNodeOptions() {
         web.start();
         GossipOptions node = new GossipOptions();
         node.getNode().setMaxEntryBytes(4_321);
 
         web.verticle().nodeOptions(node);
 
-        WebFixture.await("the document tells it", () -> document().contains("\"x-max-entry-bytes\":4321"));
+        WebFixture.await("the document is updated", () -> document().contains("\"x-max-entry-bytes\":4321"));
     }
 
     @ParameterizedTest
     @CsvSource({"/, 127.0.0.1:9", "/?ids=short, 127.0.0.1:9", "/api/v1/cluster, v1"})
-    void readersHearAtOnceOfOtherSeedNodesAndAnotherProtocolVersion(String uri, String news) {
+    void completesLongPollsWhenSeedNodesOrProtocolChange(String uri, String expected) {
         web.start();
         HttpResponse<Buffer> before = web.get(uri);
         String wait = uri + (uri.contains("?") ? "&" : "?") + "wait=60s";
         var held = web.request(HttpMethod.GET, wait)
                 .putHeader("If-None-Match", before.getHeader("ETag"))
                 .send();
-        WebFixture.await("it is held", () -> web.api().heldAnswers() == 1);
+        WebFixture.await("the poll is pending", () -> web.api().pendingLongPolls() == 1);
 
         web.node.seedAddresses = List.of(GossipAddress.parse("127.0.0.1:9"));
         web.node.protocolVersion = ProtocolVersion.V1;
@@ -120,17 +120,18 @@ class ReconfigureWebTest {
 
         HttpResponse<Buffer> after = WebFixture.await(held);
         assertThat(after.statusCode()).isEqualTo(200);
-        assertThat(after.bodyAsString()).contains('"' + news + '"');
+        assertThat(after.bodyAsString()).contains('"' + expected + '"');
         assertThat(after.getHeader("ETag")).isNotEqualTo(before.getHeader("ETag"));
     }
 
     @Test
     void heartbeatsAreReadAtTheNewInterval() {
-        web.start(); // at an interval of an hour
+        web.start(); // with an interval of one hour
         web.get("/");
         int read = web.node.snapshots.get();
 
-        assertThat(reconfigure(inForce().setGossipIntervalMillis(1)).applied()).containsExactly("gossipIntervalMillis");
+        assertThat(reconfigure(currentOptions().setGossipIntervalMillis(1)).applied())
+                .containsExactly("gossipIntervalMillis");
 
         WebFixture.await(
                 "they are read again", () -> web.get("/").statusCode() == 200 && web.node.snapshots.get() > read);
@@ -141,14 +142,14 @@ class ReconfigureWebTest {
         web.start();
         Map<String, String> named = Map.of("Host", "node.example");
         assertThat(status("/", named)).isEqualTo(403);
-        GossipWebOptions wanted = inForce();
+        GossipWebOptions wanted = currentOptions();
         wanted.getSecurity().setAllowedHosts(List.of("node.example")).setCorsOrigins(List.of("https://ui.example"));
         assertThat(reconfigure(wanted).applied()).containsExactly("security.allowedHosts", "security.corsOrigins");
         assertThat(status("/", named)).isEqualTo(200);
-        var answer = WebFixture.await(web.request(HttpMethod.GET, "/")
+        var response = WebFixture.await(web.request(HttpMethod.GET, "/")
                 .putHeader("Origin", "https://ui.example")
                 .send());
-        assertThat(answer.getHeader("Access-Control-Allow-Origin")).isEqualTo("https://ui.example");
+        assertThat(response.getHeader("Access-Control-Allow-Origin")).isEqualTo("https://ui.example");
     }
 
     @Test
@@ -156,7 +157,7 @@ class ReconfigureWebTest {
         web.start();
         EventReader.open(web.vertx, web.port(), "/api/v1/events", Map.of());
         WebFixture.await("the stream is open", () -> web.api().openStreams() == 1);
-        GossipWebOptions wanted = inForce().setMaxEventStreams(0).setMaxHeldAnswers(0);
+        GossipWebOptions wanted = currentOptions().setMaxEventStreams(0).setMaxHeldAnswers(0);
         wanted.getSecurity().setMaxConnections(100);
         assertThat(reconfigure(wanted).applied())
                 .containsExactly("maxEventStreams", "maxHeldAnswers", "security.maxConnections");
@@ -165,10 +166,10 @@ class ReconfigureWebTest {
     }
 
     @Test
-    void namesWhatNeedsARestartAndLeavesItAsItWas() {
+    void reportsAndKeepsOptionsThatNeedARestart() {
         web.start();
-        GossipWebOptions before = inForce();
-        GossipWebOptions wanted = inForce()
+        GossipWebOptions before = currentOptions();
+        GossipWebOptions wanted = currentOptions()
                 .setHost("localhost")
                 .setPort(1)
                 .setAddressPrefix("other")
@@ -191,7 +192,7 @@ class ReconfigureWebTest {
                                 "security.healthNeedsToken",
                                 "security.tlsCertificatePath",
                                 "security.tlsKeyPath")));
-        assertThat(inForce().toJson()).isEqualTo(before.toJson());
+        assertThat(currentOptions().toJson()).isEqualTo(before.toJson());
     }
 
     @Test

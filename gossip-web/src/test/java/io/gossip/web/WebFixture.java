@@ -17,9 +17,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A Vert.x with a fake node, the web verticle on a free port, and a client of it. */
+/** A Vert.x instance with a fake node, the web verticle on a free port, and an HTTP client. */
 public final class WebFixture implements AutoCloseable {
-    public static final int BOUND_SECONDS = 60;
+    public static final int TIMEOUT_SECONDS = 60;
 
     public final Vertx vertx = Vertx.vertx();
     public final FakeNode node = new FakeNode(vertx);
@@ -31,28 +31,28 @@ public final class WebFixture implements AutoCloseable {
     private GossipWebVerticle verticle = new GossipWebVerticle(options);
 
     public static <T> T await(Future<T> future) {
-        return await(BOUND_SECONDS, future);
+        return await(TIMEOUT_SECONDS, future);
     }
 
-    public static <T> T await(int boundSeconds, Future<T> future) {
+    public static <T> T await(int timeoutSeconds, Future<T> future) {
         try {
-            return future.await(boundSeconds, TimeUnit.SECONDS);
+            return future.await(timeoutSeconds, TimeUnit.SECONDS);
         } catch (java.util.concurrent.TimeoutException late) {
-            throw new AssertionError("no result within " + boundSeconds + " s", late);
+            throw new AssertionError("no result within " + timeoutSeconds + " s", late);
         }
     }
 
     public static void await(String what, BooleanSupplier condition) {
-        await(BOUND_SECONDS, what, condition);
+        await(TIMEOUT_SECONDS, what, condition);
     }
 
-    public static void await(int boundSeconds, String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(boundSeconds);
+    public static void await(int timeoutSeconds, String what, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("did not happen within " + boundSeconds + " s: " + what);
+                throw new AssertionError("did not happen within " + timeoutSeconds + " s: " + what);
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1)); // leaves a small machine to those it waits for
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1)); // yields the CPU on small machines
         }
     }
 
@@ -76,8 +76,8 @@ public final class WebFixture implements AutoCloseable {
         return java.util.Objects.requireNonNull(verticle.api());
     }
 
-    public long fragmentsMade() {
-        return api().fragmentsMade();
+    public long fragmentsRendered() {
+        return api().fragmentsRendered();
     }
 
     public int port() {
@@ -111,7 +111,7 @@ public final class WebFixture implements AutoCloseable {
         return contract().check(method, uri, await(request(method, uri).sendForm(form)));
     }
 
-    /** What the node says of itself. */
+    /** Returns the contract of the OpenAPI document that the node serves. */
     public ApiContract contract() {
         ApiContract known = contract;
         if (known == null) {

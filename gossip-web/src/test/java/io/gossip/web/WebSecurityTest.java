@@ -65,7 +65,7 @@ class WebSecurityTest {
         return authorization == null ? web.get(uri) : web.get(uri, Map.of("Authorization", authorization));
     }
 
-    /** The status alone: some answers never end. */
+    /** Returns only the status, because some responses never end. */
     private int status(HttpClient client, HttpMethod method, String path, @Nullable String token) {
         return WebFixture.await(client.request(method, web.port(), "127.0.0.1", path)
                 .compose(request -> {
@@ -80,7 +80,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void everyOperationOfTheDescriptionNeedsTheRoleThatItShould() {
+    void everyOperationRequiresTheExpectedRole() {
         startWithTokens();
         HttpClient client = web.vertx.createHttpClient();
         JsonObject paths = web.get("/openapi.json").bodyAsJsonObject().getJsonObject("paths");
@@ -96,12 +96,12 @@ class WebSecurityTest {
                         || Set.of("put", "post", "delete").contains(name);
                 String what = name + " " + path;
 
-                int nobody = status(client, method, uri, null);
+                int anonymous = status(client, method, uri, null);
                 int reader = status(client, method, uri, READER);
                 int writer = status(client, method, uri, WRITER);
 
-                assertThat(nobody == 401)
-                        .as(what + " without a token: " + nobody)
+                assertThat(anonymous == 401)
+                        .as(what + " without a token: " + anonymous)
                         .isEqualTo(!OPEN.contains(path));
                 assertThat(reader == 403).as(what + " by a reader: " + reader).isEqualTo(writes);
                 assertThat(writer).as(what + " by a writer").isNotIn(401, 403);
@@ -110,21 +110,21 @@ class WebSecurityTest {
         }
         assertThat(checked).isGreaterThan(20);
         assertThat(status(client, HttpMethod.HEAD, "/", null)).isEqualTo(401);
-        WebFixture.await(client.close()); // one that nobody needs any more is closed by the garbage collector
+        WebFixture.await(client.close()); // keeps the client reachable until here
     }
 
     @Test
-    void aBrowserWithoutATokenGetsToThePageThatAsksForIt() {
+    void servesTheDashboardWithoutAToken() {
         startWithTokens();
         HttpRequest<Buffer> navigation = web.request(HttpMethod.GET, "/")
                 .putHeader("Accept", "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8")
                 .followRedirects(false);
 
-        HttpResponse<Buffer> answer = WebFixture.await(navigation.send());
+        HttpResponse<Buffer> response = WebFixture.await(navigation.send());
 
-        assertThat(answer.statusCode()).isEqualTo(303);
-        assertThat(answer.getHeader("Location")).isEqualTo("dashboard");
-        assertThat(answer.body()).isNull();
+        assertThat(response.statusCode()).isEqualTo(303);
+        assertThat(response.getHeader("Location")).isEqualTo("dashboard");
+        assertThat(response.body()).isNull();
         assertThat(get("/dashboard", null).bodyAsString()).contains("token-dialog");
     }
 
@@ -151,18 +151,19 @@ class WebSecurityTest {
                 "Basic cmVhZGVyLTAxMjM0NTY3ODk6",
                 "reader-0123456789"
             })
-    void refusesWhatIsNoTokenOfItsOwn(String authorization) {
+    void rejectsInvalidTokens(String authorization) {
         startWithTokens();
 
-        HttpResponse<Buffer> answer = get("/", authorization);
+        HttpResponse<Buffer> response = get("/", authorization);
 
-        WriteRoutesTest.assertProblem(answer, 401, "Unauthorized");
-        assertThat(answer.getHeader("WWW-Authenticate")).isEqualTo("Bearer realm=\"gossip\", error=\"invalid_token\"");
-        assertThat(answer.bodyAsString()).doesNotContain(READER);
+        WriteRoutesTest.assertProblem(response, 401, "Unauthorized");
+        assertThat(response.getHeader("WWW-Authenticate"))
+                .isEqualTo("Bearer realm=\"gossip\", error=\"invalid_token\"");
+        assertThat(response.bodyAsString()).doesNotContain(READER);
     }
 
     @Test
-    void challengesAsTheStandardAsks() {
+    void sendsBearerChallenges() {
         startWithTokens();
 
         assertThat(get("/", null).getHeader("WWW-Authenticate")).isEqualTo("Bearer realm=\"gossip\"");
@@ -177,11 +178,11 @@ class WebSecurityTest {
                                 .send())
                         .statusCode())
                 .isEqualTo(401);
-        assertThat(get("/metrics", "Bearer " + READER).statusCode()).isEqualTo(404); // no registry, but let in
+        assertThat(get("/metrics", "Bearer " + READER).statusCode()).isEqualTo(404); // authorized, but no registry
     }
 
     @Test
-    void healthCanBeClosedToo() {
+    void healthChecksCanRequireAToken() {
         web.options.getSecurity().setHealthNeedsToken(true);
         startWithTokens();
 
@@ -191,7 +192,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void foreignOriginsAreStrangersByDefault() {
+    void disablesCorsByDefault() {
         start();
 
         HttpResponse<Buffer> read = web.get("/members", Map.of("Origin", UI));
@@ -231,7 +232,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void originsAreTheSameHoweverTheyAreSpelt() {
+    void comparesOriginsInCanonicalForm() {
         web.options.getSecurity().setCorsOrigins(List.of("https://UI.example:443", "http://my_ui:3000"));
         start();
 
@@ -261,7 +262,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void allowedHostsAreLetIn() {
+    void acceptsOnlyAllowedHosts() {
         web.options.getSecurity().setAllowedHosts(List.of("gossip.example"));
         start();
 
@@ -285,11 +286,11 @@ class WebSecurityTest {
         assertThat(secondClosed).isFalse();
 
         WebFixture.await(first.close());
-        WebFixture.await("there is room again", () -> answers(client));
+        WebFixture.await("a connection is accepted again", () -> answers(client));
     }
 
     private NetSocket connect(NetClient client, AtomicBoolean closed) {
-        // On the event loop, before anything else can happen to the socket.
+        // Runs on the event loop, before any other event of the socket.
         return WebFixture.await(client.connect(web.port(), "127.0.0.1").map(socket -> {
             socket.closeHandler(nothing -> closed.set(true));
             return socket;
@@ -339,7 +340,7 @@ class WebSecurityTest {
                 "{\"tlsKeyPath\":\"x\"}",
                 "{\"token\":1}"
             })
-    void refusesOptionsThatCannotWork(String json) {
+    void rejectsInvalidOptions(String json) {
         String field = new JsonObject(json).fieldNames().iterator().next();
 
         assertThatThrownBy(() -> new WebSecurityOptions(new JsonObject(json)))

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Micrometer is optional: without it on the class path all but the metrics is served. */
+/** Tests that everything except metrics works without Micrometer on the class path. */
 class WithoutMicrometerTest {
     @Test
     void everythingElseIsServed() throws Exception {
@@ -28,9 +28,9 @@ class WithoutMicrometerTest {
                 .toArray(URL[]::new);
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        try (URLClassLoader poor = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
-            thread.setContextClassLoader(poor); // where Vert.x looks for verticles
-            Class<?> program = poor.loadClass(Program.class.getName());
+        try (URLClassLoader restricted = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
+            thread.setContextClassLoader(restricted); // Vert.x loads verticles from here
+            Class<?> program = restricted.loadClass(Program.class.getName());
 
             Object statuses = ((Supplier<?>) program.getConstructor().newInstance()).get();
 
@@ -48,9 +48,9 @@ class WithoutMicrometerTest {
         }
     }
 
-    /** What runs there: a member with its web interface, and a client of it. */
+    /** Runs a member and an HTTP client in the restricted class loader. */
     public static final class Program implements Supplier<List<Integer>> {
-        /** Nothing to set up. */
+        /** Creates the program; called by reflection. */
         public Program() {}
 
         @Override

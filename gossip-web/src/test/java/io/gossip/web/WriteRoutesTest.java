@@ -36,10 +36,10 @@ public class WriteRoutesTest {
         web.close();
     }
 
-    static void assertProblem(HttpResponse<Buffer> answer, int status, String title) {
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(answer.getHeader("Content-Type")).isEqualTo("application/problem+json");
-        JsonObject problem = answer.bodyAsJsonObject();
+    static void assertProblem(HttpResponse<Buffer> response, int status, String title) {
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.getHeader("Content-Type")).isEqualTo("application/problem+json");
+        JsonObject problem = response.bodyAsJsonObject();
         assertThat(problem.fieldNames()).containsExactly("type", "title", "status", "detail");
         assertThat(problem.getString("type")).isEqualTo("about:blank");
         assertThat(problem.getString("title")).isEqualTo(title);
@@ -47,10 +47,10 @@ public class WriteRoutesTest {
         assertThat(problem.getString("detail")).isNotBlank();
     }
 
-    private void assertSet(HttpResponse<Buffer> answer, String key, String value) {
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.bodyAsString()).isEqualTo("{\"status\":true}");
-        assertThat(answer.getHeader("Cache-Control")).isEqualTo("no-store");
+    private void assertSet(HttpResponse<Buffer> response, String key, String value) {
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.bodyAsString()).isEqualTo("{\"status\":true}");
+        assertThat(response.getHeader("Cache-Control")).isEqualTo("no-store");
         JsonObject asked = new JsonObject().put("action", "set").put("key", key).put("value", value);
         assertThat(web.node.writes.poll()).isEqualTo(asked);
     }
@@ -76,7 +76,7 @@ public class WriteRoutesTest {
     }
 
     @Test
-    void saysWhoDidNotConfirmAWriteInTime() {
+    void listsMembersThatDidNotAcknowledgeInTime() {
         assertThat(put("").bodyAsString()).isEqualTo("{\"version\":1,\"outcome\":\"created\"}");
         assertThat(web.node.awaited).isEmpty();
 
@@ -115,7 +115,7 @@ public class WriteRoutesTest {
                 "/set_kv?key=%ff&value=v",
                 "/set_kv?key=%ed%a0%80&value=v"
             })
-    void refusesWhatIsMissingEmptyOrMalformed(String uri) {
+    void rejectsMissingEmptyOrMalformedParameters(String uri) {
         assertProblem(web.get(uri), 400, "Bad Request");
         assertThat(web.node.writes).isEmpty();
     }
@@ -130,18 +130,18 @@ public class WriteRoutesTest {
         "503, 503, Service Unavailable",
         "77, 503, Service Unavailable"
     })
-    void passesOnWhyTheNodeRefuses(int code, int status, String title) {
-        web.node.refuse(code, "because of the key");
+    void forwardsTheErrorOfTheNode(int code, int status, String title) {
+        web.node.rejectWrites(code, "because of the key");
 
-        HttpResponse<Buffer> answer = web.get("/set_kv/?key=k&value=v");
+        HttpResponse<Buffer> response = web.get("/set_kv/?key=k&value=v");
 
-        assertProblem(answer, status, title);
-        assertThat(answer.bodyAsJsonObject().getString("detail")).isEqualTo("because of the key");
+        assertProblem(response, status, title);
+        assertThat(response.bodyAsJsonObject().getString("detail")).isEqualTo("because of the key");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"key=k&value=%zz", "key=k&value=%ff", "key=%4&value=v", "key=k&key=l&value=v"})
-    void refusesMalformedForms(String form) {
+    void rejectsMalformedForms(String form) {
         assertProblem(
                 WebFixture.await(web.request(HttpMethod.POST, "/set_kv")
                         .putHeader("Content-Type", "application/x-www-form-urlencoded")
@@ -152,7 +152,7 @@ public class WriteRoutesTest {
     }
 
     @Test
-    void refusesLargeBodiesOtherMediaTypesAndLongLines() {
+    void rejectsLargeBodiesOtherMediaTypesAndLongLines() {
         Buffer large = Buffer.buffer("key=k&value=" + "v".repeat(300_000));
         assertProblem(
                 WebFixture.await(web.request(HttpMethod.POST, "/set_kv")
@@ -171,7 +171,7 @@ public class WriteRoutesTest {
     }
 
     @Test
-    void whatElseIsInAFormDoesNotCount() {
+    void ignoresOtherFormFields() {
         assertSet(
                 WebFixture.await(web.request(HttpMethod.POST, "/set_kv")
                         .putHeader("Content-Type", "application/x-www-form-urlencoded")
@@ -182,10 +182,10 @@ public class WriteRoutesTest {
 
     @Test
     void updatesTheService() {
-        HttpResponse<Buffer> answer = web.get("/update_service?service_type=storage&shard=2&host=127.0.0.1:80");
+        HttpResponse<Buffer> response = web.get("/update_service?service_type=storage&shard=2&host=127.0.0.1:80");
 
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.bodyAsString()).isEqualTo("{\"status\":true,\"message\":\"Service updated successfully\"}");
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.bodyAsString()).isEqualTo("{\"status\":true,\"message\":\"Service updated successfully\"}");
         JsonObject asked = java.util.Objects.requireNonNull(web.node.writes.poll());
         assertThat(asked.getString("action")).isEqualTo("setService");
         assertThat(asked.getString("type")).isEqualTo("storage");
@@ -199,20 +199,20 @@ public class WriteRoutesTest {
     }
 
     @Test
-    void saysWhyAServiceIsRefused() {
+    void reportsWhyAServiceIsRejected() {
         assertThat(web.get("/update_service?service_type=storage&shard=x").bodyAsJsonObject())
                 .isEqualTo(new JsonObject()
                         .put("status", false)
                         .put("message", "Invalid shard 'x', allowed: 0 and above"));
-        web.node.refuse(400, "Unknown service type '', allowed: storage");
+        web.node.rejectWrites(400, "Unknown service type '', allowed: storage");
 
-        HttpResponse<Buffer> answer = web.get("/update_service");
+        HttpResponse<Buffer> response = web.get("/update_service");
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.getHeader("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.bodyAsString())
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.getHeader("Content-Type")).isEqualTo("application/json");
+        assertThat(response.bodyAsString())
                 .isEqualTo("{\"status\":false,\"message\":\"Unknown service type '', allowed: storage\"}");
-        web.node.refuse(503, "closing");
+        web.node.rejectWrites(503, "closing");
         assertProblem(web.get("/update_service?service_type=storage"), 503, "Service Unavailable");
     }
 
@@ -226,12 +226,12 @@ public class WriteRoutesTest {
                 "service_type=storage&shard=1&shard=1",
                 "service_type=storage&shard=99999999999999999999"
             })
-    void saysInTheSameShapeThatAServicesParametersAreMalformed(String query) {
-        HttpResponse<Buffer> answer = web.get("/update_service?" + query);
+    void reportsMalformedServiceParametersInTheSameFormat(String query) {
+        HttpResponse<Buffer> response = web.get("/update_service?" + query);
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.getHeader("Content-Type")).isEqualTo("application/json");
-        JsonObject body = answer.bodyAsJsonObject();
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.getHeader("Content-Type")).isEqualTo("application/json");
+        JsonObject body = response.bodyAsJsonObject();
         assertThat(body.fieldNames()).containsExactly("status", "message");
         assertThat(body.getBoolean("status")).isFalse();
         assertThat(body.getString("message")).isNotBlank();
@@ -247,7 +247,7 @@ public class WriteRoutesTest {
         "Sec-Fetch-Site, cross-site",
         "Sec-Fetch-Site, same-site"
     })
-    void refusesWritesFromPagesOfAForeignOrigin(String header, String value) {
+    void rejectsCrossOriginWrites(String header, String value) {
         Map<String, String> headers = Map.of(header, value);
 
         assertProblem(web.get("/set_kv/?key=k&value=v", headers), 403, "Forbidden");
@@ -271,7 +271,7 @@ public class WriteRoutesTest {
     }
 
     @Test
-    void answersUnknownPathsAndMethodsWithProblems() {
+    void respondsToUnknownPathsAndMethodsWithProblems() {
         assertProblem(web.get("/nothing"), 404, "Not Found");
         assertProblem(web.get("/members/x"), 404, "Not Found");
         assertProblem(web.get("/%zz"), 400, "Bad Request");

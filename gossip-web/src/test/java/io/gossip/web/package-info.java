@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests with a real HTTP client, most against a scripted node on the event bus. */
+/** Tests with a real HTTP client, mostly against a scripted node. */
 @NullMarked
 package io.gossip.web;
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The node's HTTP API, as far as the page needs it. */
+/** The client for the parts of the node's HTTP API that the dashboard uses. */
 
 import { parseJson } from './json.js';
 
 const BASE = new URL('../api/v1/', import.meta.url);
 const TOKEN = 'gossip.token';
-const PATIENCE_MILLIS = 15_000;
+const TIMEOUT_MILLIS = 15_000;
 
-/** A request that was not answered with success. Status 0: not answered at all. */
+/** A failed request. The status is 0 if there was no response. */
 export class ApiError extends Error {
   /** @param {number} status @param {string} detail */
   constructor(status, detail) {
@@ -16,7 +16,7 @@ export class ApiError extends Error {
   }
 }
 
-/** The bearer token that the user gave for this tab; empty for none. */
+/** The bearer token of this tab, or an empty string. */
 export const token = {
   get: () => sessionStorage.getItem(TOKEN) ?? '',
   set: (value) => (value ? sessionStorage.setItem(TOKEN, value) : sessionStorage.removeItem(TOKEN)),
@@ -25,10 +25,10 @@ export const token = {
 /**
  * Sends a request.
  *
- * @param {string} path below /api/v1/
+ * @param {string} path relative to /api/v1/
  * @param {RequestInit} [init]
- * @returns {Promise<Response>} of a 2xx
- * @throws {ApiError} otherwise, with the detail that the node gave
+ * @returns {Promise<Response>} a response with a 2xx status
+ * @throws {ApiError} for any other outcome, with the node's problem detail
  */
 export async function send(path, init = {}) {
   const headers = new Headers(init.headers);
@@ -37,7 +37,7 @@ export async function send(path, init = {}) {
   try {
     response = await fetch(new URL(path, BASE), { cache: 'no-store', credentials: 'same-origin', ...init, headers });
   } catch (failure) {
-    throw new ApiError(0, failure.name === 'TimeoutError' ? 'the node takes too long' : 'the node does not answer');
+    throw new ApiError(0, failure.name === 'TimeoutError' ? 'the request timed out' : 'the node is unreachable');
   }
   if (!response.ok) throw new ApiError(response.status, await detailOf(response));
   return response;
@@ -52,11 +52,11 @@ async function detailOf(response) {
 }
 
 async function json(path, init) {
-  const response = await send(path, { signal: AbortSignal.timeout(PATIENCE_MILLIS), ...init });
+  const response = await send(path, { signal: AbortSignal.timeout(TIMEOUT_MILLIS), ...init });
   try {
     return parseJson(await response.text());
   } catch {
-    throw new ApiError(0, 'the answer of the node broke off');
+    throw new ApiError(0, 'the response is incomplete');
   }
 }
 
@@ -65,14 +65,14 @@ export const api = {
   node: () => json('node'),
   members: () => json('members?state=all'),
   vitals: () => json('vitals'),
-  /** The group that keeps consistent data, as this member sees it. */
+  /** The Raft group, as this member sees it. */
   group: () => json('group'),
   singletons: () => json('singletons'),
   /** The cluster manager's problems and its largest maps. */
   maps: () => json('maps'),
   /** The clustered event bus, with the first thousand addresses that begin with a prefix. */
   bus: (prefix) => json(`bus?${new URLSearchParams({ prefix })}`),
-  /** One page of a member's keys, those that begin with a prefix, in order, after another key. */
+  /** One page of a member's keys with a prefix, starting after a given key. */
   keys: (nodeId, { prefix, reserved, after, limit }, signal) => {
     const query = new URLSearchParams({ node_id: nodeId, prefix, reserved: String(reserved), limit: String(limit) });
     if (after !== undefined) query.set('after', after);
@@ -85,7 +85,7 @@ export const api = {
       body: value,
     }),
   deleteKey: (key) => json(`keys?${new URLSearchParams({ key })}`, { method: 'DELETE' }),
-  /** What the node and another member believe differently, of all members or of the keys of one. */
+  /** The differences from another member's view, in the member list or in the keys of one member. */
   diff: (nodeId, keysOf) => {
     const query = new URLSearchParams({ node_id: nodeId });
     if (keysOf !== undefined) query.set('keys_of', keysOf);

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Who is on the clustered event bus of Vert.x, and who listens to which address. Not shown where nobody is. */
+/** The members and consumers of the clustered event bus, and the Raft group. Hidden if neither is in use. */
 
 import { ApiError, api } from './api.js';
-import { afterPause, byId, el, setAttribute, setName, setText } from './dom.js';
+import { debounce, byId, el, setAttribute, setName, setText } from './dom.js';
 import { count, plural } from './format.js';
 import { VirtualTable } from './virtual-table.js';
 
 const PERIOD_MILLIS = 5_000;
-const MOST_MEMBERS = 200; // by name; more than that nobody reads
+const MAX_MEMBERS = 200; // further members are only counted
 
 export class BusPanel {
   #table = new VirtualTable(byId('bus-view'), {
@@ -17,11 +17,11 @@ export class BusPanel {
   });
   #shown = '';
   #shownWarnings = '';
-  #asked = 0;
+  #latestRequest = 0;
 
   constructor() {
     const field = byId('bus-prefix');
-    field.addEventListener('input', afterPause(() => this.#load(), 150));
+    field.addEventListener('input', debounce(() => this.#load(), 150));
     field.addEventListener('change', () => this.#load());
     this.#follow();
   }
@@ -32,12 +32,12 @@ export class BusPanel {
   }
 
   async #load() {
-    const asked = (this.#asked += 1);
+    const request = (this.#latestRequest += 1);
     try {
       const [bus, group] = await Promise.all([api.bus(byId('bus-prefix').value), api.group()]);
-      if (asked === this.#asked) this.#draw(bus, group);
+      if (request === this.#latestRequest) this.#draw(bus, group);
     } catch (failure) {
-      if (!(failure instanceof ApiError)) throw failure; // the stream of events tells of a lost connection
+      if (!(failure instanceof ApiError)) throw failure; // the event stream reports a lost connection
     }
   }
 
@@ -49,17 +49,17 @@ export class BusPanel {
     setText(byId('bus-tally'), `${plural(members.length, 'member')}, ${more ? 'first ' : ''}${plural(addresses.length, 'address', 'addresses')}`);
     byId('bus-empty').hidden = addresses.length > 0;
     this.#table.show(addresses);
-    const places = members.slice(0, MOST_MEMBERS).map(({ id, host, port }) => [id.node_id, host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`]);
-    if (JSON.stringify(places) + members.length === this.#shown) return;
-    this.#shown = JSON.stringify(places) + members.length;
-    const items = places.map(([name, place]) => el('li', {}, name, el('span', { class: 'muted' }, ` at ${place}`)));
-    if (members.length > MOST_MEMBERS) items.push(el('li', { class: 'muted' }, `and ${count(members.length - MOST_MEMBERS)} more`));
+    const endpoints = members.slice(0, MAX_MEMBERS).map(({ id, host, port }) => [id.node_id, host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`]);
+    if (JSON.stringify(endpoints) + members.length === this.#shown) return;
+    this.#shown = JSON.stringify(endpoints) + members.length;
+    const items = endpoints.map(([name, endpoint]) => el('li', {}, name, el('span', { class: 'muted' }, ` at ${endpoint}`)));
+    if (members.length > MAX_MEMBERS) items.push(el('li', { class: 'muted' }, `and ${count(members.length - MAX_MEMBERS)} more`));
     byId('bus-members').replaceChildren(...items);
   }
 
   #drawWarnings(warnings) {
     const text = JSON.stringify(warnings);
-    if (text === this.#shownWarnings) return; // keeps a selection
+    if (text === this.#shownWarnings) return; // redrawing would clear the user's selection
     this.#shownWarnings = text;
     byId('group-warnings').replaceChildren(...warnings.map((warning) => el('li', {}, warning)));
   }
@@ -67,19 +67,19 @@ export class BusPanel {
 
 function ownGroup({ group, leader, voters, voter_zones: zones, refused, trouble }) {
   const names = voters.map((voter) => (Object.hasOwn(zones, voter) ? `${voter} (${zones[voter]})` : voter));
-  const state = trouble ? `Consistent data fails: ${trouble}.` : `Consistent data works: ${leader} leads.`;
-  const kept = group ? ` Group ${group}, voters: ${names.join(', ') || 'none'}.` : '';
-  return `${state}${kept} ${plural(refused, 'operation')} refused at this member.`;
+  const state = trouble ? `Consistent data is unavailable: ${trouble}.` : `Consistent data is available. Leader: ${leader}.`;
+  const details = group ? ` Group ${group}, voters: ${names.join(', ') || 'none'}.` : '';
+  return `${state}${details} ${plural(refused, 'operation')} rejected at this member.`;
 }
 
-/** What gossip tells a member that takes no part. */
+/** Describes the Raft group from gossip, for a member that does not use consistent data. */
 function consistentData(voters) {
   if (voters.length === 0) return '';
   const groups = new Set(voters.map((voter) => voter.group)).size;
-  if (groups > 1) return `Consistent data: ${groups} groups, which refuse all operations. An operator has to restart one.`;
+  if (groups > 1) return `Consistent data: ${groups} Raft groups exist, so all operations are rejected. Restart one of them.`;
   const leader = voters.find((voter) => voter.leads);
   const names = voters.map((voter) => voter.node_id).join(', ');
-  return `Consistent data: kept by ${names}; ${leader ? `${leader.node_id} leads` : 'nobody leads'}.`;
+  return `Consistent data: the voters are ${names}; ${leader ? `the leader is ${leader.node_id}` : 'there is no leader'}.`;
 }
 
 function updateRow(row, { address, consumers }) {

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the page knows of the cluster: a snapshot, brought up to date by publications. Pure: no document, no network. */
+/** The dashboard's model of the cluster: a snapshot that publications update. It uses neither the DOM nor the network. */
 
 import { History } from './history.js';
 
 /** @typedef {{node_id: string, generation_id: number|bigint, gossip_advertise_addr: string}} Identity */
 
-/** @param {Identity} id @returns {string} one text per identity; a line break cannot be part of a node id */
+/** @param {Identity} id @returns {string} a unique key, because a node id cannot contain a line break */
 export function keyOf(id) {
   return `${id.node_id}\n${id.generation_id}\n${id.gossip_advertise_addr}`;
 }
 
 /**
  * @param {Iterable<{id: Identity}>} members
- * @returns {Set<string>} the node ids that more than one of them has: each start of a member has a generation of its own
+ * @returns {Set<string>} the node ids that occur in more than one generation
  */
 export function repeatedNames(members) {
   const seen = new Set();
@@ -21,8 +21,8 @@ export function repeatedNames(members) {
   return repeated;
 }
 
-/** @param {Member} one @param {Member} other both of one node id */
-function isMeantBefore(one, other) {
+/** @param {Member} one @param {Member} other two generations of one node id */
+function isPreferred(one, other) {
   const live = one.state === 'live';
   return live === (other.state === 'live') ? one.id.generation_id >= other.id.generation_id : live;
 }
@@ -55,9 +55,9 @@ export class ClusterModel {
   sequence = -1;
   /** When a key last changed, by the node's clock; null if that is not known. */
   changedAt = null;
-  /** How many milliseconds the node's clock is ahead of this one. */
-  clockLead = 0;
-  /** Phi from which on a member counts as dead, told by the node's own numbers. */
+  /** The offset of the node's clock from the browser's, in milliseconds. */
+  clockOffset = 0;
+  /** The phi threshold, derived from the node's vitals. */
   threshold = 8;
 
   /** @param {{cluster_id: string, self: Identity}} cluster */
@@ -66,13 +66,13 @@ export class ClusterModel {
     this.self = cluster.self;
   }
 
-  /** @param {{sequence: number, members: object[]}} list takes the place of all that was known, but for the histories */
+  /** @param {{sequence: number, members: object[]}} list replaces all members, but keeps their phi histories */
   setMembers(list) {
-    const former = this.members;
+    const previous = this.members;
     this.members = new Map();
     for (const shown of list.members) {
       const key = keyOf(shown.id);
-      const member = former.get(key) ?? new Member(shown.id);
+      const member = previous.get(key) ?? new Member(shown.id);
       member.state = shown.state;
       member.since = shown.since_ms ?? null;
       member.zone = shown.zone ?? null;
@@ -86,9 +86,9 @@ export class ClusterModel {
     this.sequence = list.sequence;
   }
 
-  /** @param {number} since milliseconds since 1970 by the node's clock @returns {number} how long ago that is */
+  /** @param {number} since epoch milliseconds on the node's clock @returns {number} the elapsed milliseconds */
   age(since) {
-    return Math.max(0, Date.now() + this.clockLead - since);
+    return Math.max(0, Date.now() + this.clockOffset - since);
   }
 
   /** @param {object[]} vitals of all members but the node itself */
@@ -109,7 +109,7 @@ export class ClusterModel {
    *
    * @param {'members'|'keys'} type
    * @param {object} body
-   * @returns {boolean} false if one is missing before it, or it speaks of a member that is not known: load a snapshot
+   * @returns {boolean} false after a sequence gap or for an unknown member; the caller must then load a snapshot
    */
   apply(type, body) {
     if (type === 'keys' && body.changes.length) this.changedAt = body.time_ms;
@@ -150,11 +150,11 @@ export class ClusterModel {
     return this.self !== null && keyOf(this.self) === keyOf(id);
   }
 
-  /** @param {string} nodeId @returns {Member|null} of several generations the live one, or the highest */
+  /** @param {string} nodeId @returns {Member|null} the live generation, or else the highest */
   byNodeId(nodeId) {
     let found = null;
     for (const member of this.members.values()) {
-      if (member.id.node_id === nodeId && (!found || isMeantBefore(member, found))) found = member;
+      if (member.id.node_id === nodeId && (!found || isPreferred(member, found))) found = member;
     }
     return found;
   }

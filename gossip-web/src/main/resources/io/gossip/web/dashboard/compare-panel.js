@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What this member believes versus another one. The node asks the other; the page talks to its own node only. */
+/** Compares this member's view with another's. The node queries the peer; the page contacts only its own node. */
 
 import { api } from './api.js';
 import { repeatedNames } from './cluster-model.js';
@@ -25,16 +25,16 @@ export class ComparePanel {
     byId('compare-back').addEventListener('click', () => this.#compare(this.#other));
   }
 
-  /** @param {string} other node id @param {string} [member] compare the keys of this one; all members if left out */
+  /** @param {string} other node id @param {string} [member] the member whose keys to compare; by default, the member lists */
   async #compare(other, member) {
     this.#other = other;
-    const mine = ++this.#latest;
-    setText(byId('compare-tally'), 'Asking…');
+    const request = ++this.#latest;
+    setText(byId('compare-tally'), 'Comparing…');
     try {
       const diff = await api.diff(other, member);
-      if (mine === this.#latest) this.#show(diff, member);
+      if (request === this.#latest) this.#show(diff, member);
     } catch (failure) {
-      if (mine === this.#latest) this.#showNothing('', `Cannot compare: ${failure.message}`);
+      if (request === this.#latest) this.#showNothing('', `Cannot compare: ${failure.message}`);
     }
     byId('compare-back').hidden = member === undefined;
   }
@@ -44,7 +44,7 @@ export class ComparePanel {
     setText(byId('compare-what'), ofKeys ? `Key of ${member}` : 'Member');
     const compared = ofKeys ? plural(diff.compared, 'key') : plural(diff.compared, 'member');
     if (!diff.differing) {
-      this.#showNothing(`${compared} compared`, `Both believe the same${ofKeys ? ` of ${member}` : ''}.`);
+      this.#showNothing(`${compared} compared`, `Both members have the same view${ofKeys ? ` of ${member}` : ''}.`);
       return;
     }
     const repeated = ofKeys ? new Set() : repeatedNames(diff.differences);
@@ -68,14 +68,14 @@ export class ComparePanel {
   }
 
   #updateRow(row, { text, here, there, nodeId }) {
-    const [what, ours, theirs] = row.cells;
+    const [what, local, remote] = row.cells;
     const [choose, plain] = what.children;
     choose.hidden = nodeId === undefined;
     choose.value = nodeId ?? '';
     setName(choose, nodeId === undefined ? '' : text);
     setName(plain, nodeId === undefined ? text : '');
     setAttribute(what, 'title', nodeId === undefined ? text : `Compare the keys of ${nodeId}`);
-    for (const [cell, side] of [[ours, here], [theirs, there]]) {
+    for (const [cell, side] of [[local, here], [remote, there]]) {
       setText(cell, side ?? 'unknown');
       setAttribute(cell, 'class', side === null ? 'c-side muted' : 'c-side');
       setAttribute(cell, 'title', side);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Tells how the page stands with its node, and takes the bearer token. */
+/** Shows the connection status, and manages the dialog for the bearer token. */
 
 import { token } from './api.js';
 import { byId, setText } from './dom.js';
@@ -8,7 +8,7 @@ import { clock } from './format.js';
 export class Connection {
   #since = null;
 
-  /** @param {() => void} onToken the token changed */
+  /** @param {() => void} onToken called when the token changes */
   constructor(onToken) {
     const dialog = byId('token-dialog');
     byId('token-open').addEventListener('click', () => {
@@ -37,11 +37,11 @@ export class Connection {
   lost(failure) {
     this.#since ??= new Date();
     if (failure.status === 401 || failure.status === 403) {
-      this.#show('lost', 'Not allowed', `The node refuses to show the cluster: ${failure.message}. Use the button Token to give a bearer token.`);
+      this.#show('lost', 'Access denied', `The node denied access: ${failure.message}. Click Token to enter a bearer token.`);
       return;
     }
     const why = failure.status ? `${failure.message} (${failure.status})` : failure.message;
-    this.#show('lost', 'Reconnecting…', `No connection since ${clock(this.#since)}: ${why}. What you see may be out of date; the page goes on trying.`);
+    this.#show('lost', 'Reconnecting…', `No connection since ${clock(this.#since)}: ${why}. The data shown may be out of date. Retrying automatically.`);
   }
 
   #show(state, text, trouble) {

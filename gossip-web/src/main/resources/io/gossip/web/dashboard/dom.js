@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The few things that every panel does to the document. Text goes in as text, never as markup. */
+/** DOM helpers for all panels. Text is always inserted as text, never as markup. */
 
 /**
  * @param {string} id of an element that the page is known to have
@@ -29,7 +29,7 @@ export function el(tag, attributes = {}, ...children) {
   return element;
 }
 
-/** Changes a text only if it is another: an unchanged one costs no layout and no announcement. */
+/** Sets text only if it differs, which avoids needless layout and screen reader announcements. */
 export function setText(node, text) {
   if (node.textContent !== text) node.textContent = text;
 }
@@ -37,16 +37,16 @@ export function setText(node, text) {
 const TAIL = 18; // characters
 
 /**
- * Shows a name. Where it does not fit, its end stays: by that, generated names and paths differ.
+ * Shows a name. If it does not fit, its end stays visible, because generated names and paths differ there.
  *
  * @param {HTMLElement} node
  * @param {string} name
- * @param {string} [more] to be said behind it
+ * @param {string} [more] a suffix
  */
 export function setName(node, name, more = '') {
   if (node.textContent === name + more) return;
   let cut = name.length - TAIL;
-  if ((name.charCodeAt(cut) & 0xfc00) === 0xdc00) cut -= 1; // never between the halves of a character
+  if ((name.charCodeAt(cut) & 0xfc00) === 0xdc00) cut -= 1; // never split a surrogate pair
   if (cut < 2) {
     node.textContent = name + more;
     return;
@@ -57,7 +57,7 @@ export function setName(node, name, more = '') {
   node.replaceChildren(head, tail);
 }
 
-/** Enters a value as if the user had: whoever listens to the field hears of it. */
+/** Sets the value of a field and fires its change event. */
 export function enter(field, value) {
   field.value = value;
   field.dispatchEvent(new Event('change', { bubbles: true }));
@@ -70,23 +70,23 @@ export function setAttribute(node, name, value) {
 }
 
 /**
- * Calls a function in the next frame, but not more often than every so many milliseconds, however often it is asked for.
+ * Throttles a function: it runs in the next animation frame, but at most once per interval.
  *
  * @param {Function} draw
- * @param {number} [millis] what people do not notice
- * @returns {Function} asks for it
+ * @param {number} [millis] the minimum interval
+ * @returns {Function} requests a call
  */
-export function atIntervals(draw, millis = 100) {
-  let asked = false;
+export function throttle(draw, millis = 100) {
+  let scheduled = false;
   let last = -Infinity;
   const drawNow = (now) => {
-    asked = false;
+    scheduled = false;
     last = now;
     draw();
   };
   return () => {
-    if (asked) return;
-    asked = true;
+    if (scheduled) return;
+    scheduled = true;
     const wait = last + millis - performance.now();
     if (wait <= 0) requestAnimationFrame(drawNow);
     else setTimeout(() => requestAnimationFrame(drawNow), wait);
@@ -94,16 +94,16 @@ export function atIntervals(draw, millis = 100) {
 }
 
 /**
- * Calls a function when nobody has asked for it any more for a while.
+ * Debounces a function: it runs once no call has been requested for the given time.
  *
- * @param {Function} act
+ * @param {Function} action
  * @param {number} millis
- * @returns {Function} asks for it
+ * @returns {Function} requests a call
  */
-export function afterPause(act, millis) {
+export function debounce(action, millis) {
   let timer = 0;
   return () => {
     clearTimeout(timer);
-    timer = setTimeout(act, millis);
+    timer = setTimeout(action, millis);
   };
 }

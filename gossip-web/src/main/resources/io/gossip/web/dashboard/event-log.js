@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What happened, latest first: also before the page was opened, as far as the node knows. */
+/** The event list, latest first. It includes the past events that the node still buffers. */
 
-import { byId, el, atIntervals, setAttribute, setName, setText } from './dom.js';
+import { byId, el, throttle, setAttribute, setName, setText } from './dom.js';
 import { count, moment, plural, shorten } from './format.js';
 import { RESERVED } from './key-list.js';
 import { VirtualTable } from './virtual-table.js';
 
-const MOST_ENTRIES = 1_000;
-const MOST_TEXT = 300;
-const DRAW_MILLIS = 250; // a line needs longer to be read
-const DEEDS = { joined: 'was listed', alive: 'is live', dead: 'is dead', left: 'left', removed: 'was removed' };
+const MAX_ENTRIES = 1_000;
+const MAX_TEXT_LENGTH = 300;
+const DRAW_MILLIS = 250; // faster updates would be unreadable
+const ACTIONS = { joined: 'joined', alive: 'is live', dead: 'is dead', left: 'left', removed: 'was removed' };
 const TONES = { alive: 'is-live', dead: 'is-dead', left: 'is-left' };
 
 export class EventLog {
@@ -32,18 +32,18 @@ export class EventLog {
     });
   }
 
-  /** @param {object} body a publication about members @returns {string} what to tell those who do not look */
+  /** @param {object} body a publication about members @returns {string} the announcement for screen readers */
   members(body) {
-    const spoken = [];
-    for (const [list, deed] of Object.entries(DEEDS)) {
-      for (const id of body[list]) this.#addMember(id, deed, TONES[list], body.time_ms);
-      if (list === 'dead' || list === 'left' || list === 'alive') spoken.push(...body[list].map((id) => `${id.node_id} ${deed}`));
+    const announcements = [];
+    for (const [list, action] of Object.entries(ACTIONS)) {
+      for (const id of body[list]) this.#addMember(id, action, TONES[list], body.time_ms);
+      if (list === 'dead' || list === 'left' || list === 'alive') announcements.push(...body[list].map((id) => `${id.node_id} ${action}`));
     }
-    return spoken.length > 3 ? `${plural(spoken.length, 'member')} changed` : spoken.join(', ');
+    return announcements.length > 3 ? `${plural(announcements.length, 'member')} changed` : announcements.join(', ');
   }
 
-  #addMember(id, deed, tone, time) {
-    this.#add('members', time, id.node_id, ` ${deed}`, `${id.gossip_advertise_addr} · generation ${id.generation_id}`, tone);
+  #addMember(id, action, tone, time) {
+    this.#add('members', time, id.node_id, ` ${action}`, `${id.gossip_advertise_addr} · generation ${id.generation_id}`, tone);
   }
 
   /** @param {object} body a publication about keys */
@@ -59,21 +59,21 @@ export class EventLog {
     if (changes.length === 1 && !reset) this.#add(kind, time, name, '', changeText(changes[0]));
     else {
       const names = changes.slice(0, 8).map((change) => change.key).join(', ');
-      this.#add(kind, time, name, `: ${plural(changes.length, 'key')}${reset ? ', started over' : ''}`, names);
+      this.#add(kind, time, name, `: ${plural(changes.length, 'key')}${reset ? ', reset' : ''}`, names);
     }
   }
 
-  /** @param {string} title @param {string} detail something about the page itself */
+  /** @param {string} title @param {string} detail a notice about the dashboard itself */
   note(title, detail) {
     this.#add('page', Date.now(), title, '', detail, 'muted');
   }
 
-  #add(kind, time, name, deed, detail, tone = '') {
+  #add(kind, time, name, action, detail, tone = '') {
     this.#number += 1;
-    const entry = { number: this.#number, kind, name, deed, detail: shorten(detail, MOST_TEXT), tone, time: new Date(time) };
+    const entry = { number: this.#number, kind, name, action, detail: shorten(detail, MAX_TEXT_LENGTH), tone, time: new Date(time) };
     const entries = this.#entriesOf(kind);
     entries.push(entry);
-    if (entries.length > 2 * MOST_ENTRIES) entries.splice(0, MOST_ENTRIES);
+    if (entries.length > 2 * MAX_ENTRIES) entries.splice(0, MAX_ENTRIES);
     this.#later();
   }
 
@@ -81,21 +81,21 @@ export class EventLog {
     return kind === 'reserved' ? this.#reserved : this.#entries;
   }
 
-  #later = atIntervals(() => this.#draw(), DRAW_MILLIS);
+  #later = throttle(() => this.#draw(), DRAW_MILLIS);
 
   #draw() {
     const kind = byId('event-kind').value;
     const shown = this.#entriesOf(kind).filter((entry) => !kind || entry.kind === kind).slice(-MOST_ENTRIES).reverse();
     this.#table.show(shown);
     byId('events-empty').hidden = shown.length > 0;
-    setText(byId('events-tally'), shown.length ? `${count(shown.length)}${shown.length === MOST_ENTRIES ? ', older ones dropped' : ''}` : '');
+    setText(byId('events-tally'), shown.length ? `${count(shown.length)}${shown.length === MAX_ENTRIES ? ', older ones dropped' : ''}` : '');
   }
 }
 
 function changeText({ key, value, version, status }) {
   switch (status) {
     case 'Delete': return `${key} deleted · version ${version}`;
-    case 'Expired': return `${key} collected · version ${version}`;
+    case 'Expired': return `${key} expired · version ${version}`;
     default: return `${key} = ${value} · version ${version}`;
   }
 }
@@ -108,8 +108,8 @@ function updateRow(row, entry) {
   const [time, event] = row.cells;
   setText(time, moment(entry.time));
   const [title, detail] = event.children;
-  setName(title, entry.name, entry.deed);
+  setName(title, entry.name, entry.action);
   setAttribute(title, 'class', entry.tone);
   setText(detail, entry.detail);
-  setAttribute(event, 'title', `${entry.name}${entry.deed}\n${entry.detail}`);
+  setAttribute(event, 'title', `${entry.name}${entry.action}\n${entry.detail}`);
 }

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Server-sent events over fetch. EventSource cannot send a bearer token, and does not tell why it failed.
+ * Server-sent events over fetch. EventSource cannot send a bearer token, and does not report why it failed.
  */
 
 import { ApiError, send } from './api.js';
 
 const FIRST_RETRY_MILLIS = 250;
-const LAST_RETRY_MILLIS = 5_000;
-const SILENCE_MILLIS = 40_000; // longer than the node's pause between two heartbeat comments
+const MAX_RETRY_MILLIS = 5_000;
+const IDLE_TIMEOUT_MILLIS = 40_000; // longer than the interval of the node's keep-alive comments
 
-/** Cuts the text of a stream into events, however its chunks were cut. Pure. */
+/** Parses a stream into events, regardless of chunk boundaries. */
 export class EventParser {
-  /** Where to go on from: the id of the last event that came whole, or what the stream began with. @type {string|null} */
+  /** The id to resume from: that of the last complete event, or of the preamble. @type {string|null} */
   lastId = null;
   #id = null;
   #rest = '';
@@ -32,7 +32,7 @@ export class EventParser {
 
   #line(line, complete) {
     if (line === '') {
-      this.lastId = this.#id; // not before: who comes back is to get again what was cut
+      this.lastId = this.#id; // only now, so that an incomplete event is sent again after reconnecting
       if (this.#data.length) complete.push({ type: this.#type || 'message', data: this.#data.join('\n') });
       this.#type = 'message';
       this.#data = [];
@@ -46,42 +46,42 @@ export class EventParser {
 }
 
 /**
- * Follows a stream and comes back to it whenever it ends, from where it ended.
+ * Reads a stream, and resumes it from the last event whenever it ends.
  *
- * @param {string} path below /api/v1/
+ * @param {string} path relative to /api/v1/
  * @param {object} handlers
- * @param {() => void} handlers.onOpen the stream is there
+ * @param {() => void} handlers.onOpen called when the stream opens
  * @param {(event: {type: string, data: string}) => void} handlers.onEvent
- * @param {(failure: ApiError, retryMillis: number) => void} handlers.onLost it is not, until the next attempt
- * @returns {{retryNow: () => void}} does not wait for the next attempt
+ * @param {(failure: ApiError, retryMillis: number) => void} handlers.onLost called when the stream fails
+ * @returns {{retryNow: () => void}} a function that reconnects immediately
  */
 export function followEvents(path, handlers) {
   let lastId = null;
   let retryMillis = FIRST_RETRY_MILLIS;
   let wake = () => {};
   let stop = () => {};
-  let left = false;
+  let hidden = false;
 
   async function once() {
-    const watch = new Watch();
-    stop = () => watch.end();
+    const idleTimeout = new IdleTimeout();
+    stop = () => idleTimeout.end();
     try {
       const headers = { Accept: 'text/event-stream' };
       if (lastId) headers['Last-Event-ID'] = lastId;
-      const response = await send(path, { headers, signal: watch.signal });
+      const response = await send(path, { headers, signal: idleTimeout.signal });
       handlers.onOpen();
       retryMillis = FIRST_RETRY_MILLIS;
       const parser = new EventParser();
       const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
       for (let part = await reader.read(); !part.done; part = await reader.read()) {
-        watch.heard();
+        idleTimeout.restart();
         const events = parser.push(part.value);
         lastId = parser.lastId ?? lastId;
         events.forEach(handlers.onEvent);
       }
       throw new ApiError(0, 'the node ended the stream');
     } finally {
-      watch.end();
+      idleTimeout.end();
     }
   }
 
@@ -90,46 +90,46 @@ export function followEvents(path, handlers) {
       try {
         await once();
       } catch (failure) {
-        const known = failure instanceof ApiError ? failure : new ApiError(0, 'the connection broke');
-        if (!left) handlers.onLost(known, retryMillis);
+        const known = failure instanceof ApiError ? failure : new ApiError(0, 'the connection was lost');
+        if (!hidden) handlers.onLost(known, retryMillis);
       }
       await new Promise((resolve) => {
         wake = resolve;
         setTimeout(resolve, retryMillis);
       });
-      retryMillis = Math.min(retryMillis * 2, LAST_RETRY_MILLIS);
+      retryMillis = Math.min(retryMillis * 2, MAX_RETRY_MILLIS);
     }
   }
 
-  // Browsers keep pages that were left for the way back, connections and all, and have only six of these for a node.
+  // The back/forward cache keeps a page's connections open, and browsers allow only six per host.
   addEventListener('pagehide', () => {
-    left = true;
+    hidden = true;
     stop();
   });
   addEventListener('pageshow', () => {
-    left = false;
+    hidden = false;
     wake();
   });
   forever();
   return { retryNow: () => wake() };
 }
 
-/** Ends a stream that has gone silent: a connection that broke without a word looks like one on which nothing happens. */
-class Watch {
+/** Aborts an idle stream, because a silently broken connection looks like one without events. */
+class IdleTimeout {
   #abort = new AbortController();
   #timer = 0;
 
   constructor() {
-    this.heard();
+    this.restart();
   }
 
   get signal() {
     return this.#abort.signal;
   }
 
-  heard() {
+  restart() {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#abort.abort(), SILENCE_MILLIS);
+    this.#timer = setTimeout(() => this.#abort.abort(), IDLE_TIMEOUT_MILLIS);
   }
 
   end() {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Numbers and times as people read them. */
+/** Formats numbers and times for display. */
 
 const NUMBER = new Intl.NumberFormat('en');
 
@@ -11,13 +11,13 @@ export function count(value) {
 /**
  * @param {number} amount
  * @param {string} one
- * @param {string} [many] unless an s makes it
+ * @param {string} [many] the plural, if it is irregular
  */
 export function plural(amount, one, many = `${one}s`) {
   return `${count(amount)} ${amount === 1 ? one : many}`;
 }
 
-/** @param {number|null|undefined} millis a length of time, shown in its greatest fitting unit */
+/** @param {number|null|undefined} millis a duration, shown in the largest unit that fits */
 export function duration(millis) {
   if (millis === null || millis === undefined) return '–';
   const seconds = Number(millis) / 1000;
@@ -35,7 +35,7 @@ export function size(bytes) {
   return power <= 0 ? `${bytes} B` : `${(bytes / 1024 ** power).toFixed(1)} ${units[power]}`;
 }
 
-/** @param {number|null|undefined} phi suspicion; null as long as too little was heard */
+/** @param {number|null|undefined} phi the suspicion level; null until enough heartbeats have arrived */
 export function phiText(phi) {
   if (phi === null || phi === undefined) return '–';
   return phi < 100 ? phi.toFixed(2) : '> 99';
@@ -58,7 +58,7 @@ export function serviceText(service) {
   return service.sharded ? `${service.type} / ${service.shard}` : service.type;
 }
 
-/** @param {string} text @param {number} limit characters that a log line can bear */
+/** @param {string} text @param {number} limit the maximum number of characters */
 export function shorten(text, limit) {
   return text.length <= limit ? text : `${text.slice(0, limit)}…`;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The last values of phi of one member. A ring, so that an hour costs no more memory than a minute. */
+/** The recent phi values of one member, in a ring buffer of fixed size. */
 export class History {
   #values;
   #next = 0;
@@ -14,7 +14,7 @@ export class History {
     return this.#length;
   }
 
-  /** @param {number|null|undefined} value null where nothing is known, which leaves a gap */
+  /** @param {number|null|undefined} value null if unknown, which leaves a gap in the line */
   push(value) {
     this.#values[this.#next] = value ?? NaN;
     this.#next = (this.#next + 1) % this.#values.length;

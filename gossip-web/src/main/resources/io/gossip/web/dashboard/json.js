@@ -4,8 +4,8 @@
 const LONG_NUMBER = /[:[,]\s*\d{16}/;
 
 /**
- * Parses JSON; integers that a double would round become BigInt where the browser shows their source text. The slow
- * way is taken only by texts that look as if they held such a number.
+ * Parses JSON; integers that a double would round become BigInt if the browser exposes their source text. The slow
+ * path is used only for text that appears to contain such a number.
  *
  * @param {string} text
  * @returns {any}

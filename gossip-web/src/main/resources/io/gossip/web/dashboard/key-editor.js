@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Sets and deletes keys of this member, and says what came of it. */
+/** Sets and deletes keys of this member, and shows the result. */
 
 import { api } from './api.js';
 import { byId, setText } from './dom.js';
 import { shorten } from './format.js';
 
 const HINTS = {
-  401: 'the node wants a bearer token, use the button Token',
-  403: 'this is not allowed',
+  401: 'click Token to enter a bearer token',
+  403: 'permission denied',
   413: 'key and value are too large',
 };
 
 export class KeyEditor {
   #onSet;
 
-  /** @param {(key: string) => void} onSet a key was set */
+  /** @param {(key: string) => void} onSet called after a key was set */
   constructor(onSet) {
     this.#onSet = onSet;
     byId('key-form').addEventListener('submit', (event) => {
@@ -33,13 +33,13 @@ export class KeyEditor {
 
   /** @param {string} key @returns {Promise<boolean>} whether it is deleted */
   async remove(key) {
-    return this.#tell(`Deleted ${shorten(key, 60)}`, () => api.deleteKey(key));
+    return this.#report(`Deleted ${shorten(key, 60)}`, () => api.deleteKey(key));
   }
 
   async #set() {
     const key = byId('new-key').value;
-    const done = await this.#tell(
-      (answer) => `Set ${shorten(key, 60)}, version ${answer.version}`,
+    const done = await this.#report(
+      (response) => `Set ${shorten(key, 60)}, version ${response.version}`,
       () => api.setKey(key, byId('new-value').value, byId('new-ttl').checked),
     );
     if (!done) return;
@@ -48,17 +48,17 @@ export class KeyEditor {
     this.#onSet(key);
   }
 
-  async #tell(success, act) {
+  async #report(success, action) {
     const outcome = byId('key-outcome');
     try {
-      const answer = await act();
+      const response = await action();
       outcome.classList.remove('failed');
-      setText(outcome, typeof success === 'string' ? success : success(answer));
+      setText(outcome, typeof success === 'string' ? success : success(response));
       return true;
     } catch (failure) {
       outcome.classList.add('failed');
       const hint = HINTS[failure.status];
-      setText(outcome, `Not done: ${failure.message}${hint && hint !== failure.message ? ` (${hint})` : ''}`);
+      setText(outcome, `Failed: ${failure.message}${hint && hint !== failure.message ? ` (${hint})` : ''}`);
       return false;
     }
   }

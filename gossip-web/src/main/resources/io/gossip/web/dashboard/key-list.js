@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A sorted stretch of one member's keys, kept up to date by publications. Pure. */
+/** A sorted range of one member's keys that publications update. It uses neither the DOM nor the network. */
 
 export const RESERVED = 'gossip:';
 
@@ -19,7 +19,7 @@ export function compareKeys(a, b) {
   return a.length - b.length;
 }
 
-/** Surrogates stand for what comes after all other characters. */
+/** Surrogates encode code points that sort after all other characters. */
 function rank(unit) {
   return unit >= 0xd800 && unit <= 0xdfff ? unit + 0x10000 : unit;
 }
@@ -36,7 +36,7 @@ export class KeyList {
     this.reserved = reserved;
   }
 
-  /** @param {object[]} entries that follow those known @param {boolean} more */
+  /** @param {object[]} entries the next page @param {boolean} more */
   append(entries, more) {
     const last = this.items.at(-1);
     for (const entry of entries) if (!last || compareKeys(last.key, entry.key) < 0) this.items.push(entry);
@@ -59,9 +59,9 @@ export class KeyList {
   }
 
   #put(change) {
-    const at = this.#placeOf(change.key);
+    const at = this.#indexOf(change.key);
     const present = this.items[at]?.key === change.key;
-    if (present && this.items[at].version >= change.version) return false; // known, or overtaken by a page
+    if (present && this.items[at].version >= change.version) return false; // already applied, or superseded by a page
     if (change.status === 'Delete' || change.status === 'Expired') {
       if (present) this.items.splice(at, 1);
       return present;
@@ -71,7 +71,7 @@ export class KeyList {
     return true;
   }
 
-  #placeOf(key) {
+  #indexOf(key) {
     let low = 0;
     let high = this.items.length;
     while (low < high) {

@@ -3,27 +3,27 @@
 
 import { ApiError, api } from './api.js';
 import { keyOf } from './cluster-model.js';
-import { afterPause, atIntervals, byId, el, enter, setAttribute, setName, setText } from './dom.js';
+import { debounce, throttle, byId, el, enter, setAttribute, setName, setText } from './dom.js';
 import { count, plural } from './format.js';
 import { KeyEditor } from './key-editor.js';
 import { KeyList, compareKeys } from './key-list.js';
 import { VirtualTable } from './virtual-table.js';
 
 const PAGE = 500;
-const NEAR_THE_END = 100; // rows before the last one at which the next page is asked for
+const NEAR_THE_END = 100; // rows before the last one at which the next page is loaded
 
 export class KeysPanel {
   #model;
   #table;
   #editor;
   #nodeId = '';
-  #run = ''; // which member of that name the list is of
+  #identityKey = ''; // the identity of the generation whose keys are listed
   #list = new KeyList('', false);
   #request = new AbortController();
   #loading = false;
-  #missed = []; // publications that came while a page was under way, which may or may not contain them
-  #trouble = '';
-  #wanted = null; // a key that was set and is to be seen in the list
+  #missed = []; // publications that arrived while a page was loading; the page may not include them
+  #error = '';
+  #wanted = null; // a newly set key to scroll to
 
   /** @param {import('./cluster-model.js').ClusterModel} model */
   constructor(model) {
@@ -40,11 +40,11 @@ export class KeysPanel {
     const search = () => {
       if (this.#list.prefix !== byId('key-prefix').value || this.#list.reserved !== byId('key-reserved').checked) this.load();
     };
-    byId('key-prefix').addEventListener('input', afterPause(search, 150));
+    byId('key-prefix').addEventListener('input', debounce(search, 150));
     for (const id of ['key-prefix', 'key-reserved']) byId(id).addEventListener('change', search);
     byId('key-member').addEventListener('change', () => {
       const field = byId('key-member');
-      field.scrollLeft = field.scrollWidth; // the end tells generated names apart
+      field.scrollLeft = field.scrollWidth; // generated names differ at the end
       this.#nodeId = field.value || field.defaultValue;
       this.load();
     });
@@ -59,14 +59,14 @@ export class KeysPanel {
   chooseSelf() {
     const { node_id: self } = this.#model.self;
     const field = byId('key-member');
-    const former = field.defaultValue;
-    if (former === self) return;
+    const previous = field.defaultValue;
+    if (previous === self) return;
     field.defaultValue = self;
     setText(byId('key-form-title'), `Set a key of ${self}`);
-    if (this.#nodeId === former) this.choose(self);
+    if (this.#nodeId === previous) this.choose(self);
   }
 
-  /** Shows a key that was set just now, whatever the list is of. */
+  /** Shows a newly set key, and changes the member or prefix if necessary. */
   #reveal(key) {
     this.#wanted = key;
     if (!key.startsWith(byId('key-prefix').value)) enter(byId('key-prefix'), '');
@@ -84,41 +84,41 @@ export class KeysPanel {
     } else if (more && compareKeys(this.#wanted, items.at(-1).key) > 0) enter(byId('key-prefix'), this.#wanted);
   }
 
-  /** Asks the node for the first page. */
+  /** Loads the first page. */
   load() {
     if (!this.#nodeId) return;
     this.#request.abort();
     this.#request = new AbortController();
     this.#loading = false;
-    this.#run = this.#meant();
+    this.#identityKey = this.#selectedIdentityKey();
     this.#list = new KeyList(byId('key-prefix').value, byId('key-reserved').checked);
     this.#list.more = true;
     this.#table.scrollToTop();
     this.#loadMore();
   }
 
-  #meant() {
+  #selectedIdentityKey() {
     return this.#model.byNodeId(this.#nodeId)?.key ?? '';
   }
 
-  /** Asks anew when the name has come to mean another run of the member. */
+  /** Reloads when the node id refers to another generation. */
   follow() {
-    const run = this.#meant();
-    if (run === this.#run) return;
-    this.#run = run;
+    const identityKey = this.#selectedIdentityKey();
+    if (identityKey === this.#identityKey) return;
+    this.#identityKey = identityKey;
     this.#loadSoon();
   }
 
   /** @param {object} body a publication about keys */
   apply(body) {
-    if (this.#meant() !== keyOf(body.node)) return;
+    if (this.#selectedIdentityKey() !== keyOf(body.node)) return;
     if (body.reset) this.#loadSoon();
     else if (this.#loading) this.#missed.push(body);
     else if (this.#list.apply(body)) this.#drawSoon();
   }
 
-  #loadSoon = afterPause(() => this.load(), 200);
-  #drawSoon = atIntervals(() => this.#draw());
+  #loadSoon = debounce(() => this.load(), 200);
+  #drawSoon = throttle(() => this.#draw());
 
   async #loadMore() {
     if (this.#loading) return;
@@ -132,11 +132,11 @@ export class KeysPanel {
       if (signal.aborted) return;
       list.append(page.keys, page.more);
       for (const body of this.#missed) list.apply(body);
-      this.#trouble = '';
+      this.#error = '';
     } catch (failure) {
       if (signal.aborted) return;
       list.more = false;
-      this.#trouble = failure instanceof ApiError ? failure.message : String(failure);
+      this.#error = failure instanceof ApiError ? failure.message : String(failure);
     }
     this.#loading = false;
     this.#draw();
@@ -147,7 +147,7 @@ export class KeysPanel {
     this.#table.show(items);
     setText(byId('keys-tally'), more ? `first ${count(items.length)}, more below` : plural(items.length, 'key'));
     byId('keys-empty').hidden = items.length > 0;
-    setText(byId('keys-empty'), this.#trouble || (prefix ? 'No key begins with that.' : 'This member has set no key.'));
+    setText(byId('keys-empty'), this.#error || (prefix ? 'No key has this prefix.' : 'This member has no keys.'));
     this.#revealWanted();
   }
 
@@ -180,20 +180,20 @@ export class KeysPanel {
     setAttribute(row, 'class', entry.fresh ? 'fresh' : '');
   }
 
-  /** Deletes at the second click: one that slipped does no harm. */
+  /** Deletes on the second click, so that an accidental click does no harm. */
   async #remove(key, button) {
     if (button.dataset.sure !== key) {
       button.dataset.sure = key;
       button.textContent = 'Sure?';
       setAttribute(button, 'aria-label', `Really delete ${key}?`);
-      setTimeout(() => this.#calm(button), 4_000);
+      setTimeout(() => this.#resetDeleteButton(button), 4_000);
       return;
     }
-    this.#calm(button);
+    this.#resetDeleteButton(button);
     if (await this.#editor.remove(key)) byId('key-view').focus();
   }
 
-  #calm(button) {
+  #resetDeleteButton(button) {
     delete button.dataset.sure;
     button.textContent = 'Delete';
     const { entry } = button.closest('tr') ?? {};

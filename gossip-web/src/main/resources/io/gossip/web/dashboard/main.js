@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The dashboard: follows the node's events, asks for vitals, and lets each panel draw what it knows.
+ * The dashboard's entry point. It reads the node's events, polls the vitals, and redraws the panels.
  *
- * The picture is a snapshot, brought up to date by events. It is loaded anew, now and then, when events are missing and
- * after changes that events do not tell whole (how many keys a member has, which service it offers).
+ * The model is a snapshot that events update. It is reloaded when events are missing, and after changes that events do
+ * not fully describe, such as a member's key count or service.
  */
 
 import { Agreement } from './agreement.js';
@@ -12,7 +12,7 @@ import { BusPanel } from './bus-panel.js';
 import { ClusterModel } from './cluster-model.js';
 import { ComparePanel } from './compare-panel.js';
 import { Connection } from './connection.js';
-import { byId, el, atIntervals, setText } from './dom.js';
+import { byId, el, throttle, setText } from './dom.js';
 import { EventLog } from './event-log.js';
 import { followEvents } from './event-stream.js';
 import { parseJson } from './json.js';
@@ -22,15 +22,15 @@ import { MembersPanel } from './members-panel.js';
 import { OverviewPanel } from './overview-panel.js';
 import { ServicesPanel } from './services-panel.js';
 import { SingletonsPanel } from './singletons-panel.js';
-import { followAddress } from './url-state.js';
+import { syncWithUrl } from './url-state.js';
 
 const DRAW_MILLIS = 200;
 const RELOAD_MILLIS = 1_000;
-const CALM_RELOAD_MILLIS = 5_000; // for clusters whose list of members is long
+const LARGE_RELOAD_MILLIS = 5_000; // for large clusters
 const VITALS_MILLIS = 1_000;
-const CALM_VITALS_MILLIS = 2_000; // for clusters whose vitals are long
+const LARGE_VITALS_MILLIS = 2_000; // for large clusters
 const LARGE_CLUSTER = 300;
-const MOST_SUGGESTIONS = 1_000;
+const MAX_SUGGESTIONS = 1_000;
 const PAST_EVENTS = 500;
 
 const model = new ClusterModel();
@@ -52,15 +52,15 @@ const connection = new Connection(() => {
   stream.retryNow();
 });
 
-let waiting = []; // events that came while a snapshot was under way
+let waiting = []; // events that arrived while a snapshot was loading
 let loading = false;
-let stale = true; // what only a change of the node itself changes, and the keys shown
-let begun = null; // the sequence of the first snapshot: events up to it are the past, which is told and changes nothing
+let stale = true; // whether the cluster id, this node's identity and the listed keys must be reloaded
+let firstSequence = null; // the sequence of the first snapshot; earlier events are logged but not applied
 let reloadTimer = 0;
 let opened = false;
 let following = false;
 
-const draw = atIntervals(() => {
+const draw = throttle(() => {
   overview.draw(performance.now());
   members.draw();
   services.draw();
@@ -69,7 +69,7 @@ const draw = atIntervals(() => {
 
 const stream = followEvents(`events?past=${PAST_EVENTS}`, {
   onOpen: () => {
-    if (opened) log.note('Connected again', '');
+    if (opened) log.note('Reconnected', '');
     opened = true;
     following = true;
     stale = true;
@@ -78,10 +78,10 @@ const stream = followEvents(`events?past=${PAST_EVENTS}`, {
   onEvent: (event) => {
     if (event.type === 'reset') {
       log.note('Some events are missing', parseJson(event.data).reason);
-      begun = null;
+      firstSequence = null;
       stale = true;
       load();
-    } else if (event.type === 'members' || event.type === 'keys') hear(event.type, parseJson(event.data));
+    } else if (event.type === 'members' || event.type === 'keys') onPublication(event.type, parseJson(event.data));
   },
   onLost: (failure) => {
     following = false;
@@ -90,23 +90,23 @@ const stream = followEvents(`events?past=${PAST_EVENTS}`, {
   },
 });
 
-function hear(type, body) {
-  const news = begun !== null && body.sequence > begun;
+function onPublication(type, body) {
+  const isNew = firstSequence !== null && body.sequence > firstSequence;
   if (loading) waiting.push([type, body]);
   const complete = loading || model.apply(type, body);
   if (type === 'members') {
-    const spoken = log.members(body);
-    if (news && spoken) setText(byId('announcement'), spoken);
+    const announcement = log.members(body);
+    if (isNew && announcement) setText(byId('announcement'), announcement);
   } else {
     log.keys(body);
-    if (news) keys.apply(body);
+    if (isNew) keys.apply(body);
   }
   if (!complete || type === 'keys' || body.joined.length) reloadSoon();
   draw();
 }
 
 function reloadSoon() {
-  if (!reloadTimer) reloadTimer = setTimeout(load, model.members.size > LARGE_CLUSTER ? CALM_RELOAD_MILLIS : RELOAD_MILLIS);
+  if (!reloadTimer) reloadTimer = setTimeout(load, model.members.size > LARGE_CLUSTER ? LARGE_RELOAD_MILLIS : RELOAD_MILLIS);
 }
 
 async function load() {
@@ -118,17 +118,17 @@ async function load() {
   }
   loading = true;
   try {
-    const afresh = stale;
+    const reloadAll = stale;
     stale = false;
-    if (afresh) {
+    if (reloadAll) {
       model.setCluster(await api.cluster());
       readClock();
     }
     model.setMembers(await api.members());
-    begun ??= model.sequence;
+    firstSequence ??= model.sequence;
     for (const [type, body] of waiting) model.apply(type, body);
     if (following) connection.live();
-    if (afresh) keys.load();
+    if (reloadAll) keys.load();
     keys.chooseSelf();
   } catch (failure) {
     if (!(failure instanceof ApiError)) throw failure;
@@ -142,21 +142,21 @@ async function load() {
   }
 }
 
-/** Nobody waits for it: without it, only ages are wrong by what the clocks differ. */
+/** Reads the node's clock in the background. If this fails, displayed ages are off by the clock offset. */
 async function readClock() {
   try {
-    model.clockLead = (await api.node()).time_ms - Date.now();
+    model.clockOffset = (await api.node()).time_ms - Date.now();
   } catch {
-    // asked again with the next connection
+    // retried on the next connection
   }
 }
 
-/** Fills a list of names when its field is entered: most are never looked at, and a long one costs time. */
+/** Fills a suggestion list only when its field gets the focus, because long lists are slow and rarely used. */
 function suggest(field, list, wanted) {
   byId(field).addEventListener('focus', () => {
     const names = new Set();
     for (const member of model.members.values()) {
-      if (names.size < MOST_SUGGESTIONS && wanted(member)) names.add(member.id.node_id);
+      if (names.size < MAX_SUGGESTIONS && wanted(member)) names.add(member.id.node_id);
     }
     byId(list).replaceChildren(...[...names].map((name) => el('option', { value: name })));
   });
@@ -167,17 +167,17 @@ async function followVitals() {
     try {
       model.setVitals((await api.vitals()).members);
     } catch {
-      // the stream of events tells of a lost connection
+      // the event stream reports a lost connection
     }
     draw();
   }
   const large = model.members.size > LARGE_CLUSTER;
   setText(byId('spark-title'), large ? 'Last 4 min' : 'Last 2 min');
-  setTimeout(followVitals, large ? CALM_VITALS_MILLIS : VITALS_MILLIS);
+  setTimeout(followVitals, large ? LARGE_VITALS_MILLIS : VITALS_MILLIS);
 }
 
 suggest('key-member', 'member-names', () => true);
 suggest('compare-member', 'live-names', (member) => member.state === 'live' && !model.isSelf(member.id));
-followAddress();
+syncWithUrl();
 followVitals();
 agreement.start();

@@ -2,7 +2,7 @@
 /** The members, with phi over time. */
 
 import { repeatedNames } from './cluster-model.js';
-import { afterPause, byId, el, enter, setAttribute, setName, setText } from './dom.js';
+import { debounce, byId, el, enter, setAttribute, setName, setText } from './dom.js';
 import { count, duration, phiText, plural, serviceText } from './format.js';
 import { VirtualTable } from './virtual-table.js';
 
@@ -10,7 +10,7 @@ const SPARK_WIDTH = 120;
 const SPARK_HEIGHT = 26;
 const STATE_ORDER = { dead: 0, left: 1, live: 2 };
 
-/** What each column is sorted by; the first click sorts as given here. */
+/** The sort key of each column, and its direction after the first click. */
 const COLUMNS = {
   state: { of: (member) => STATE_ORDER[member.state], descending: false },
   name: { of: (member) => member.id.node_id, descending: false },
@@ -31,7 +31,7 @@ export class MembersPanel {
 
   /**
    * @param {import('./cluster-model.js').ClusterModel} model
-   * @param {(nodeId: string) => void} onChoose a member was chosen
+   * @param {(nodeId: string) => void} onChoose called when the user selects a member
    */
   constructor(model, onChoose) {
     this.#model = model;
@@ -45,7 +45,7 @@ export class MembersPanel {
       this.#table.scrollToTop();
       this.draw();
     };
-    byId('member-filter').addEventListener('input', afterPause(redraw, 100));
+    byId('member-filter').addEventListener('input', debounce(redraw, 100));
     for (const id of ['member-filter', 'member-state']) byId(id).addEventListener('change', redraw);
     for (const button of byId('members').querySelectorAll('th button')) {
       button.addEventListener('click', () => this.#sortBy(button.dataset.sort, redraw));
@@ -53,12 +53,12 @@ export class MembersPanel {
     this.#markSorted();
   }
 
-  /** Shows the members that a text occurs in. */
+  /** Filters the members by text. */
   filter(text) {
     enter(byId('member-filter'), text);
   }
 
-  /** Shows what is known now. */
+  /** Draws the current model. */
   draw() {
     if (!this.#model.self) return;
     const text = byId('member-filter').value.trim().toLowerCase();
@@ -73,7 +73,7 @@ export class MembersPanel {
     const all = this.#model.members.size;
     setText(byId('members-tally'), shown.length === all ? plural(all, 'member') : `${count(shown.length)} of ${plural(all, 'member')}`);
     byId('members-empty').hidden = shown.length > 0;
-    setText(byId('members-empty'), 'No member is like that.');
+    setText(byId('members-empty'), 'No member matches the filter.');
   }
 
   #isFoundBy(member, text) {
@@ -111,7 +111,7 @@ export class MembersPanel {
   #createRow() {
     const state = el('td', { class: 'c-state' }, el('span', { class: 'mark', 'aria-hidden': 'true' }), el('span'), el('small'));
     const choose = el('button', { type: 'button', class: 'link', onclick: () => this.#onChoose(choose.value) });
-    const name = el('td', { class: 'c-name' }, choose, el('small', {}, el('span'), ' ', el('a', {}, 'own page')));
+    const name = el('td', { class: 'c-name' }, choose, el('small', {}, el('span'), ' ', el('a', {}, 'dashboard')));
     const row = el('tr', {}, state, name, el('td', { class: 'c-service' }), el('td', { class: 'c-phi' }));
     row.append(el('td', { class: 'c-spark' }, spark()));
     for (const column of ['c-few', 'c-number', 'c-few', 'c-number']) row.append(el('td', { class: column }));
@@ -137,7 +137,7 @@ export class MembersPanel {
     const zone = member.zone ? `${member.zone} · ` : ''; // first, because a narrow cell cuts off the end
     setText(address, zone + id.gossip_advertise_addr + generation + (self ? ' · this member' : ''));
     setAttribute(page, 'href', self ? null : pageOf(member.http));
-    setAttribute(page, 'aria-label', `own page of ${id.node_id}`);
+    setAttribute(page, 'aria-label', `dashboard of ${id.node_id}`);
     page.hidden = !page.hasAttribute('href');
     setText(service, serviceText(member.service));
     setText(phi, self ? '–' : phiText(vitals?.phi));
@@ -149,12 +149,12 @@ export class MembersPanel {
   }
 }
 
-/** @param {string|null} http what a member tells: an address, with https before it if it speaks TLS there */
+/** @param {string|null} http the advertised address, which starts with https if the member uses TLS */
 function pageOf(http) {
   try {
     return http && new URL(`${http.startsWith('https:') ? '' : 'http:'}${http}/dashboard`).href;
   } catch {
-    return null; // members may tell anything
+    return null; // the advertised address is untrusted
   }
 }
 
@@ -165,7 +165,7 @@ function spark() {
   svg.setAttribute('class', 'spark');
   svg.setAttribute('viewBox', `0 0 ${SPARK_WIDTH} ${SPARK_HEIGHT}`);
   svg.setAttribute('preserveAspectRatio', 'none');
-  svg.setAttribute('aria-hidden', 'true'); // the column before tells the latest value
+  svg.setAttribute('aria-hidden', 'true'); // the previous column has the latest value
   const base = document.createElementNS(SVG, 'line');
   for (const [name, value] of [['x1', 0], ['x2', SPARK_WIDTH], ['y1', SPARK_HEIGHT - 1], ['y2', SPARK_HEIGHT - 1]]) {
     base.setAttribute(name, String(value));

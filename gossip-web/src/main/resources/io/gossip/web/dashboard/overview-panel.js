@@ -25,7 +25,7 @@ export class OverviewPanel {
     for (const state of ['live', 'dead', 'left']) setAttribute(byId(`${state}-tile`), 'data-tone', totals[state] ? state : '');
     setText(byId('key-count'), count(totals.keys));
     const { changedAt } = this.#model;
-    setText(byId('key-note'), changedAt === null ? 'no change heard so far' : `last change ${duration(this.#model.age(changedAt))} ago`);
+    setText(byId('key-note'), changedAt === null ? 'no changes seen yet' : `last change ${duration(this.#model.age(changedAt))} ago`);
     this.#drawAgreement(now);
     setText(byId('cluster-id'), this.#model.clusterId);
     setName(byId('self-id'), this.#model.self.node_id);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Which services are offered, and by how many members each shard. */
+/** The offered services, with the number of providers of each shard. */
 
 import { byId, el, setText } from './dom.js';
 import { count, plural } from './format.js';
 
-const MOST_SHARDS = 200; // of one service; more than that nobody reads
+const MAX_SHARDS = 200; // per service; further shards are only counted
 
 export class ServicesPanel {
   #model;
@@ -13,7 +13,7 @@ export class ServicesPanel {
 
   /**
    * @param {import('./cluster-model.js').ClusterModel} model
-   * @param {(text: string) => void} onChoose the members of a service or shard are asked for
+   * @param {(text: string) => void} onChoose called when the user selects a service or shard
    */
   constructor(model, onChoose) {
     this.#model = model;
@@ -35,7 +35,7 @@ export class ServicesPanel {
     if (focused) byId('service-list').querySelector(`[data-service="${CSS.escape(focused)}"]`)?.focus();
   }
 
-  /** @returns {{type: string, live: number, shards: {name: string, live: number, silent: number}[]}[]} */
+  /** @returns {{type: string, live: number, shards: {name: string, live: number, dead: number}[]}[]} */
   #collect() {
     const types = new Map();
     for (const { service, state } of this.#model.members.values()) {
@@ -43,8 +43,8 @@ export class ServicesPanel {
       if (!types.has(service.type)) types.set(service.type, new Map());
       const shards = types.get(service.type);
       const name = service.sharded ? String(service.shard) : '';
-      const shard = shards.get(name) ?? { name, live: 0, silent: 0 };
-      shard[state === 'live' ? 'live' : 'silent'] += 1;
+      const shard = shards.get(name) ?? { name, live: 0, dead: 0 };
+      shard[state === 'live' ? 'live' : 'dead'] += 1;
       shards.set(name, shard);
     }
     const services = [...types].sort(byName).map(([type, shards]) => {
@@ -57,15 +57,15 @@ export class ServicesPanel {
 
   #item({ type, live, shards }) {
     const chips = el('div', { class: 'chips' });
-    for (const shard of shards.slice(0, MOST_SHARDS)) chips.append(this.#chip(type, shard));
-    if (shards.length > MOST_SHARDS) chips.append(el('span', { class: 'muted' }, `and ${count(shards.length - MOST_SHARDS)} more`));
+    for (const shard of shards.slice(0, MAX_SHARDS)) chips.append(this.#chip(type, shard));
+    if (shards.length > MAX_SHARDS) chips.append(el('span', { class: 'muted' }, `and ${count(shards.length - MAX_SHARDS)} more`));
     return el('li', {}, el('div', { class: 'service-name' }, type, el('span', {}, `${count(live)} live`)), chips);
   }
 
-  #chip(type, { name, live, silent }) {
+  #chip(type, { name, live, dead }) {
     const text = name === '' ? 'all' : `shard ${name}`;
-    const more = live > 1 ? ` × ${live}` : live === 0 ? ' · nobody' : '';
-    const about = `${type} ${text}: ${live} live${silent ? `, ${silent} dead` : ''}. Show its members`;
+    const more = live > 1 ? ` × ${live}` : live === 0 ? ' · no provider' : '';
+    const about = `${type} ${text}: ${live} live${dead ? `, ${dead} dead` : ''}. Show its members`;
     const chip = el('button', { type: 'button', class: live ? 'chip' : 'chip gone', title: about, 'data-service': `${type}/${name}` }, text + more);
     chip.addEventListener('click', () => this.#onChoose(name === '' ? type : `${type} / ${name}`));
     return chip;

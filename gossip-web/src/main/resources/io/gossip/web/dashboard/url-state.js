@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Filters and the chosen member in the address of the page, to be passed on, with a way back. */
+/** Keeps the filters and the selected member in the URL, for sharing and for the browser history. */
 
-import { afterPause, byId } from './dom.js';
+import { debounce, byId } from './dom.js';
 
-/** The parameters, and the fields whose values they are. What a field has by itself is left out. */
+/** Maps query parameters to field ids. Default values are omitted from the URL. */
 const FIELDS = {
   find: 'member-filter',
   state: 'member-state',
@@ -14,15 +14,15 @@ const FIELDS = {
   bus: 'bus-prefix',
 };
 
-/** Fills the fields from the address, now and whenever the user goes back, and the address from the fields. */
-export function followAddress() {
-  readAddress();
-  addEventListener('popstate', readAddress);
-  // After a pause: one deed may change several fields, and makes one step back.
-  document.addEventListener('change', afterPause(writeAddress, 0));
+/** Synchronizes the fields and the URL in both directions. */
+export function syncWithUrl() {
+  readUrl();
+  addEventListener('popstate', readUrl);
+  // Debounced, so that an action that changes several fields creates one history entry.
+  document.addEventListener('change', debounce(writeUrl, 0));
 }
 
-function readAddress() {
+function readUrl() {
   const given = new URLSearchParams(location.search);
   for (const [name, id] of Object.entries(FIELDS)) {
     const field = byId(id);
@@ -34,13 +34,13 @@ function readAddress() {
   }
 }
 
-function writeAddress() {
-  const told = new URLSearchParams();
+function writeUrl() {
+  const parameters = new URLSearchParams();
   for (const [name, id] of Object.entries(FIELDS)) {
     const field = byId(id);
-    if (valueOf(field) && valueOf(field) !== defaultOf(field)) told.set(name, valueOf(field));
+    if (valueOf(field) && valueOf(field) !== defaultOf(field)) parameters.set(name, valueOf(field));
   }
-  const query = String(told);
+  const query = String(parameters);
   if (query === String(new URLSearchParams(location.search))) return;
   history.pushState(null, '', `${location.pathname}${query && '?'}${query}${location.hash}`);
 }

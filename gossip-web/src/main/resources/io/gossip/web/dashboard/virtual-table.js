@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A table that has rows only for what can be seen: a hundred thousand items cost as much as thirty. Assistive technology
- * is told the true number of rows.
+ * A table that creates only its visible rows, so its cost does not depend on the number of items. Assistive technology
+ * gets the full row count.
  */
 
 import { setAttribute } from './dom.js';
@@ -22,7 +22,7 @@ export class VirtualTable {
   #below;
 
   /**
-   * @param {HTMLElement} viewport scrolls; holds the table. Its style has the height of every row: `--row`, in px
+   * @param {HTMLElement} viewport the scroll container of the table; its `--row` property is the row height in px
    * @param {object} options
    * @param {(item: T) => string} options.key
    * @param {() => HTMLTableRowElement} options.create an empty row
@@ -34,7 +34,7 @@ export class VirtualTable {
     this.#table = viewport.querySelector('table');
     this.#body = this.#table.tBodies[0];
     this.#options = options;
-    this.#tellRoles(this.#table.tHead.rows[0]);
+    this.#setRoles(this.#table.tHead.rows[0]);
     for (const [part, role] of [[this.#table, 'table'], [this.#table.tHead, 'rowgroup'], [this.#body, 'rowgroup']]) {
       part.setAttribute('role', role);
     }
@@ -59,14 +59,14 @@ export class VirtualTable {
     this.#viewport.scrollTop = 0;
   }
 
-  /** Scrolls, if need be, until an item can be seen. @param {number} index */
+  /** Scrolls an item into view if necessary. @param {number} index */
   reveal(index) {
     const room = this.#viewport.clientHeight - this.#table.tHead.offsetHeight - this.#rowHeight;
     const below = index * this.#rowHeight - this.#viewport.scrollTop;
     if (below < 0 || below > room) this.#viewport.scrollTop += below - room / 2;
   }
 
-  /** Fills the rows that can be seen. */
+  /** Draws the visible rows. */
   draw() {
     const { key, create, update, onScroll } = this.#options;
     const rowHeight = this.#rowHeight;
@@ -80,7 +80,7 @@ export class VirtualTable {
     let place = this.#above.nextSibling;
     window.forEach((item, i) => {
       const name = key(item);
-      const row = this.#rows.get(name) ?? this.#pool.pop() ?? this.#tellRoles(create());
+      const row = this.#rows.get(name) ?? this.#pool.pop() ?? this.#setRoles(create());
       this.#rows.set(name, row);
       if (row === place) place = row.nextSibling;
       else this.#body.insertBefore(row, place);
@@ -89,15 +89,15 @@ export class VirtualTable {
     });
     this.#stretch(this.#above, first * rowHeight);
     this.#stretch(this.#below, (this.#items.length - last) * rowHeight);
-    // A row that moves, or goes, takes the focus away from whoever works with the keyboard.
+    // Moving or removing a row loses the keyboard focus, so restore it.
     if (focused && focused !== document.activeElement) {
       (this.#body.contains(focused) ? focused : this.#viewport).focus({ preventScroll: true });
     }
     onScroll?.(last);
   }
 
-  /** Says what is what: where a style makes cards of rows, some browsers forget that this is a table. */
-  #tellRoles(row) {
+  /** Sets explicit roles, because some browsers drop table semantics when CSS displays rows as cards. */
+  #setRoles(row) {
     row.setAttribute('role', 'row');
     for (const cell of row.cells) cell.setAttribute('role', cell.tagName === 'TH' ? 'columnheader' : 'cell');
     return row;

@@ -25,14 +25,14 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
 /**
- * A headless Chromium, the one of the system: nothing is downloaded. {@code -Dgossip.chromium} and
- * {@code -Dgossip.chromedriver} tell where it is if not where Debian puts it.
+ * The system's headless Chromium; nothing is downloaded. {@code -Dgossip.chromium} and {@code -Dgossip.chromedriver}
+ * override the Debian paths.
  */
 final class Browser implements AutoCloseable {
     private static final String BINARY = System.getProperty("gossip.chromium", "/usr/bin/chromium");
     private static final String DRIVER = System.getProperty("gossip.chromedriver", "/usr/bin/chromedriver");
-    private static final Path PICTURES = Path.of("target", "screenshots");
-    private static final long PATIENCE_SECONDS = 60;
+    private static final Path SCREENSHOTS = Path.of("target", "screenshots");
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final ChromeDriver driver;
 
@@ -63,23 +63,23 @@ final class Browser implements AutoCloseable {
         return new Browser(driver);
     }
 
-    /** Opens the dashboard and waits until it follows the node. */
+    /** Opens the dashboard and waits until it is connected. */
     void openDashboard(int port) {
         openPage(port);
         awaitText("#connection-text", "Live");
     }
 
-    /** Opens the dashboard without waiting for data, which the node may refuse. */
+    /** Opens the dashboard without waiting for data, because the node may deny access. */
     void openPage(int port) {
         go("http://127.0.0.1:" + port + "/dashboard");
     }
 
-    /** Opens any page. */
+    /** Opens a URL. */
     void go(String url) {
         driver.get(url);
     }
 
-    /** Goes back by one step. */
+    /** Goes back one step in the history. */
     void back() {
         driver.navigate().back();
     }
@@ -105,14 +105,14 @@ final class Browser implements AutoCloseable {
                 (String) run("return document.querySelector(arguments[0])?.textContent ?? ''", selector), "");
     }
 
-    /** Clicks what may be drawn anew at any moment. */
+    /** Clicks an element, and retries if it was redrawn. */
     void click(String selector) {
         await("a click on " + selector, () -> {
             List<WebElement> found = driver.findElements(By.cssSelector(selector));
             try {
                 found.get(0).click();
                 return true;
-            } catch (StaleElementReferenceException | IndexOutOfBoundsException drawnAnew) {
+            } catch (StaleElementReferenceException | IndexOutOfBoundsException redrawn) {
                 return false;
             }
         });
@@ -147,36 +147,36 @@ final class Browser implements AutoCloseable {
     }
 
     void await(String what, Supplier<Boolean> condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (!condition.get()) {
             if (System.nanoTime() - deadline > 0) {
-                picture("failure");
-                throw new AssertionError("did not happen within " + PATIENCE_SECONDS + " s: " + what
+                screenshot("failure");
+                throw new AssertionError("did not happen within " + TIMEOUT_SECONDS + " s: " + what
                         + "; the page shows: " + text("body"));
             }
         }
     }
 
-    /** Saves what can be seen as {@code target/screenshots/NAME.png}. */
-    void picture(String name) {
+    /** Saves a screenshot as {@code target/screenshots/NAME.png}. */
+    void screenshot(String name) {
         try {
-            Files.createDirectories(PICTURES);
-            Files.write(PICTURES.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
+            Files.createDirectories(SCREENSHOTS);
+            Files.write(SCREENSHOTS.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** From now on, the browser counts the time for which the thread of the page really ran, whatever else the machine does. */
-    void countTime() {
+    /** Starts measuring the CPU time of the page's thread, which does not depend on other load. */
+    void startCpuTimer() {
         driver.executeCdpCommand("Performance.setTimeDomain", Map.of("timeDomain", "threadTicks"));
         driver.executeCdpCommand("Performance.enable", Map.of());
     }
 
-    /** {@return how long the thread of the page ran since the page was opened, in seconds} */
-    double secondsBusy() {
-        Map<String, Object> answer = driver.executeCdpCommand("Performance.getMetrics", Map.of());
-        return ((List<?>) Objects.requireNonNull(answer.get("metrics")))
+    /** {@return the CPU time of the page's thread since the page was opened, in seconds} */
+    double cpuSeconds() {
+        Map<String, Object> response = driver.executeCdpCommand("Performance.getMetrics", Map.of());
+        return ((List<?>) Objects.requireNonNull(response.get("metrics")))
                 .stream()
                         .map(metric -> (Map<?, ?>) metric)
                         .filter(metric -> "TaskDuration".equals(metric.get("name")))
@@ -184,24 +184,24 @@ final class Browser implements AutoCloseable {
                         .sum();
     }
 
-    /** Closes the page and discards its complaints, so that they do not count against the next test. */
+    /** Closes the page and discards its console errors, so that they do not affect the next test. */
     void reset() {
         driver.get("about:blank");
         driver.manage().logs().get(LogType.BROWSER);
     }
 
-    /** What the browser complained about: scripts that threw, files that are missing, the content policy. */
-    List<String> complaints() {
+    /** Returns the console errors, such as exceptions, missing files and content security policy violations. */
+    List<String> consoleErrors() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= Level.SEVERE.intValue())
                 .map(entry -> entry.getMessage())
-                .filter(message -> !message.contains("/api/v1/diff?")) // a member may fall silent for a moment
+                .filter(message -> !message.contains("/api/v1/diff?")) // a member may be briefly unreachable
                 .toList();
     }
 
-    /** {@return the accessibility rules that the page breaks, found by axe: one line each} */
+    /** {@return the accessibility violations that axe finds, one per element of the list} */
     @SuppressWarnings("unchecked")
-    List<String> brokenAccessibilityRules() {
+    List<String> accessibilityViolations() {
         execute(axe());
         return (List<String>) runAsync("const done = arguments[arguments.length - 1];"
                 + "axe.run(document, {resultTypes: ['violations']}).then("

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
-/** Real members over UDP in one Vert.x, each with its web interface, all on free ports of the loopback interface. */
+/** Real members on UDP in one Vert.x instance, each with an HTTP interface, on free loopback ports. */
 final class DashboardCluster implements AutoCloseable {
     private static final int INTERVAL_MILLIS = 100;
     private static final List<ServiceOffer> SERVICES = List.of(
@@ -34,7 +34,7 @@ final class DashboardCluster implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final List<Member> members = new ArrayList<>();
 
-    /** A member that runs. */
+    /** A running member. */
     record Member(String nodeId, String prefix, GossipServer server, UnpluggableTransport transport) {
         GossipService service() {
             return server.service();
@@ -57,7 +57,7 @@ final class DashboardCluster implements AutoCloseable {
         return with(new WebSecurityOptions(), nodeIds);
     }
 
-    /** Members that all let in whom these options allow. */
+    /** Starts members that all use the given security options. */
     static DashboardCluster with(WebSecurityOptions security, String... nodeIds) {
         DashboardCluster cluster = new DashboardCluster();
         for (String nodeId : nodeIds) {
@@ -95,12 +95,12 @@ final class DashboardCluster implements AutoCloseable {
         return members.get(index);
     }
 
-    /** Completes with the time at which a member's node publishes something about members. */
+    /** Returns a future with the time of a member's first matching membership publication. */
     CompletableFuture<Long> membersPublished(Member member, Predicate<MembersPublication> wanted) {
         return published(member.prefix() + ".members", wanted);
     }
 
-    /** Completes with the time at which a member's node publishes something about keys. */
+    /** Returns a future with the time of a member's first matching key publication. */
     CompletableFuture<Long> keysPublished(Member member, Predicate<KeysPublication> wanted) {
         return published(member.prefix() + ".keys", wanted);
     }

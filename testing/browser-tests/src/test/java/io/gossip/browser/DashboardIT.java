@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** What people see and do at the dashboard of a real member. */
+/** Tests the dashboard of a real member as a user sees it. */
 class DashboardIT {
     private static Browser browser;
     private static DashboardCluster cluster;
@@ -72,11 +72,11 @@ class DashboardIT {
                                 "return [...document.querySelectorAll('.spark path')].filter(p => p.getAttribute('d')).length")
                         .equals(4L));
 
-        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.consoleErrors()).isEmpty();
     }
 
     @Test
-    void showsANewKeyAndTellsHowSoon() {
+    void showsANewKey() {
         browser.type("#key-member", "storefront-2" + Keys.TAB);
         browser.awaitText("#keys-tally", "1 key"); // its service
         CompletableFuture<Long> published = cluster.keysPublished(first, about("storefront-2", "deploy/version"));
@@ -87,7 +87,7 @@ class DashboardIT {
         browser.await("the key", () -> browser.text("#key-view").contains("deploy/version"));
         browser.await("the event", () -> browser.text("#event-view").contains("deploy/version = 1.4.2"));
         System.out.println("key shown " + millisSince(at) + " ms after its publication");
-        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.consoleErrors()).isEmpty();
     }
 
     @Test
@@ -102,14 +102,14 @@ class DashboardIT {
         ConsistentData data = DashboardCluster.await(ConsistentData.join(server.node()));
 
         browser.openDashboard(server.httpPort());
-        browser.awaitText("#bus-voters", "Consistent data fails: the Raft group is not bootstrapped yet");
+        browser.awaitText("#bus-voters", "Consistent data is unavailable: the Raft group is not bootstrapped yet");
         browser.await(
                 "a restart is allowed",
                 () -> DashboardCluster.await(data.restart(true).map(true).otherwise(false)));
 
-        browser.awaitText("#bus-voters", "Consistent data works: alone leads.");
-        assertThat(browser.text("#bus-voters")).contains("voters: alone. 0 operations refused");
-        assertThat(browser.complaints()).isEmpty();
+        browser.awaitText("#bus-voters", "Consistent data is available. Leader: alone.");
+        assertThat(browser.text("#bus-voters")).contains("voters: alone. 0 operations rejected");
+        assertThat(browser.consoleErrors()).isEmpty();
     }
 
     @Test
@@ -145,11 +145,11 @@ class DashboardIT {
         browser.awaitText("#member-view", "eu-west-1a");
         browser.awaitText("#group-warnings", "<b>risk</b>");
         assertThat(browser.text("#bus-voters")).contains("voters: alone (eu-west-1a), constructor.");
-        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.consoleErrors()).isEmpty();
     }
 
     @Test
-    void showsWhoRunsEachSingleton() {
+    void showsTheOwnerOfEachSingleton() {
         GossipNode node = second.server().node();
         String key = "gossip:singleton/<b>invoices</b>";
         assertThat(browser.find("#singletons").isDisplayed()).isFalse();
@@ -161,15 +161,15 @@ class DashboardIT {
         assertThat(browser.text("#singletons-view")).contains("storefront-2, token 9007199254740993");
         DashboardCluster.await(node.withState(access -> access.setReserved(key, Optional.empty())));
         browser.await("it is hidden again", () -> !browser.find("#singletons").isDisplayed());
-        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.consoleErrors()).isEmpty();
     }
 
     @Test
-    void showsWhoListensToWhichAddressOfTheBus() {
+    void showsTheConsumersOfEachBusAddress() {
         GossipNode node = second.server().node();
         assertThat(browser.find("#bus").isDisplayed()).isFalse();
 
-        // As the cluster manager says it.
+        // These are the keys that the cluster manager would write.
         DashboardCluster.await(node.withState(access -> {
             access.setReserved("gossip:bus/<b>news</b>", Optional.of("1-3"));
             return access.setReserved("gossip:bus", Optional.of("{\"host\":\"192.0.2.7\",\"port\":7290}"));
@@ -183,11 +183,11 @@ class DashboardIT {
             return access.setReserved("gossip:bus", Optional.empty());
         }));
         browser.await("it goes with them", () -> !browser.find("#bus").isDisplayed());
-        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.consoleErrors()).isEmpty();
     }
 
     @Test
-    void tellsWhatHappenedBeforeItWasOpened() {
+    void showsPastEvents() {
         browser.go("about:blank");
         DashboardCluster.await(first.service().set("before", "the page"));
         DashboardCluster.await(first.service().delete("before"));
@@ -221,11 +221,11 @@ class DashboardIT {
     }
 
     @Test
-    void saysWhyAKeyIsNotSet() {
+    void reportsWhyAWriteFailed() {
         browser.type("#new-key", "gossip:state");
         browser.type("#new-value", "leaving" + Keys.ENTER);
 
-        browser.awaitText("#key-outcome", "Not done");
+        browser.awaitText("#key-outcome", "Failed");
         assertThat(browser.find("#key-outcome").getDomAttribute("class")).contains("failed");
         assertThat(browser.find("#new-value").getDomProperty("value")).isEqualTo("leaving");
     }
@@ -244,7 +244,7 @@ class DashboardIT {
     }
 
     @Test
-    void showsForeignTextAsText() {
+    void escapesTextFromMembers() {
         String evil = "<script>document.title='pwned'</script><img src=x onerror=\"document.title='pwned'\">'\"&";
         DashboardCluster.await(second.service().set(evil, evil));
         browser.type("#key-member", "storefront-2" + Keys.TAB);
@@ -258,7 +258,7 @@ class DashboardIT {
     }
 
     @Test
-    void comesBackWhenTheWebInterfaceWasDeployedAnew() {
+    void reconnectsAfterARedeployment() {
         GossipWebOptions options =
                 new GossipWebOptions().setAddressPrefix(first.prefix()).setPort(0);
         GossipWebVerticle verticle = new GossipWebVerticle(options);
@@ -270,24 +270,24 @@ class DashboardIT {
 
         browser.awaitText("#connection-text", "Reconnecting");
         assertThat(browser.text("#trouble")).contains("out of date");
-        browser.picture("disconnected");
+        browser.screenshot("disconnected");
         DashboardCluster.await(second.service().set("while/away", "yes"));
         GossipWebVerticle again = new GossipWebVerticle(options.setPort(port));
         deployment = DashboardCluster.await(cluster.vertx().deployVerticle(again));
 
         browser.awaitText("#connection-text", "Live");
-        browser.await("the trouble is over", () -> !browser.find("#trouble").isDisplayed());
-        browser.awaitText("#event-view", "Connected again");
+        browser.await("the error is hidden", () -> !browser.find("#trouble").isDisplayed());
+        browser.awaitText("#event-view", "Reconnected");
         DashboardCluster.await(cluster.vertx().undeploy(deployment));
     }
 
     @Test
-    void canBeUsedByEverybodyInLightAndDark() {
+    void isAccessibleInLightAndDarkMode() {
         browser.awaitText("#live-count", "5");
         for (String scheme : List.of("light", "dark")) {
             browser.prefer(scheme);
-            assertThat(browser.brokenAccessibilityRules()).as(scheme).isEmpty();
-            browser.picture(scheme);
+            assertThat(browser.accessibilityViolations()).as(scheme).isEmpty();
+            browser.screenshot(scheme);
         }
         assertThat(browser.run("return getComputedStyle(document.body).backgroundColor"))
                 .isEqualTo("rgb(16, 20, 26)");
@@ -296,8 +296,8 @@ class DashboardIT {
         assertThat(browser.run("return document.documentElement.scrollWidth <= 400"))
                 .as("fits a narrow screen")
                 .isEqualTo(true);
-        assertThat(browser.brokenAccessibilityRules()).as("narrow").isEmpty();
-        browser.picture("narrow");
+        assertThat(browser.accessibilityViolations()).as("narrow").isEmpty();
+        browser.screenshot("narrow");
         browser.resize(1440, 1180);
     }
 
@@ -330,12 +330,12 @@ class DashboardIT {
     }
 
     @Test
-    void worksOnceTheTokenThatANodeDemandsIsEntered() {
+    void worksAfterTheRequiredTokenIsEntered() {
         WebSecurityOptions closed =
                 new WebSecurityOptions().setTokens(List.of(new AccessToken("reader-0123456789", TokenRole.READ)));
         try (DashboardCluster guarded = DashboardCluster.with(closed, "guarded-1", "guarded-2")) {
             browser.openPage(guarded.member(0).httpPort());
-            browser.awaitText("#connection-text", "Not allowed");
+            browser.awaitText("#connection-text", "Access denied");
             assertThat(browser.text("body")).doesNotContain("guarded-2");
 
             browser.click("#token-open");
@@ -346,7 +346,7 @@ class DashboardIT {
             browser.type("#key-member", "guarded-2" + Keys.TAB);
             browser.awaitText("#keys-tally", "1 key"); // its service
             DashboardCluster.await(guarded.member(1).service().set("sealed", "yes"));
-            browser.awaitText("#key-view", "sealed"); // by the stream of events
+            browser.awaitText("#key-view", "sealed"); // through the event stream
             browser.click("#token-open");
             browser.click("#token-forget");
         }
@@ -363,7 +363,7 @@ class DashboardIT {
         assertThat(browser.text("#event-view")).doesNotContain("gossip:");
         browser.find("#event-kind").sendKeys("Reserved");
         browser.awaitText("#event-view", "gossip:noise = loud");
-        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.consoleErrors()).isEmpty();
     }
 
     @Test
@@ -377,14 +377,14 @@ class DashboardIT {
             shards.member(2).transport().unplug();
 
             browser.awaitText("#services-tally", "1 shard without a provider");
-            browser.awaitText("#service-list li:first-child .chip:first-child", "shard 9 · nobody");
+            browser.awaitText("#service-list li:first-child .chip:first-child", "shard 9 · no provider");
             assertThat(browser.text("#dead-note")).isEqualTo("crashed or unreachable");
             browser.go("about:blank"); // before the cluster closes, or the next test sees connection errors
         }
     }
 
     @Test
-    void showsADeathAndTellsHowSoon() {
+    void showsADeadMember() {
         try (DashboardCluster mortals = DashboardCluster.of("watcher", "mortal")) {
             browser.openDashboard(mortals.member(0).httpPort());
             browser.awaitText("#live-count", "2");
@@ -407,7 +407,7 @@ class DashboardIT {
             browser.awaitText("#event-view", "mortal is dead");
             assertThat(browser.find("#member-view tr.dead .c-state").getDomAttribute("title"))
                     .startsWith("dead since ");
-            browser.picture("death");
+            browser.screenshot("death");
         }
     }
 
@@ -425,9 +425,9 @@ class DashboardIT {
             browser.awaitText("#compare-what", "Key of server-0000");
             browser.awaitText("#compare-view", "config/000004");
             browser.awaitText("#compare-view", "unknown");
-            browser.picture("compare");
+            browser.screenshot("compare");
             browser.type("#compare-member", "server-0002" + Keys.ENTER);
-            browser.awaitText("#compare-empty", "does not tell where it serves HTTP");
+            browser.awaitText("#compare-empty", "does not advertise an HTTP address");
         }
     }
 

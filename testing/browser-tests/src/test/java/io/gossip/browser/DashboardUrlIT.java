@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Addresses: of the page itself, which can be passed on, and of those it leads to, wherever the node is served. */
+/** Tests the dashboard's shareable URL and its links, also behind a proxy. */
 class DashboardUrlIT {
     private static Browser browser;
     private static DashboardCluster cluster;
@@ -28,13 +28,13 @@ class DashboardUrlIT {
     }
 
     @Test
-    void holdsTheFiltersAndTheMemberAndTheWayBack() {
+    void storesFiltersInTheUrlAndTheHistory() {
         browser.openDashboard(cluster.member(0).httpPort());
         browser.awaitText("#members-tally", "3 members");
         browser.type("#member-filter", "shop" + Keys.ENTER);
         browser.awaitText("#members-tally", "2 of 3");
         browser.click("#member-view button[value=shop-2]");
-        browser.await("the address tells both", () -> address().endsWith("?find=shop&member=shop-2"));
+        browser.await("the URL has both", () -> address().endsWith("?find=shop&member=shop-2"));
         String passedOn = address();
 
         browser.back();
@@ -51,17 +51,17 @@ class DashboardUrlIT {
     }
 
     @Test
-    void leadsToTheOwnPageOfEachOtherMember() {
+    void linksToTheDashboardsOfOtherMembers() {
         browser.openDashboard(cluster.member(0).httpPort());
 
-        browser.click("#member-view a[aria-label='own page of shop-2']");
+        browser.click("#member-view a[aria-label='dashboard of shop-2']");
 
         browser.awaitText("#self-id", "shop-2");
         assertThat(address()).isEqualTo("http://127.0.0.1:" + cluster.member(1).httpPort() + "/dashboard");
     }
 
     @Test
-    void goesOnWhereItWasOnTheWayBack() {
+    void resumesAfterBackNavigation() {
         browser.openDashboard(cluster.member(2).httpPort());
         browser.click("a[href=docs]");
         browser.awaitText("#members pre", "/api/v1/members");
@@ -83,7 +83,7 @@ class DashboardUrlIT {
         browser.type("#new-value", "the proxy" + Keys.ENTER);
         browser.awaitText("#key-view", "the proxy");
         browser.awaitText("#event-view", "through = the proxy");
-        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.consoleErrors()).isEmpty();
 
         assertThat(browser.find("a[href=metrics]").getDomProperty("href")).isEqualTo(proxy.url("/metrics"));
         browser.click("a[href=docs]");

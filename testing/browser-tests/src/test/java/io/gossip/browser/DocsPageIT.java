@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The page that describes the API. */
+/** Tests the API documentation page. */
 class DocsPageIT {
-    /** Every example of an answer in the document that is not found in the text of the page. */
+    /** A script that returns the response examples of the document that the page does not show. */
     private static final String MISSING = "const done = arguments[arguments.length - 1];"
             + "fetch('openapi.json').then(answer => answer.json()).then(api => {"
             + "  const shown = new Set([...document.querySelectorAll('pre')].map(pre => pre.textContent));"
@@ -21,7 +21,7 @@ class DocsPageIT {
             + "});";
 
     @Test
-    void showsTheExamplesOfTheDocumentToEverybody() {
+    void showsAllExamplesAndIsAccessible() {
         try (DashboardCluster cluster = DashboardCluster.of("alone");
                 Browser browser = Browser.open()) {
             browser.go("http://127.0.0.1:" + cluster.member(0).httpPort() + "/docs");
@@ -34,7 +34,7 @@ class DocsPageIT {
                 browser.resize(width, 900);
                 assertThat(browser.run("return document.documentElement.scrollWidth"))
                         .isEqualTo((long) width);
-                assertThat(browser.brokenAccessibilityRules()).isEmpty();
+                assertThat(browser.accessibilityViolations()).isEmpty();
             }
         }
     }

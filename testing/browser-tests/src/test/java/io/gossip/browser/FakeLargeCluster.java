@@ -43,7 +43,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Random;
 
-/** Plays the node of a large cluster on the event bus, behind a real web interface: members, keys, and changes. */
+/** A scripted node with many members, keys and changes, behind a real HTTP interface. */
 final class FakeLargeCluster implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final GossipAddresses addresses = new GossipAddresses(GossipAddresses.DEFAULT_PREFIX);
@@ -61,10 +61,10 @@ final class FakeLargeCluster implements AutoCloseable {
     }
 
     /**
-     * The first member has the given number of keys, each other one its service and a key that changes.
+     * Creates a cluster in which the first member has {@code keyCount} keys, and every other has a service and one key.
      *
-     * @param self which of the members the node is
-     * @param httpPortOfSecond where the second member tells that it serves HTTP; 0 if it does not tell
+     * @param self the index of the local member
+     * @param httpPortOfSecond the HTTP port that the second member advertises, or 0 for none
      */
     FakeLargeCluster(int memberCount, int keyCount, int self, int httpPortOfSecond) {
         this.self = identity(self);
@@ -90,7 +90,7 @@ final class FakeLargeCluster implements AutoCloseable {
         stats = Objects.requireNonNull(engine.withState(ClusterAccess::stats, 0).value());
         member = LocalMember.claim(vertx, addresses);
         member.serve((GossipService) Proxy.newProxyInstance(
-                FakeLargeCluster.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::answer));
+                FakeLargeCluster.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
         member.show(picture());
         DashboardCluster.await(vertx.deployVerticle(web));
     }
@@ -103,7 +103,7 @@ final class FakeLargeCluster implements AutoCloseable {
         return members.get(index).node().identity().nodeId();
     }
 
-    /** From now on a member changes a key each so many milliseconds, the first one every tenth time. */
+    /** Changes a key of a random member at the given interval. A tenth of the changes go to the first member. */
     void changeEvery(long millis) {
         Random random = new Random(7);
         vertx.setPeriodic(millis, tick -> {
@@ -160,7 +160,7 @@ final class FakeLargeCluster implements AutoCloseable {
         return ClusterPicture.of(sequence, new ClusterSnapshot("large", self, members, List.of()));
     }
 
-    private synchronized Object answer(Object service, Method method, Object[] arguments) throws Throwable {
+    private synchronized Object invoke(Object service, Method method, Object[] arguments) throws Throwable {
         return switch (method.getName()) {
             case "onlyIf" -> service;
             case "snapshot" -> Future.succeededFuture(picture());

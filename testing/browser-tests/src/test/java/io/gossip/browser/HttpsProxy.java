@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** What stands before nodes in many places: it ends TLS and serves a node below a path. */
+/** A reverse proxy that terminates TLS and serves a node under a path prefix. */
 final class HttpsProxy {
     private static final String PREFIX = "/ops/gossip";
     private static final String PASSWORD = "changeit";
@@ -23,7 +23,7 @@ final class HttpsProxy {
     private final int nodePort;
     private final HttpServer server;
 
-    /** Starts one; it ends with the Vert.x. */
+    /** Starts a proxy, which stops when Vert.x is closed. */
     HttpsProxy(Vertx vertx, int nodePort, Path directory) {
         this.nodePort = nodePort;
         client = vertx.createHttpClient();
@@ -36,7 +36,7 @@ final class HttpsProxy {
                 vertx.createHttpServer(options).requestHandler(this::forward).listen(0, "127.0.0.1"));
     }
 
-    /** {@return the address of a page of the node, as the browser knows it} */
+    /** {@return the public URL of a path of the node} */
     String url(String path) {
         return "https://127.0.0.1:" + server.actualPort() + PREFIX + path;
     }
@@ -46,23 +46,23 @@ final class HttpsProxy {
             request.response().setStatusCode(404).end();
             return;
         }
-        RequestOptions asked = new RequestOptions()
+        RequestOptions options = new RequestOptions()
                 .setMethod(request.method())
                 .setPort(nodePort)
                 .setHost("127.0.0.1")
                 .setURI(request.uri().substring(PREFIX.length()))
                 .setHeaders(request.headers());
         request.body()
-                .compose(body -> client.request(asked).compose(made -> made.send(body)))
-                .onSuccess(answer -> pass(answer, request.response()))
+                .compose(body -> client.request(options).compose(made -> made.send(body)))
+                .onSuccess(upstream -> pass(upstream, request.response()))
                 .onFailure(failure -> request.response().setStatusCode(502).end());
     }
 
-    private static void pass(HttpClientResponse answer, HttpServerResponse response) {
-        response.setStatusCode(answer.statusCode()).headers().setAll(answer.headers());
-        response.setChunked(answer.getHeader("Content-Length") == null);
-        response.closeHandler(gone -> answer.request().reset());
-        answer.pipeTo(response);
+    private static void pass(HttpClientResponse upstream, HttpServerResponse response) {
+        response.setStatusCode(upstream.statusCode()).headers().setAll(upstream.headers());
+        response.setChunked(upstream.getHeader("Content-Length") == null);
+        response.closeHandler(gone -> upstream.request().reset());
+        upstream.pipeTo(response);
     }
 
     private static Path certificate(Path directory) {

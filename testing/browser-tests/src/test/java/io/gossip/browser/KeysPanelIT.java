@@ -9,13 +9,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Names that can be read on every screen, and a form that says whose keys it sets. */
+/** Tests that names are readable at every screen width, and that the form names the member it writes to. */
 class KeysPanelIT {
     private static final String OWN = "server:127.0.0.1:11001-loyal-crow-nods";
     private static final String OTHER = "server:127.0.0.1:11002-merry-eagle-sails";
     private static final String LONG_KEY = "services/checkout/region-eu-central-1/replicas";
 
-    /** Whether all of an element's text lies within it; of a cut name, its last characters. */
+    /** A script that returns whether the last characters of an element's text are visible. */
     private static final String SHOWS_ITS_END = "const node = document.querySelector(arguments[0]);"
             + "if (!node) return false;"
             + "const end = document.createRange(); const text = node.lastChild; const length = text.textContent.length;"
@@ -67,7 +67,7 @@ class KeysPanelIT {
     }
 
     @Test
-    void aNameThatDoesNotFitKeepsItsEnd() {
+    void aTruncatedNameKeepsItsEnd() {
         shows("#member-view button[value='" + OTHER + "']");
         assertThat((Long) browser.run("return document.querySelector('th.c-key').clientWidth"))
                 .as("room for more than a few characters")
@@ -80,7 +80,7 @@ class KeysPanelIT {
         browser.await("the other member is chosen", () -> OTHER.equals(chosen()));
         assertThat(browser.text("#key-form-title")).isEqualTo("Set a key of " + OWN);
         browser.type("#key-prefix", "none like this");
-        browser.awaitText("#keys-empty", "No key begins with that");
+        browser.awaitText("#keys-empty", "No key has this prefix");
 
         browser.type("#new-key", "team");
         browser.type("#new-value", "checkout" + Keys.ENTER);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The dashboard of a thousand members with a hundred thousand keys, of which some change all the time. */
+/** Tests the dashboard with 1,000 members and 100,000 keys under constant change. */
 class LargeClusterIT {
     private static final String WATCH = "window.longest = 0; window.tasks = 0;"
             + "new PerformanceObserver(list => list.getEntries().forEach(entry => {"
@@ -16,10 +16,10 @@ class LargeClusterIT {
     void staysUsable() {
         try (FakeLargeCluster cluster = new FakeLargeCluster(1_000, 100_000);
                 Browser browser = Browser.open()) {
-            browser.countTime();
+            browser.startCpuTimer();
             browser.openDashboard(cluster.httpPort());
             long opened = System.nanoTime();
-            double busy = browser.secondsBusy();
+            double busy = browser.cpuSeconds();
             browser.execute(WATCH);
             browser.awaitText("#live-count", "980");
             browser.awaitText("#keys-tally", "first 500");
@@ -47,13 +47,13 @@ class LargeClusterIT {
             browser.awaitText("#members-tally", "1,000 members");
             report(browser, "searched and sorted");
             double seconds = (System.nanoTime() - opened) / 1e9;
-            System.out.printf("the page ran for %.1f of %.1f s%n", browser.secondsBusy() - busy, seconds);
-            browser.picture("large");
+            System.out.printf("the page ran for %.1f of %.1f s%n", browser.cpuSeconds() - busy, seconds);
+            browser.screenshot("large");
 
             assertThat((Long) browser.run("return document.querySelectorAll('tr').length"))
                     .as("rows in the document")
                     .isLessThan(200);
-            assertThat(browser.complaints()).isEmpty();
+            assertThat(browser.consoleErrors()).isEmpty();
         }
     }
 

@@ -55,16 +55,16 @@ class MapsPanelIT {
             assertThat(browser.text("#maps-problems")).contains("Down: The transfer", "Degraded: <i>shop-3</i>");
             assertThat(browser.run("return document.querySelectorAll('#maps :is(img, i)').length"))
                     .isEqualTo(0L);
-            assertThat(browser.brokenAccessibilityRules()).isEmpty();
+            assertThat(browser.accessibilityViolations()).isEmpty();
             browser.click("#maps-link");
-            browser.picture("maps");
+            browser.screenshot("maps");
 
             NodeInternals.of(cluster.member(0).server().node()).attach(ClusterManagerMonitor.class, () -> EMPTY);
 
             browser.awaitNoText("#maps-view", MARKUP);
             assertThat(browser.text("#maps-problems")).isEmpty();
             assertThat(browser.find("#maps-empty").isDisplayed()).isTrue();
-            assertThat(browser.complaints()).isEmpty();
+            assertThat(browser.consoleErrors()).isEmpty();
         }
     }
 }

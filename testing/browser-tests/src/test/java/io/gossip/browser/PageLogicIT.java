@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The modules of the page that need no page, called in the browser that runs them. */
+/** Tests the dashboard's DOM-independent modules in the browser. */
 class PageLogicIT {
     private static Browser browser;
     private static DashboardCluster cluster;
@@ -27,7 +27,7 @@ class PageLogicIT {
     }
 
     @Test
-    void readsEventsHoweverTheStreamWasCut() {
+    void parsesEventsAcrossChunkBoundaries() {
         Object events = call(
                 "event-stream.js",
                 "const parser = new m.EventParser(); const text = ': hi\\r\\n\\r\\nid: 7-1\\r\\nevent: keys\\r\\ndata: {\"a\":'"
@@ -41,7 +41,7 @@ class PageLogicIT {
     }
 
     @Test
-    void comesBackForAnEventThatWasCut() {
+    void resumesBeforeAnIncompleteEvent() {
         Object ids = call(
                 "event-stream.js",
                 "const parser = new m.EventParser(); const ids = [];"
@@ -126,7 +126,7 @@ class PageLogicIT {
     }
 
     @Test
-    void takesTheLiveRunForTheMemberOfAName() {
+    void prefersTheLiveGeneration() {
         Object generations = call(
                 "cluster-model.js",
                 "const meant = (...states) => { const model = new m.ClusterModel(); const members = states.map((state, i) =>"
@@ -147,7 +147,7 @@ class PageLogicIT {
         assertThat(path).isEqualTo("M0.0 8.0L1.0 4.0M3.0 0.0L4.0 0.0");
     }
 
-    /** Runs a function body in which {@code m} is a module of the page. */
+    /** Runs a function body in which {@code m} is the given dashboard module. */
     private static Object call(String module, String body) {
         return browser.runAsync(
                 "const [module, done] = arguments;" + "import('/dashboard/' + module).then(m => { " + body

@@ -10,7 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 
-/** UDP with a cable that can be pulled: a member that falls silent without a goodbye. */
+/** A UDP transport that can be disconnected, to simulate a crash without a graceful leave. */
 final class UnpluggableTransport implements Transport {
     private final UdpTransport udp = new UdpTransport();
     private volatile boolean unplugged;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The dashboard in a real browser, before real members. */
+/** Tests of the dashboard in a real browser, against real members. */
 @NullMarked
 package io.gossip.browser;
 

@@ -18,30 +18,31 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * {@code GET /api/v1/bus}: who is on the clustered event bus, and who listens to which address. Addresses are cut into pages, so
- * that no answer keeps the event loop for long.
+ * Serves {@code GET /api/v1/bus}: the members of the clustered event bus and the consumers of each address. Addresses
+ * are paginated, so that no response blocks the event loop for long.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class BusResource {
     private static final int MAX_LIMIT = 1_000;
 
-    private final CachedQuery<BusPicture> pictures;
+    private final CachedQuery<BusPicture> snapshots;
 
-    public BusResource(CachedQuery<BusPicture> pictures) {
-        this.pictures = pictures;
+    public BusResource(CachedQuery<BusPicture> snapshots) {
+        this.snapshots = snapshots;
     }
 
     public void addTo(ResourceRouter resources) {
-        resources.add(HttpResource.json("/api/v1/bus").read(this::answer));
+        resources.add(HttpResource.json("/api/v1/bus").read(this::respond));
     }
 
-    private void answer(RoutingContext context) {
+    private void respond(RoutingContext context) {
         RequestParameters parameters = RequestParameters.of(context, "prefix", "after", "limit");
         String prefix = parameters.get("prefix").orElse("");
         Optional<String> after = parameters.get("after");
         int limit = parameters.limit(MAX_LIMIT).orElse(MAX_LIMIT);
-        pictures.get()
+        snapshots
+                .get()
                 .map(picture -> page(picture, prefix, after, limit))
                 .onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
@@ -73,9 +74,9 @@ public final class BusResource {
                 .put("more", found.size() > limit);
     }
 
-    private static JsonObject json(String address, Map<NodeIdentity, Integer> listeners) {
+    private static JsonObject json(String address, Map<NodeIdentity, Integer> consumerCounts) {
         JsonArray consumers = new JsonArray();
-        listeners.forEach((member, count) ->
+        consumerCounts.forEach((member, count) ->
                 consumers.add(new JsonObject().put("node_id", member.nodeId()).put("count", count)));
         return new JsonObject().put("address", address).put("consumers", consumers);
     }

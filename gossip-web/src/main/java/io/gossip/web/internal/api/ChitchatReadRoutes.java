@@ -27,7 +27,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
 /**
- * What can be read: {@code GET /} and {@code GET /members}.
+ * Serves the chitchat-compatible reads {@code GET /} and {@code GET /members}.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -53,20 +53,21 @@ public final class ChitchatReadRoutes {
     }
 
     public void addTo(ResourceRouter resources) {
-        resources.add(
-                HttpResource.at("/").read(this::state).detour(DashboardPage::isWantedBy, DashboardPage::redirect));
+        resources.add(HttpResource.at("/")
+                .read(this::state)
+                .redirect(DashboardPage::isBrowserNavigation, DashboardPage::redirect));
         resources.add(HttpResource.at("/members").read(this::members));
     }
 
-    /** How many members' fragments were written so far, for both bodies. */
-    public long fragmentsMade() {
-        return stateRenderer.fragmentsMade() + fragments.made();
+    /** Returns the number of member fragments rendered so far for both routes. */
+    public long fragmentsRendered() {
+        return stateRenderer.fragmentsRendered() + fragments.renderCount();
     }
 
     private void state(RoutingContext context) {
-        RequestParameters parameters = RequestParameters.among(context, "ids", RequestParameters.WAIT);
+        RequestParameters parameters = RequestParameters.ignoringUnknown(context, "ids", RequestParameters.WAIT);
         boolean shortIds = parameters.oneOf("ids", List.of("full", "short")).equals("short");
-        reads.answerSettled(context, parameters.waitMillis(), picture -> {
+        reads.respondWithSettings(context, parameters.waitMillis(), picture -> {
             List<GossipAddress> seedNodes = cluster.seedAddresses();
             return new ConditionalReads.Selected(
                     ClusterStateRenderer.tag(picture, seedNodes, shortIds),
@@ -81,9 +82,9 @@ public final class ChitchatReadRoutes {
     }
 
     private void members(RoutingContext context) {
-        RequestParameters parameters = RequestParameters.among(context, "all", RequestParameters.WAIT);
+        RequestParameters parameters = RequestParameters.ignoringUnknown(context, "all", RequestParameters.WAIT);
         boolean all = parameters.flag("all");
-        reads.answer(
+        reads.respond(
                 context,
                 parameters.waitMillis(),
                 picture -> new ConditionalReads.Selected(

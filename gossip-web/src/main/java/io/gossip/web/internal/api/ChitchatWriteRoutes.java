@@ -15,7 +15,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
-/** What can be written: {@code /set_kv} and {@code /update_service}, on this member only. */
+/** Serves the chitchat-compatible writes {@code /set_kv} and {@code /update_service}, which change this member only. */
 public final class ChitchatWriteRoutes {
     private final ConditionalWrites writes;
     private final boolean setKeyByGet;
@@ -38,11 +38,13 @@ public final class ChitchatWriteRoutes {
     }
 
     private void setKeyFromQuery(RoutingContext context) {
-        setKey(context, RequestParameters.among(context, "key", "value"));
+        setKey(context, RequestParameters.ignoringUnknown(context, "key", "value"));
     }
 
     private void setKeyFromForm(RoutingContext context) {
-        setKey(context, RequestParameters.among(context, "key", "value").add(RequestBody.form(context)));
+        setKey(
+                context,
+                RequestParameters.ignoringUnknown(context, "key", "value").add(RequestBody.form(context)));
     }
 
     private void setKey(RoutingContext context, RequestParameters parameters) {
@@ -55,22 +57,22 @@ public final class ChitchatWriteRoutes {
                 .orElseThrow(() -> new ProblemException(400, "parameter 'value' is missing; it may be empty"));
         writes.on(context)
                 .set(key, value)
-                .map(reply -> writes.tagged(context, reply))
+                .map(reply -> writes.addEntityTag(context, reply))
                 .onComplete(reply -> JsonResponse.send(context, new JsonObject().put("status", true)), context::fail);
     }
 
     private void updateService(RoutingContext context) {
         offer(context)
-                .map(reply -> writes.tagged(context, reply))
+                .map(reply -> writes.addEntityTag(context, reply))
                 .onComplete(
                         reply -> JsonResponse.send(context, status(true, "Service updated successfully")),
-                        failure -> refuse(context, failure));
+                        failure -> reject(context, failure));
     }
 
     private Future<WriteReply> offer(RoutingContext context) {
         try {
-            RequestParameters parameters = RequestParameters.among(context, "service_type", "shard", "host");
-            String type = parameters.get("service_type").orElse(""); // refused with the list of what is allowed
+            RequestParameters parameters = RequestParameters.ignoringUnknown(context, "service_type", "shard", "host");
+            String type = parameters.get("service_type").orElse(""); // the node's error lists the allowed types
             String host = parameters.get("host").orElse(null);
             return writes.on(context).setService(type, shard(parameters.get("shard")), host);
         } catch (ProblemException malformed) {
@@ -86,7 +88,7 @@ public final class ChitchatWriteRoutes {
         }
     }
 
-    private static void refuse(RoutingContext context, Throwable failure) {
+    private static void reject(RoutingContext context, Throwable failure) {
         ProblemException problem = ProblemException.of(failure, 500);
         if (problem.status() == 400) {
             context.response().setStatusCode(400);

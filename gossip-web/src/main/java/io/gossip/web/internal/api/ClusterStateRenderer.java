@@ -20,21 +20,21 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Writes the body of {@code GET /} from one fragment per member. A fragment is cut at the heartbeat, the only thing in
- * it that changes without a publication.
+ * Renders the body of {@code GET /} from one cached fragment per member. A fragment is split at the heartbeat, which is
+ * the only value that changes without a publication.
  *
- * <p><b>Threads:</b> one at a time.
+ * <p><b>Threads:</b> calls must be sequential.
  */
 final class ClusterStateRenderer {
     private final FragmentCache<Fragment> fragments = new FragmentCache<>(ClusterStateRenderer::fragment);
 
-    /** What the body shows. Equal if made of the very same parts. */
+    /** The input of a rendering. The snapshots in it are compared by identity. */
     record Source(ClusterPicture picture, List<GossipAddress> seedNodes, HeartbeatSnapshot heartbeats) {}
 
-    /** The two forms of the body, which share the node states. */
+    /** The two variants of the body, which share the bytes of the node states. */
     record Documents(JsonDocument fullIds, JsonDocument shortIds) {}
 
-    /** The tag of the body for that picture and those seed nodes. */
+    /** Returns the entity tag of the body for a snapshot and its seed nodes. */
     static EntityTag tag(ClusterPicture picture, List<GossipAddress> seedNodes, boolean shortIds) {
         String seeds = seedNodes.isEmpty() ? "" : "-" + Integer.toHexString(seedNodes.hashCode());
         return EntityTag.of(picture, (shortIds ? "state-short" : "state") + seeds);
@@ -49,9 +49,9 @@ final class ClusterStateRenderer {
                 new JsonDocument(tag(picture, source.seedNodes(), true), body(picture, state, nodes, false)));
     }
 
-    /** How many members' fragments were written so far. */
-    long fragmentsMade() {
-        return fragments.made();
+    /** Returns the number of member fragments rendered so far. */
+    long fragmentsRendered() {
+        return fragments.renderCount();
     }
 
     private static ChunkedBody clusterState(Source source, List<Fragment> nodes) {
@@ -111,6 +111,8 @@ final class ClusterStateRenderer {
         json.writeEndObject();
     }
 
-    /** What is kept of one member: its id in both forms, and all that follows the name {@code key_values}. */
+    /**
+     * The cached JSON of one member: its id in both formats, and everything after the field name {@code key_values}.
+     */
     private record Fragment(byte[] fullId, byte[] shortId, ChunkedBody rest) {}
 }

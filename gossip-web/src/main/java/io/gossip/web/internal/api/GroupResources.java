@@ -19,7 +19,8 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * {@code GET /api/v1/group} and {@code POST /api/v1/group/restart?node_id=ID}: the group that keeps consistent data.
+ * Serves {@code GET /api/v1/group} and {@code POST /api/v1/group/restart?node_id=ID}: the status and the recovery of
+ * the Raft group.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -68,17 +69,20 @@ public final class GroupResources {
         return zones;
     }
 
-    // Whose data stay is the operator's choice, not that of a load balancer.
+    // Requiring node_id ensures that the operator, not a load balancer, chooses whose data survives.
     private void restart(RoutingContext context) {
         RequestParameters parameters = RequestParameters.of(context, "node_id", "allow_empty");
-        String meant = parameters.required("node_id");
+        String requestedNodeId = parameters.required("node_id");
         boolean allowEmpty = parameters.flag("allow_empty");
         service.status()
                 .compose(status -> {
                     String self = status.self().nodeId();
-                    if (!self.equals(meant)) {
+                    if (!self.equals(requestedNodeId)) {
                         throw new ProblemException(
-                                409, "this member is " + self + ", the group is to be restarted at another one");
+                                409,
+                                "this member is " + self
+                                        + ", which does not match 'node_id'; send the request to the member"
+                                        + " whose data the new group should keep");
                     }
                     return service.restartGroup(allowEmpty);
                 })

@@ -14,22 +14,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the keys of one member that a query asks for, once as long as the member does not change.
+ * Renders the keys of one member that match a query, and reuses the body until the member changes.
  *
- * <p><b>Threads:</b> one at a time, each after the one before.
+ * <p><b>Threads:</b> calls must be sequential.
  */
 final class KeyListRenderer implements Function<KeyListRenderer.Source, JsonDocument> {
     static final String REPRESENTATION = "keys";
 
     private final KeyQuery query;
     private @Nullable MemberPicture lastMember;
-    private @Nullable ChunkedBody last;
+    private @Nullable ChunkedBody lastBody;
 
     KeyListRenderer(KeyQuery query) {
         this.query = query;
     }
 
-    /** What the body shows. */
+    /** The input of a rendering. */
     record Source(EntityTag tag, MemberPicture member) {}
 
     @Override
@@ -37,15 +37,15 @@ final class KeyListRenderer implements Function<KeyListRenderer.Source, JsonDocu
         return new JsonDocument(source.tag(), body(source.member()));
     }
 
-    @SuppressWarnings("ReferenceEquality") // a member is the same object until it changes
+    @SuppressWarnings("ReferenceEquality") // a member's snapshot is the same object until it changes
     private ChunkedBody body(MemberPicture member) {
-        ChunkedBody known = last;
-        if (known == null || lastMember != member) {
-            known = write(member);
+        ChunkedBody cached = lastBody;
+        if (cached == null || lastMember != member) {
+            cached = write(member);
             lastMember = member;
-            last = known;
+            lastBody = cached;
         }
-        return known;
+        return cached;
     }
 
     private ChunkedBody write(MemberPicture member) {

@@ -9,26 +9,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which of a member's keys.
+ * A filter and a page over the keys of a member.
  *
- * @param prefix what they begin with; may be empty
- * @param reserved whether reserved ones too
- * @param after only those behind this one in UTF-8 order; empty for all
- * @param limit at most so many
+ * @param prefix the required prefix, which may be empty
+ * @param reserved whether reserved keys are included
+ * @param after the key after which the page starts, in UTF-8 order; empty for the first page
+ * @param limit the maximum number of entries
  */
 record KeyQuery(String prefix, boolean reserved, Optional<String> after, int limit) {
-    /** No limit. */
+    /** The limit that selects all entries. */
     static final int ALL = Integer.MAX_VALUE;
 
     /**
-     * What was found.
+     * A page of entries.
      *
-     * @param entries in UTF-8 order of the keys
-     * @param more whether the limit left some out
+     * @param entries the entries, in UTF-8 order of their keys
+     * @param more whether further entries match
      */
     record Result(List<KeyMutation> entries, boolean more) {}
 
-    /** The visible keys of a member that are asked for. */
+    /** Returns the visible entries of a member that match this query. */
     Result in(MemberPicture member) {
         List<KeyMutation> found = member.entries(prefix).stream()
                 .filter(entry -> KeyTable.isVisible(entry, reserved))

@@ -29,8 +29,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The keys of members: {@code /api/v1/members/{nodeId}/keys}, to be read, and {@code /api/v1/keys}, this member's own, to
- * be written too.
+ * Serves {@code /api/v1/members/{nodeId}/keys}, which reads the keys of any member, and {@code /api/v1/keys}, which
+ * also writes the keys of this member.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -39,32 +39,32 @@ public final class KeyResources {
 
     private final ConditionalReads reads;
     private final ConditionalWrites writes;
-    private final DocumentCache<Question, KeyListRenderer.Source> lists;
+    private final DocumentCache<MemberQuery, KeyListRenderer.Source> lists;
 
     public KeyResources(Vertx vertx, ConditionalReads reads, ConditionalWrites writes) {
         this.reads = reads;
         this.writes = writes;
         lists = new DocumentCache<>(
-                vertx, KeyListRenderer.Source::tag, question -> new KeyListRenderer(question.query()));
+                vertx, KeyListRenderer.Source::tag, memberQuery -> new KeyListRenderer(memberQuery.query()));
     }
 
-    /** A query and whose keys it is about. */
-    private record Question(String nodeId, KeyQuery query) {}
+    /** A query over the keys of one member. */
+    private record MemberQuery(String nodeId, KeyQuery query) {}
 
     public void addTo(ResourceRouter resources) {
         resources.add(HttpResource.json("/api/v1/members/{nodeId}/keys").read(this::list));
-        resources.add(HttpResource.json("/api/v1/members/{nodeId}/keys/{key*}").read(this::one));
+        resources.add(HttpResource.json("/api/v1/members/{nodeId}/keys/{key*}").read(this::getEntry));
         resources.add(HttpResource.json("/api/v1/keys")
                 .read(this::list)
                 .write(HttpMethod.PUT, this::put)
                 .write(HttpMethod.DELETE, this::delete));
         resources.add(HttpResource.json("/api/v1/keys/{key*}")
-                .read(this::one)
+                .read(this::getEntry)
                 .write(HttpMethod.PUT, this::put)
                 .write(HttpMethod.DELETE, this::delete));
     }
 
-    /** The key to be read or written. */
+    /** Returns the key that the request reads or writes. */
     private static String key(RequestParameters parameters) {
         String key = parameters.required("key");
         if (key.isEmpty()) {
@@ -84,40 +84,41 @@ public final class KeyResources {
                 parameters.get("after"),
                 parameters.limit(MAX_LIMIT).orElse(KeyQuery.ALL));
         if (parameters.get("key").isPresent()) {
-            one(context, parameters);
+            getEntry(context, parameters);
             return;
         }
-        reads.answer(context, wait, picture -> {
+        reads.respond(context, wait, picture -> {
             MemberPicture member = member(picture, nodeId);
-            Question question = new Question(member.identity().nodeId(), query);
+            MemberQuery memberQuery = new MemberQuery(member.identity().nodeId(), query);
             EntityTag tag = EntityTag.of(picture, KeyListRenderer.REPRESENTATION);
             return new ConditionalReads.Selected(
-                    tag, () -> lists.of(question, new KeyListRenderer.Source(tag, member)));
+                    tag, () -> lists.of(memberQuery, new KeyListRenderer.Source(tag, member)));
         });
     }
 
-    private void one(RoutingContext context) {
-        one(context, RequestParameters.of(context, RequestParameters.WAIT));
+    private void getEntry(RoutingContext context) {
+        getEntry(context, RequestParameters.of(context, RequestParameters.WAIT));
     }
 
-    private void one(RoutingContext context, RequestParameters parameters) {
+    private void getEntry(RoutingContext context, RequestParameters parameters) {
         String key = key(parameters);
-        reads.answer(context, parameters.waitMillis(), picture -> entry(picture, parameters.get("node_id"), key));
+        reads.respond(context, parameters.waitMillis(), picture -> entry(picture, parameters.get("node_id"), key));
     }
 
     private static ConditionalReads.Selected entry(ClusterPicture picture, Optional<String> nodeId, String key) {
         MemberPicture member = member(picture, nodeId);
         KeyMutation entry = member.entry(key)
                 .filter(found -> KeyTable.isVisible(found, true))
-                .orElseThrow(() -> new ProblemException(404, whyMissing(picture, member)));
+                .orElseThrow(() -> new ProblemException(404, missingKeyDetail(picture, member)));
         EntityTag tag = EntityTag.ofEntry(member.identity().generation(), entry.version());
         return new ConditionalReads.Selected(
                 tag, () -> Future.succeededFuture(JsonDocument.of(tag, JsonFields.entry(entry))));
     }
 
-    private static String whyMissing(ClusterPicture picture, MemberPicture member) {
+    private static String missingKeyDetail(ClusterPicture picture, MemberPicture member) {
         return member.maxVersion() == 0 && !member.identity().equals(picture.self())
-                ? "no key of this member is known here: it has none, they have not arrived yet, or its signature is not trusted"
+                ? "no keys of this member are known: it has none, they have not arrived yet, or its signature"
+                        + " is not trusted"
                 : "the member has no such key";
     }
 
@@ -135,11 +136,11 @@ public final class KeyResources {
         long wait = parameters.waitMillis();
         GossipService service = writes.on(context);
         String value = RequestBody.value(context);
-        answer(
+        respond(
                 context,
                 wait,
                 (ttl ? service.setWithTtl(key, value) : service.set(key, value))
-                        .map(reply -> writes.tagged(context, reply)));
+                        .map(reply -> writes.addEntityTag(context, reply)));
     }
 
     private void delete(RoutingContext context) {
@@ -148,22 +149,27 @@ public final class KeyResources {
         boolean ttl = parameters.flag("ttl");
         long wait = parameters.waitMillis();
         GossipService service = writes.on(context);
-        answer(
+        respond(
                 context,
                 wait,
-                ttl ? service.deleteAfterTtl(key).map(reply -> writes.tagged(context, reply)) : service.delete(key));
+                ttl
+                        ? service.deleteAfterTtl(key).map(reply -> writes.addEntityTag(context, reply))
+                        : service.delete(key));
     }
 
-    /** Answers a write, if so wished when all live members know of it, or with those who did not confirm that in time. */
-    private void answer(RoutingContext context, long waitMillis, Future<WriteReply> write) {
+    /**
+     * Responds to a write. With a wait time, it first waits for all live members to acknowledge the write, and lists
+     * those that did not.
+     */
+    private void respond(RoutingContext context, long waitMillis, Future<WriteReply> write) {
         write.compose(reply -> waitMillis == 0
-                        ? Future.succeededFuture(answer(context, reply))
-                        : writes.known(reply, Duration.ofMillis(waitMillis))
-                                .map(missing -> answer(context, reply).mergeIn(JsonFields.unconfirmed(missing))))
+                        ? Future.succeededFuture(respond(context, reply))
+                        : writes.awaitAcknowledgements(reply, Duration.ofMillis(waitMillis))
+                                .map(missing -> respond(context, reply).mergeIn(JsonFields.unconfirmed(missing))))
                 .onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
 
-    private static JsonObject answer(RoutingContext context, WriteReply reply) {
+    private static JsonObject respond(RoutingContext context, WriteReply reply) {
         context.response().setStatusCode(reply.outcome() == WriteResult.Outcome.CREATED ? 201 : 200);
         return reply.toJson();
     }

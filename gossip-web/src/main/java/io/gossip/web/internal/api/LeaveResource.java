@@ -16,45 +16,50 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * {@code POST /api/v1/leave?node_id=ID}: this member says goodbye, if it is the one that is meant. Who runs it is told once
- * the answer is out.
+ * Serves {@code POST /api/v1/leave?node_id=ID}: a graceful leave, if the node id is that of this member. The
+ * application is notified after the response has been sent.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class LeaveResource {
     private final GossipService service;
-    private final Runnable afterwards;
+    private final Runnable afterLeave;
 
-    public LeaveResource(GossipService service, Runnable afterwards) {
+    public LeaveResource(GossipService service, Runnable afterLeave) {
         this.service = service;
-        this.afterwards = afterwards;
+        this.afterLeave = afterLeave;
     }
 
     public void addTo(ResourceRouter resources) {
-        resources.add(HttpResource.json("/api/v1/leave").write(HttpMethod.POST, this::answer));
+        resources.add(HttpResource.json("/api/v1/leave").write(HttpMethod.POST, this::respond));
     }
 
-    private void answer(RoutingContext context) {
-        String meant = RequestParameters.of(context, "node_id").required("node_id");
-        Promise<Void> over = Promise.promise(); // the answer is out, or the client is gone, even before it has one
-        context.addEndHandler(ended -> over.tryComplete());
+    private void respond(RoutingContext context) {
+        String requestedNodeId = RequestParameters.of(context, "node_id").required("node_id");
+        Promise<Void> exchangeEnded =
+                Promise.promise(); // completes when the response is sent or the client disconnects
+        context.addEndHandler(ended -> exchangeEnded.tryComplete());
         service.status()
-                .compose(status -> leave(status.self(), meant))
-                .onSuccess(self -> over.future().onComplete(ended -> afterwards.run()))
-                .onComplete(self -> answer(context, self), context::fail);
+                .compose(status -> leave(status.self(), requestedNodeId))
+                .onSuccess(self -> exchangeEnded.future().onComplete(ended -> afterLeave.run()))
+                .onComplete(self -> respond(context, self), context::fail);
     }
 
-    // Nobody who took a wrong address, or tries all that the API has, is to end a process by that.
-    private Future<NodeIdentity> leave(NodeIdentity self, String meant) {
-        if (!self.nodeId().equals(meant)) {
-            throw new ProblemException(409, "this member is " + self.nodeId() + ", another one is to leave");
+    // Requiring the node id keeps a wrong address, or a tool that tries every route, from stopping a process.
+    private Future<NodeIdentity> leave(NodeIdentity self, String requestedNodeId) {
+        if (!self.nodeId().equals(requestedNodeId)) {
+            throw new ProblemException(
+                    409,
+                    "this member is " + self.nodeId()
+                            + ", which does not match 'node_id'; send the request to the member"
+                            + " that should leave");
         }
         return service.leave().map(left -> self);
     }
 
-    private static void answer(RoutingContext context, NodeIdentity self) {
+    private static void respond(RoutingContext context, NodeIdentity self) {
         if (context.response().closed()) {
-            return; // the goodbye is not taken back, but nobody hears of it
+            return; // the member has left, but the client has disconnected
         }
         JsonResponse.send(context, new JsonObject().put("left", JsonFields.identity(self)));
     }

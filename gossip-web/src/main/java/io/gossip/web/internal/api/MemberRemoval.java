@@ -17,8 +17,8 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * {@code DELETE /api/v1/members/{nodeId}}: this node lists a dead member no longer. The others do until they are asked, too,
- * or the grace period is over.
+ * Serves {@code DELETE /api/v1/members/{nodeId}}, which removes a dead member from this node's list. Other nodes keep
+ * it until they get the same request or the grace period ends.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -37,19 +37,19 @@ public final class MemberRemoval {
         Optional<Long> generation = parameters.get("generation").map(MemberRemoval::generation);
         ClusterPicture picture = cluster.current();
         MemberPicture member = find(picture, nodeId, generation);
-        refuseLive(member);
+        rejectLive(member);
         EntityTagCondition.requireForChange(context, EntityTag.of(picture, MemberSummaryRenderer.ONE));
         service.remove(member.identity())
                 .onComplete(removed -> JsonResponse.send(context, body(member.identity())), context::fail);
     }
 
-    // The picture may be a step behind the node, which has the last word: it refuses who came back.
-    private static void refuseLive(MemberPicture member) {
+    // The snapshot can lag behind, so the node checks again and rejects a member that has become live.
+    private static void rejectLive(MemberPicture member) {
         if (member.isLive()) {
             throw new ProblemException(
                     409,
-                    "only dead or left members can be removed, " + member.identity() + " is live: stop it first, or"
-                            + " name the 'generation' of a dead one");
+                    "cannot remove " + member.identity() + " because it is live: stop it first, or set 'generation' to"
+                            + " that of a dead or departed member");
         }
     }
 
@@ -61,7 +61,8 @@ public final class MemberRemoval {
                 .filter(member -> member.identity().nodeId().equals(nodeId))
                 .filter(member -> member.identity().generation() == generation.get())
                 .reduce((one, other) -> one.isLive() ? other : one)
-                .orElseThrow(() -> new ProblemException(404, "there is no member of this name and generation"));
+                .orElseThrow(() ->
+                        new ProblemException(404, "no member has this node id and generation; see /api/v1/members"));
     }
 
     private static JsonObject body(NodeIdentity removed) {
@@ -74,7 +75,7 @@ public final class MemberRemoval {
                 return Long.parseUnsignedLong(text);
             }
         } catch (NumberFormatException tooLarge) {
-            // told below
+            // reported below
         }
         throw new ProblemException(400, "parameter 'generation' must be an integer between 0 and 2^64 - 1");
     }

@@ -30,7 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * {@code /api/v1/cluster}, {@code /api/v1/members} and {@code /api/v1/members/{nodeId}}: who is there.
+ * Serves the membership resources {@code /api/v1/cluster}, {@code /api/v1/members} and
+ * {@code /api/v1/members/{nodeId}}.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -43,7 +44,7 @@ public final class MemberResources {
     private final CoalescingRenderer<Source, JsonDocument> clusterSummary;
     private final DocumentCache<MemberSummaryRenderer.Filter, ClusterPicture> lists;
 
-    /** What {@code /api/v1/cluster} shows. */
+    /** The input from which {@code /api/v1/cluster} is rendered. */
     private record Source(ClusterPicture picture, ProtocolVersion protocolVersion) {
         EntityTag tag() {
             return EntityTag.of(
@@ -71,19 +72,20 @@ public final class MemberResources {
                 .write(HttpMethod.DELETE, removal::remove));
     }
 
-    /** How many members' fragments were written so far. */
-    public long fragmentsMade() {
-        return summaries.fragmentsMade();
+    /** Returns the number of member fragments rendered so far. */
+    public long fragmentsRendered() {
+        return summaries.fragmentsRendered();
     }
 
-    /** The member of a name, of several generations the live one, or the highest. */
+    /** Returns the member with a node id. Among several generations, it prefers the live one and then the highest. */
     static MemberPicture find(ClusterPicture picture, String nodeId) {
-        return picture.member(nodeId).orElseThrow(() -> new ProblemException(404, "there is no member of this name"));
+        return picture.member(nodeId)
+                .orElseThrow(() -> new ProblemException(404, "no member has this node id; see /api/v1/members"));
     }
 
     private void cluster(RoutingContext context) {
         RequestParameters parameters = RequestParameters.of(context, RequestParameters.WAIT);
-        reads.answerSettled(context, parameters.waitMillis(), picture -> {
+        reads.respondWithSettings(context, parameters.waitMillis(), picture -> {
             Source source = new Source(picture, cluster.protocolVersion());
             return new ConditionalReads.Selected(source.tag(), () -> clusterSummary.of(source));
         });
@@ -121,7 +123,7 @@ public final class MemberResources {
                 RequestParameters.of(context, "state", "service", "node_id", RequestParameters.WAIT);
         MemberSummaryRenderer.Filter filter = new MemberSummaryRenderer.Filter(
                 state(parameters.oneOf("state", STATES)), parameters.get("service"), parameters.get("node_id"));
-        reads.answer(
+        reads.respond(
                 context,
                 parameters.waitMillis(),
                 picture -> new ConditionalReads.Selected(
@@ -131,7 +133,7 @@ public final class MemberResources {
     private void member(RoutingContext context) {
         RequestParameters parameters = RequestParameters.of(context, RequestParameters.WAIT);
         String nodeId = parameters.required("node_id");
-        reads.answer(context, parameters.waitMillis(), picture -> {
+        reads.respond(context, parameters.waitMillis(), picture -> {
             MemberPicture member = find(picture, nodeId);
             return new ConditionalReads.Selected(
                     EntityTag.of(picture, MemberSummaryRenderer.ONE),

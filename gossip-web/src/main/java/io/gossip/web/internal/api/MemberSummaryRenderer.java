@@ -19,7 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the bodies of {@code GET /api/v1/members} and {@code GET /api/v1/members/{nodeId}} from one fragment per member.
+ * Renders the bodies of {@code GET /api/v1/members} and {@code GET /api/v1/members/{nodeId}}. The list is built from
+ * one cached fragment per member.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -30,44 +31,44 @@ final class MemberSummaryRenderer {
     private final FragmentCache<byte[]> fragments = new FragmentCache<>(member -> JsonEncoder.bytes(json(member)));
 
     /**
-     * Which members.
+     * A filter over members. An empty component matches all members.
      *
-     * @param state those in this state; empty for all
-     * @param service those that offer this type of service; empty for all
-     * @param nodeId those of this name; empty for all
+     * @param state the required state
+     * @param service the required service type
+     * @param nodeId the required node id
      */
     record Filter(Optional<MemberState> state, Optional<String> service, Optional<String> nodeId) {
-        boolean lets(MemberPicture member) {
-            return state.map(wanted -> member.state() == wanted).orElse(true)
-                    && nodeId.map(wanted -> member.identity().nodeId().equals(wanted))
+        boolean matches(MemberPicture member) {
+            return state.map(required -> member.state() == required).orElse(true)
+                    && nodeId.map(required -> member.identity().nodeId().equals(required))
                             .orElse(true)
-                    && service.map(wanted -> member.service()
-                                    .filter(offered -> offered.type().equals(wanted))
+                    && service.map(required -> member.service()
+                                    .filter(offered -> offered.type().equals(required))
                                     .isPresent())
                             .orElse(true);
         }
     }
 
-    /** Members that pass a filter. */
+    /** Renders the members that match a filter. */
     JsonDocument list(Filter filter, ClusterPicture picture) {
         List<byte[]> members = fragments.of(picture);
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append("{\"sequence\":" + Long.toUnsignedString(picture.sequence()) + ",\"cluster_id\":");
         target.append(JsonEncoder.bytes(picture.clusterId()));
         target.append(",\"members\":");
-        target.appendArray(members, i -> filter.lets(picture.members().get(i)));
+        target.appendArray(members, i -> filter.matches(picture.members().get(i)));
         target.append("}");
         return new JsonDocument(EntityTag.of(picture, LIST), target.finish());
     }
 
-    /** One member. */
+    /** Renders one member. */
     static JsonDocument one(ClusterPicture picture, MemberPicture member) {
         return JsonDocument.of(EntityTag.of(picture, ONE), json(member));
     }
 
-    /** How many members' fragments were written so far. */
-    long fragmentsMade() {
-        return fragments.made();
+    /** Returns the number of member fragments rendered so far. */
+    long fragmentsRendered() {
+        return fragments.renderCount();
     }
 
     private static JsonObject json(MemberPicture member) {
@@ -80,9 +81,10 @@ final class MemberSummaryRenderer {
                 .put("protocol_versions", protocolVersions(member.value(ReservedKeys.PROTOCOL)));
     }
 
-    // Members may write anything there, and later ones will know of later versions.
-    private static @Nullable JsonArray protocolVersions(Optional<String> told) {
-        return told.filter(text -> text.matches("[0-9]{1,3}(,[0-9]{1,3}){0,9}"))
+    // The value is untrusted, and newer members may list versions that this one does not know.
+    private static @Nullable JsonArray protocolVersions(Optional<String> announced) {
+        return announced
+                .filter(text -> text.matches("[0-9]{1,3}(,[0-9]{1,3}){0,9}"))
                 .map(text -> new JsonArray(Arrays.stream(text.split(",", -1))
                         .map(number -> "v" + number)
                         .toList()))

@@ -23,9 +23,9 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.function.LongSupplier;
 
 /**
- * What no publication tells, for somebody who looks for a mistake: {@code GET /api/v1/node} of the node itself, {@code GET
- * /api/v1/vitals} of what the failure detector thinks of the members. The node is asked, and the vitals are written, once
- * for all who ask within a moment.
+ * Serves diagnostics that are not part of the snapshot: the node's status at {@code GET /api/v1/node} and the failure
+ * detector's values at {@code GET /api/v1/vitals}. Requests that arrive close together share one query of the node and
+ * one rendering of the vitals.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -44,16 +44,16 @@ public final class NodeResource {
     }
 
     public void addTo(ResourceRouter resources) {
-        resources.add(HttpResource.json("/api/v1/node").read(this::answer));
-        resources.add(HttpResource.json("/api/v1/vitals").read(this::answerVitals));
+        resources.add(HttpResource.json("/api/v1/node").read(this::respond));
+        resources.add(HttpResource.json("/api/v1/vitals").read(this::sendVitals));
     }
 
-    private void answer(RoutingContext context) {
+    private void respond(RoutingContext context) {
         RequestParameters.of(context);
         statuses.get().map(this::render).onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
 
-    private void answerVitals(RoutingContext context) {
+    private void sendVitals(RoutingContext context) {
         RequestParameters.of(context);
         statuses.get().compose(vitals::of).onComplete(body -> JsonResponse.send(context, body), context::fail);
     }
@@ -64,7 +64,7 @@ public final class NodeResource {
 
     private JsonObject render(NodeStatus status) {
         EngineStats stats = status.stats();
-        EngineStats.Traffic refusals = stats.received().get(EngineStats.DatagramType.BAD_CLUSTER);
+        EngineStats.Traffic rejections = stats.received().get(EngineStats.DatagramType.BAD_CLUSTER);
         TransportHealth transport = status.transport();
         StoreHealth store = status.store();
         return StatusJson.head(status)
@@ -91,7 +91,7 @@ public final class NodeResource {
                                 .put("partial", stats.digestsPartial()))
                 .put("rounds", stats.rounds())
                 .put("bad_clusters", stats.badClusters())
-                .put("bad_cluster_answers", refusals == null ? 0 : refusals.datagrams())
+                .put("bad_cluster_answers", rejections == null ? 0 : rejections.datagrams())
                 .put("answered", stats.answered())
                 .put("superseded", stats.superseded());
     }

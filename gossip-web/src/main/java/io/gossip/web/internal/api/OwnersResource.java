@@ -33,15 +33,15 @@ public final class OwnersResource {
     }
 
     public void addTo(ResourceRouter resources) {
-        resources.add(HttpResource.json("/api/v1/owners").read(this::answer));
+        resources.add(HttpResource.json("/api/v1/owners").read(this::respond));
     }
 
-    private void answer(RoutingContext context) {
+    private void respond(RoutingContext context) {
         RequestParameters parameters = RequestParameters.of(context, "service", "key", "limit", RequestParameters.WAIT);
         String service = parameters.required("service");
         String key = parameters.required("key");
         int limit = parameters.limit(MAX_LIMIT).orElse(1);
-        reads.answer(context, parameters.waitMillis(), picture -> {
+        reads.respond(context, parameters.waitMillis(), picture -> {
             if (picture.providers(service).isEmpty()) {
                 throw new ProblemException(
                         404,

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /api/v1/reload}: whoever runs this node reads its configuration again.
+ * Serves {@code POST /api/v1/reload}, which asks the application to reload its configuration.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -25,35 +25,35 @@ public final class ReloadResource {
     private static final System.Logger LOGGER = Loggers.of(ReloadResource.class);
 
     private final @Nullable Supplier<Future<JsonObject>> reloader;
-    private boolean underWay;
+    private boolean inProgress;
 
-    /** {@code reloader} as {@code GossipWebVerticle.reloader} has it; null if nobody reads anything again. */
+    /** Creates the resource with the function from {@code GossipWebVerticle.reloader}, or null if there is none. */
     public ReloadResource(@Nullable Supplier<Future<JsonObject>> reloader) {
         this.reloader = reloader;
     }
 
     public void addTo(ResourceRouter resources) {
-        resources.add(HttpResource.json("/api/v1/reload").write(HttpMethod.POST, this::answer));
+        resources.add(HttpResource.json("/api/v1/reload").write(HttpMethod.POST, this::respond));
     }
 
-    private void answer(RoutingContext context) {
+    private void respond(RoutingContext context) {
         RequestParameters.of(context);
-        Supplier<Future<JsonObject>> present = reloader;
-        if (present == null) {
+        Supplier<Future<JsonObject>> configured = reloader;
+        if (configured == null) {
             throw new ProblemException(
-                    409, "this node has no configuration to read again; restart it with other options");
+                    409, "this node has no configuration to reload; restart it to change its options");
         }
-        if (underWay) {
-            throw new ProblemException(409, "the configuration is being read again already; ask when that is done");
+        if (inProgress) {
+            throw new ProblemException(409, "a reload is already in progress; retry when it has finished");
         }
-        underWay = true;
-        reload(present)
-                .onComplete(done -> underWay = false)
+        inProgress = true;
+        reload(configured)
+                .onComplete(done -> inProgress = false)
                 .onComplete(changes -> JsonResponse.send(context, changes), failure -> context.fail(problem(failure)));
     }
 
     private static Future<JsonObject> reload(Supplier<Future<JsonObject>> reloader) {
-        return Future.succeededFuture() // so that what is thrown is a failure, too
+        return Future.succeededFuture() // turns a thrown exception into a failed future
                 .compose(nothing -> reloader.get())
                 .map(ReloadResource::body);
     }
@@ -78,14 +78,14 @@ public final class ReloadResource {
         if (failure instanceof IllegalArgumentException) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
-                    "the configuration is as it was, what was read cannot be used: " + reason);
-            return new ProblemException(422, "nothing is changed: " + reason);
+                    "Configuration reload rejected, the previous settings stay in effect: " + reason);
+            return new ProblemException(422, "invalid configuration, nothing was changed: " + reason);
         }
         if (failure instanceof NotStoredException) {
-            LOGGER.log(System.Logger.Level.WARNING, "the configuration was read again: " + reason);
+            LOGGER.log(System.Logger.Level.WARNING, "Configuration reloaded: " + reason);
             return new ProblemException(503, reason);
         }
-        LOGGER.log(System.Logger.Level.ERROR, "the configuration could not be read again", failure);
-        return new ProblemException(503, "the configuration could not be read again, see the log of the node");
+        LOGGER.log(System.Logger.Level.ERROR, "Configuration reload failed", failure);
+        return new ProblemException(503, "the configuration reload failed; see the log of the node");
     }
 }

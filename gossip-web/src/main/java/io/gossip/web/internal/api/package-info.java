@@ -1,10 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * What can be read and written: {@code /}, {@code /members}, {@code /set_kv}, {@code /update_service} and the resources under
- * {@code /api/v1}, apart from events and the comparison with other members.
- *
- * <p>Internal: not part of the API, whatever is public in it.
- */
+/** The resources that read and change cluster state: the chitchat-compatible routes and most of {@code /api/v1}. */
 @NullMarked
 package io.gossip.web.internal.api;
 

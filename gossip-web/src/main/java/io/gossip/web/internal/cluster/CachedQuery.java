@@ -9,57 +9,58 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the node the same question for many, only when somebody wants to know: who comes while it is being asked waits for
- * that answer, who comes soon after gets the same. So it does not matter to the node how many poll. A failure is not kept.
+ * Caches the result of a query to the node, so that the node's load does not depend on the number of clients. The query
+ * runs on demand. Callers share a query that is in flight, and then its result for a fixed time. Failures are not
+ * cached.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class CachedQuery<T> {
-    /** Longer than this nobody waits for an answer that somebody else asked for: it may be lost. */
-    static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** The time after which a query in flight is no longer shared, because it may have been lost. */
+    static final long IN_FLIGHT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Supplier<Future<T>> question;
-    private long keptNanos;
+    private final Supplier<Future<T>> query;
+    private long maxAgeNanos;
     private final LongSupplier nanoTime;
     private @Nullable Future<T> latest;
-    private long askedNanos;
+    private long startedNanos;
 
     /**
-     * Nothing asked yet.
+     * Creates an empty cache.
      *
-     * @param question asks the node
-     * @param kept how long an answer is given again, from when it was asked for
+     * @param query queries the node
+     * @param maxAge how long a result is reused, measured from the start of its query
      */
-    public CachedQuery(Supplier<Future<T>> question, Duration kept, LongSupplier nanoTime) {
-        this.question = question;
-        this.keptNanos = kept.toNanos();
+    public CachedQuery(Supplier<Future<T>> query, Duration maxAge, LongSupplier nanoTime) {
+        this.query = query;
+        this.maxAgeNanos = maxAge.toNanos();
         this.nanoTime = nanoTime;
     }
 
-    /** Gives answers again for another time from now on, those that it has as well. */
-    public void keep(Duration kept) {
-        keptNanos = kept.toNanos();
+    /** Sets how long a result is reused. This also applies to the cached result. */
+    public void setMaxAge(Duration maxAge) {
+        maxAgeNanos = maxAge.toNanos();
     }
 
-    /** Asks anew for whoever wants to know next. */
-    void forget() {
+    /** Discards the cached result. */
+    void invalidate() {
         latest = null;
     }
 
-    /** An answer to a question asked no longer ago than answers are kept, or one that is on its way. */
+    /** Returns the cached result or the query in flight, or starts a new query. */
     public Future<T> get() {
-        Future<T> known = latest;
+        Future<T> cached = latest;
         long now = nanoTime.getAsLong();
-        if (known != null && isOfUse(known, now - askedNanos)) {
-            return known;
+        if (cached != null && isReusable(cached, now - startedNanos)) {
+            return cached;
         }
-        askedNanos = now;
-        Future<T> asked = question.get();
-        latest = asked;
-        return asked;
+        startedNanos = now;
+        Future<T> started = query.get();
+        latest = started;
+        return started;
     }
 
-    private boolean isOfUse(Future<T> known, long ageNanos) {
-        return known.isComplete() ? known.succeeded() && ageNanos < keptNanos : ageNanos < PATIENCE_NANOS;
+    private boolean isReusable(Future<T> cached, long ageNanos) {
+        return cached.isComplete() ? cached.succeeded() && ageNanos < maxAgeNanos : ageNanos < IN_FLIGHT_TIMEOUT_NANOS;
     }
 }

@@ -16,42 +16,42 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Answers reads of the latest picture: with 304 if the reader has what is there, after having waited for a change if it
- * asks for that, with headers alone to HEAD, with the document otherwise. What headers can say is said without making the
- * document.
+ * Serves reads of the latest snapshot with conditional requests and long polling. The response is 304 if the client's
+ * entity tag is current, and has only headers for HEAD. In both cases, the document is not rendered.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class ConditionalReads {
     private final SnapshotTracker cluster;
-    private final LongPolls held;
+    private final LongPolls longPolls;
     private final BodyWriters writers;
 
-    public ConditionalReads(SnapshotTracker cluster, LongPolls held, BodyWriters writers) {
+    public ConditionalReads(SnapshotTracker cluster, LongPolls longPolls, BodyWriters writers) {
         this.cluster = cluster;
-        this.held = held;
+        this.longPolls = longPolls;
         this.writers = writers;
     }
 
-    /** Answers one request that is about seed nodes or the protocol version, too: what the node alone can tell. */
-    public void answerSettled(RoutingContext context, long waitMillis, Selection selection) {
-        cluster.settled().onComplete(settled -> answer(context, waitMillis, selection), context::fail);
+    /** Serves a request whose response includes the seed nodes or the protocol version, which are refreshed first. */
+    public void respondWithSettings(RoutingContext context, long waitMillis, Selector selector) {
+        cluster.refreshSettings().onComplete(refreshed -> respond(context, waitMillis, selector), context::fail);
     }
 
     /**
-     * Answers one request.
+     * Serves a request.
      *
-     * @param waitMillis how long the answer may be held; 0 for not at all
-     * @param selection finds what is asked for
+     * @param waitMillis how long to wait for a change; 0 disables long polling
+     * @param selector finds the requested data
      */
-    public void answer(RoutingContext context, long waitMillis, Selection selection) {
+    public void respond(RoutingContext context, long waitMillis, Selector selector) {
         try {
-            Selected selected = selection.in(cluster.current());
+            Selected selected = selector.in(cluster.current());
             EntityTag tag = selected.tag();
             EntityTagCondition.requireMatch(context, tag);
-            if (waitMillis > 0 && EntityTagCondition.isNamed(context, tag)) {
-                held.hold(context, waitMillis, () -> isStill(tag, selection), () -> answer(context, 0, selection));
-            } else if (!answeredWithoutBody(context, tag)) {
+            if (waitMillis > 0 && EntityTagCondition.listsTag(context, tag)) {
+                longPolls.hold(
+                        context, waitMillis, () -> isUnchanged(tag, selector), () -> respond(context, 0, selector));
+            } else if (!respondedWithoutBody(context, tag)) {
                 selected.document().get().onComplete(document -> send(context, document), context::fail);
             }
         } catch (RuntimeException failure) {
@@ -59,22 +59,25 @@ public final class ConditionalReads {
         }
     }
 
-    private boolean isStill(EntityTag tag, Selection selection) {
+    private boolean isUnchanged(EntityTag tag, Selector selector) {
         try {
-            return selection.in(cluster.current()).tag().equals(tag);
-        } catch (RuntimeException gone) { // which the answer tells
+            return selector.in(cluster.current()).tag().equals(tag);
+        } catch (RuntimeException unavailable) { // the response will report it
             return false;
         }
     }
 
-    /** Answers 304 if the reader has what the tag names; a HEAD too, without the length that only the document tells. */
-    private static boolean answeredWithoutBody(RoutingContext context, EntityTag tag) {
-        if (EntityTagCondition.isKnown(context, tag)) {
+    /**
+     * Responds to a matching {@code If-None-Match} with 304, and to HEAD with headers. The length is omitted, because
+     * it is known only after rendering.
+     */
+    private static boolean respondedWithoutBody(RoutingContext context, EntityTag tag) {
+        if (EntityTagCondition.isNotModified(context, tag)) {
             headers(context.response(), tag).setStatusCode(304).end();
             return true;
         }
         if (context.request().method().equals(HttpMethod.HEAD)) {
-            describe(context.response(), tag).end();
+            contentHeaders(context.response(), tag).end();
             return true;
         }
         return false;
@@ -84,7 +87,7 @@ public final class ConditionalReads {
         if (context.response().ended() || context.response().closed()) {
             return;
         }
-        HttpServerResponse response = describe(context.response(), document.tag())
+        HttpServerResponse response = contentHeaders(context.response(), document.tag())
                 .putHeader("Content-Length", Long.toString(document.body().length()));
         List<Buffer> chunks = document.body().buffers();
         if (chunks.size() == 1) {
@@ -94,7 +97,7 @@ public final class ConditionalReads {
         }
     }
 
-    private static HttpServerResponse describe(HttpServerResponse response, EntityTag tag) {
+    private static HttpServerResponse contentHeaders(HttpServerResponse response, EntityTag tag) {
         return headers(response, tag)
                 .putHeader("Content-Type", "application/json")
                 .putHeader("X-Content-Type-Options", "nosniff");
@@ -103,26 +106,26 @@ public final class ConditionalReads {
     private static HttpServerResponse headers(HttpServerResponse response, EntityTag tag) {
         return response.putHeader("ETag", tag.text())
                 .putHeader("Vary", "Accept")
-                .putHeader("Cache-Control", "no-cache"); // may be kept, but ask before use
+                .putHeader("Cache-Control", "no-cache"); // cacheable, but must be revalidated
     }
 
-    /** Finds what a request asks for. */
-    public interface Selection {
+    /** Finds the requested data in a snapshot. */
+    public interface Selector {
         /**
-         * Looks into a picture.
+         * Selects the requested data.
          *
-         * @param picture the latest
-         * @return what was found
-         * @throws ProblemException 404 if it is not there
+         * @param picture the latest snapshot
+         * @return the selected data
+         * @throws ProblemException 404 if the data does not exist
          */
         Selected in(ClusterPicture picture);
     }
 
     /**
-     * What a request asks for.
+     * The data that a request selects.
      *
-     * @param tag equal as long as the document would be
-     * @param document makes it
+     * @param tag the entity tag, which changes whenever the document would
+     * @param document renders the document
      */
     public record Selected(EntityTag tag, Supplier<Future<JsonDocument>> document) {}
 }

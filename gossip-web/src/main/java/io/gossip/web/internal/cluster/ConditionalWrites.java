@@ -15,13 +15,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes of this member's keys on the conditions that requests make (RFC 9110 §13), and the tags of what they leave. The node
- * looks at the conditions in the same step as it writes, so that nobody comes between.
+ * Applies HTTP preconditions (RFC 9110 §13) to writes of this member's keys, and tags the responses. The node checks a
+ * condition and writes in one atomic step.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class ConditionalWrites {
-    private static final long ABSENT = 0; // the version of what cannot be read
+    private static final long ABSENT = 0; // the version of a missing or deleted key
 
     private final SnapshotTracker cluster;
     private final GossipService service;
@@ -32,42 +32,45 @@ public final class ConditionalWrites {
     }
 
     /**
-     * The node, which writes only on the conditions of a request.
+     * Returns a service whose writes are subject to the preconditions of a request.
      *
-     * @throws ProblemException 400 if one of them is malformed, 503 if there is no node that they could be about
+     * @throws ProblemException 400 if a precondition is malformed, or 503 if there is one and no node is running
      */
     public GossipService on(RoutingContext context) {
-        boolean wants = context.request().headers().contains(EntityTagCondition.IF_MATCH);
-        EntityTagCondition wanted = EntityTagCondition.strictlyIn(context, EntityTagCondition.IF_MATCH);
-        EntityTagCondition unwanted = EntityTagCondition.strictlyIn(context, EntityTagCondition.IF_NONE_MATCH);
-        return wants || !unwanted.members().isEmpty()
+        boolean hasIfMatch = context.request().headers().contains(EntityTagCondition.IF_MATCH);
+        EntityTagCondition ifMatch = EntityTagCondition.parseStrictly(context, EntityTagCondition.IF_MATCH);
+        EntityTagCondition ifNoneMatch = EntityTagCondition.parseStrictly(context, EntityTagCondition.IF_NONE_MATCH);
+        return hasIfMatch || !ifNoneMatch.tags().isEmpty()
                 ? service.onlyIf(condition(
-                        wants, wanted, unwanted, cluster.current().self().generation()))
+                        hasIfMatch,
+                        ifMatch,
+                        ifNoneMatch,
+                        cluster.current().self().generation()))
                 : service;
     }
 
-    /** Adds the tag of the entry that a write left to the answer. Returns the reply. */
-    public WriteReply tagged(RoutingContext context, WriteReply reply) {
+    /** Adds the entity tag of the written entry to the response, and returns the reply. */
+    public WriteReply addEntityTag(RoutingContext context, WriteReply reply) {
         cluster.generation()
                 .map(generation -> EntityTag.ofEntry(generation, reply.version()))
                 .ifPresent(tag -> context.response().putHeader("ETag", tag.text()));
         return reply;
     }
 
-    /** The live members that do not know of a write in time; none as soon as all know. */
-    public Future<Set<NodeIdentity>> known(WriteReply reply, Duration patience) {
-        return service.awaitKnown(reply.version(), patience);
+    /** Waits until all live members have acknowledged a write, and returns those that did not before the timeout. */
+    public Future<Set<NodeIdentity>> awaitAcknowledgements(WriteReply reply, Duration timeout) {
+        return service.awaitKnown(reply.version(), timeout);
     }
 
     private static WriteCondition condition(
-            boolean wants, EntityTagCondition wanted, EntityTagCondition unwanted, long generation) {
-        @Nullable Set<Long> versions = wants && !wanted.haveAny() ? wanted.entryVersions(generation) : null;
-        Set<Long> otherVersions = unwanted.weakly().entryVersions(generation);
-        if (wanted.haveAny()) {
+            boolean hasIfMatch, EntityTagCondition ifMatch, EntityTagCondition ifNoneMatch, long generation) {
+        @Nullable Set<Long> versions = hasIfMatch && !ifMatch.hasWildcard() ? ifMatch.entryVersions(generation) : null;
+        Set<Long> otherVersions = ifNoneMatch.withoutWeakPrefixes().entryVersions(generation);
+        if (ifMatch.hasWildcard()) {
             otherVersions.add(ABSENT);
         }
-        if (unwanted.haveAny()) {
-            versions = versions == null ? Set.of(ABSENT) : Set.of(); // nothing is both absent and named
+        if (ifNoneMatch.hasWildcard()) {
+            versions = versions == null ? Set.of(ABSENT) : Set.of(); // an absent key matches no tag
         }
         return new WriteCondition(generation, versions, otherVersions);
     }

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The heartbeats of all members, which change without a publication, as one snapshot had them.
+ * The heartbeats of all members at one moment. Heartbeats change without a publication, so they are queried separately.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -19,7 +19,9 @@ public final class HeartbeatSnapshot {
         snapshot.members().forEach(member -> byMember.put(member.identity(), member.heartbeat()));
     }
 
-    /** The unsigned heartbeat of a member; what its picture says if the snapshot did not list it. */
+    /**
+     * Returns the unsigned heartbeat of a member, or the value in {@code member} if it was not listed at that moment.
+     */
     public long of(MemberPicture member) {
         return byMember.getOrDefault(member.identity(), member.heartbeat());
     }

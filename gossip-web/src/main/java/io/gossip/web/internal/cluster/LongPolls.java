@@ -14,100 +14,103 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Requests that wait for something to change. There are never more than a limit of them, and one whose client goes away is
- * forgotten at once.
+ * The pending long polls: requests that wait for a change. Their number is limited, and a poll is dropped as soon as
+ * its client disconnects.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class LongPolls implements SnapshotListener {
     private final Vertx vertx;
     private int limit;
-    private final Set<Held> held = new LinkedHashSet<>();
+    private final Set<Poll> pending = new LinkedHashSet<>();
 
     public LongPolls(Vertx vertx, int limit) {
         this.vertx = vertx;
         this.limit = limit;
     }
 
-    /** Holds at most so many from now on; what is held beyond a lower limit stays until it is over. */
-    public void limit(int most) {
-        limit = most;
+    /** Sets the maximum number of pending polls. Lowering it does not end existing polls. */
+    public void limit(int max) {
+        limit = max;
     }
 
     /**
-     * Holds a request; not one whose client is gone already, of which nobody would hear any more.
+     * Suspends a request. Does nothing if the client has already disconnected, because no close event would follow.
      *
-     * @param millis how long at most, above 0
-     * @param isStill whether all that the request is about is as it was; asked when something has changed
-     * @param goOn answers it; called once, when that is not so or the time is over, unless the client goes away
-     * @throws ProblemException 503 if too many are held already
+     * @param millis the maximum wait time, which must be positive
+     * @param isUnchanged whether the requested data is still the same; evaluated after every change
+     * @param respond sends the response; called once after a change or the timeout, unless the client disconnects
+     * @throws ProblemException 503 if the limit has been reached
      */
-    void hold(RoutingContext context, long millis, BooleanSupplier isStill, Runnable goOn) {
+    void hold(RoutingContext context, long millis, BooleanSupplier isUnchanged, Runnable respond) {
         if (context.response().closed()) {
             return;
         }
-        if (held.size() >= limit) {
-            throw new ProblemException(503, "as many answers are held as may be, " + limit + ": ask without 'wait'");
+        if (pending.size() >= limit) {
+            throw new ProblemException(
+                    503,
+                    "the limit of " + limit
+                            + " pending long polls is reached (maxHeldAnswers); retry later, or omit 'wait'");
         }
-        Held one = new Held(isStill, goOn);
-        held.add(one);
-        one.timer = VertxTimers.setTimer(vertx, millis, () -> {
-            one.isOver = true;
-            one.look();
+        Poll poll = new Poll(isUnchanged, respond);
+        pending.add(poll);
+        poll.timer = VertxTimers.setTimer(vertx, millis, () -> {
+            poll.timedOut = true;
+            poll.completeIfDue();
         });
-        context.response().exceptionHandler(broken -> one.forget()).closeHandler(gone -> one.forget());
+        context.response().exceptionHandler(broken -> poll.cancel()).closeHandler(gone -> poll.cancel());
     }
 
-    /** Lets all go on for which something has changed. */
-    public void release() {
-        List.copyOf(held).forEach(Held::look);
-    }
-
-    @Override
-    public void started(ClusterPicture picture) {
-        release();
+    /** Responds to all polls whose data has changed. */
+    public void completeChanged() {
+        List.copyOf(pending).forEach(Poll::completeIfDue);
     }
 
     @Override
-    public void changed(ClusterPublication publication) {
-        release();
+    public void onSnapshot(ClusterPicture picture) {
+        completeChanged();
     }
 
     @Override
-    public void settled() {
-        release();
+    public void onPublication(ClusterPublication publication) {
+        completeChanged();
     }
 
     @Override
-    public void lost(String reason) {
-        release();
+    public void onSettingsChanged() {
+        completeChanged();
     }
 
-    /** How many are held now. */
+    @Override
+    public void onNodeLost(String reason) {
+        completeChanged();
+    }
+
+    /** Returns the number of pending polls. */
     public int size() {
-        return held.size();
+        return pending.size();
     }
 
-    private final class Held {
-        private final BooleanSupplier isStill;
-        private final Runnable goOn;
+    private final class Poll {
+        private final BooleanSupplier isUnchanged;
+        private final Runnable respond;
         private TimerHandle timer = TimerHandle.NONE;
-        private boolean isOver;
+        private boolean timedOut;
 
-        Held(BooleanSupplier isStill, Runnable goOn) {
-            this.isStill = isStill;
-            this.goOn = goOn;
+        Poll(BooleanSupplier isUnchanged, Runnable respond) {
+            this.isUnchanged = isUnchanged;
+            this.respond = respond;
         }
 
-        void look() {
-            if ((isOver || !isStill.getAsBoolean()) && forget()) {
-                goOn.run();
+        void completeIfDue() {
+            if ((timedOut || !isUnchanged.getAsBoolean()) && cancel()) {
+                respond.run();
             }
         }
 
-        boolean forget() {
+        boolean cancel() {
             timer.cancel();
-            return held.remove(this);
+            return pending.remove(this);
         }
     }
 }

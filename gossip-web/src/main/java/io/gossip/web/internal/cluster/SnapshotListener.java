@@ -4,25 +4,25 @@ package io.gossip.web.internal.cluster;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 
-/** Is told what happens to the picture that {@link SnapshotTracker} has, on its context. */
+/** Receives changes of the snapshot that a {@link SnapshotTracker} holds. It is called on the tracker's context. */
 public interface SnapshotListener {
     /**
-     * There is a picture that does not follow from the one before: the first one, or that of another snapshot.
+     * Called with a snapshot that does not continue the previous one: the first snapshot, or one after a reset.
      *
-     * @param picture the latest
+     * @param picture the latest snapshot
      */
-    void started(ClusterPicture picture);
+    void onSnapshot(ClusterPicture picture);
 
-    /** A publication was applied. */
-    default void changed(ClusterPublication publication) {}
+    /** Called after a publication was applied to the snapshot. */
+    default void onPublication(ClusterPublication publication) {}
 
-    /** The node was found to have another protocol version or other seed nodes, of which no publication tells. */
-    default void settled() {}
+    /** Called when the node's protocol version or seed nodes have changed. No publication reports these. */
+    default void onSettingsChanged() {}
 
     /**
-     * There is no node any longer.
+     * Called when the node has stopped.
      *
-     * @param reason for people
+     * @param reason a human-readable explanation
      */
-    default void lost(String reason) {}
+    default void onNodeLost(String reason) {}
 }

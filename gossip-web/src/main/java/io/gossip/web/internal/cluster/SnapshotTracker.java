@@ -21,10 +21,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The picture of the node, for as long as there is a node: it may be deployed later than its web interface, and go earlier.
+ * Tracks the snapshot of the local node, which may be deployed after the HTTP interface and may stop before it.
  *
- * <p>No publication tells of seed nodes and protocol version. So readers of these ask the node, all together at most once per
- * interval; readers of the picture ask nobody.
+ * <p>Reading the snapshot does not involve the node. The seed nodes and the protocol version are not published, so the
+ * tracker queries the node for them, at most once per interval.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -34,32 +34,32 @@ public final class SnapshotTracker {
     private final Vertx vertx;
     private final GossipAddresses addresses;
     private final CachedQuery<NodeStatus> statuses;
-    private final List<SnapshotListener> followers = new ArrayList<>();
+    private final List<SnapshotListener> listeners = new ArrayList<>();
     private @Nullable ClusterView view;
     private ProtocolVersion protocolVersion = ProtocolVersion.V0;
     private List<GossipAddress> seedAddresses = List.of();
-    private String absence = "the node is starting";
+    private String unavailableReason = "the node is starting";
     private boolean closed;
 
     public SnapshotTracker(
             Vertx vertx, String addressPrefix, GossipService service, Duration interval, LongSupplier nanoTime) {
         this.vertx = vertx;
         addresses = new GossipAddresses(addressPrefix);
-        statuses = new CachedQuery<>(() -> service.status().onSuccess(this::heard), interval, nanoTime);
+        statuses = new CachedQuery<>(() -> service.status().onSuccess(this::updateSettings), interval, nanoTime);
     }
 
-    /** Tells somebody what happens from now on; to be called before the start. */
-    public SnapshotTracker tell(SnapshotListener follower) {
-        followers.add(follower);
+    /** Adds a listener. Must be called before {@link #start()}. */
+    public SnapshotTracker addListener(SnapshotListener listener) {
+        listeners.add(listener);
         return this;
     }
 
-    /** Asks the node at another interval from now on. */
+    /** Sets the minimum time between two queries of the node. */
     public void interval(Duration interval) {
-        statuses.keep(interval);
+        statuses.setMaxAge(interval);
     }
 
-    /** Follows, also a node that comes later. Completes when a node that is there already was heard. */
+    /** Starts tracking the current or a future node. If a node is running, completes when its snapshot is available. */
     public Future<Void> start() {
         Future<Void> following = follow();
         if (LocalMember.latest(vertx, addresses).isPresent()) {
@@ -67,88 +67,93 @@ public final class SnapshotTracker {
         }
         LOGGER.log(
                 System.Logger.Level.INFO,
-                "no node serves '" + addresses.prefix() + "' yet, readers get 503 until one does");
+                "No node is running with address prefix '" + addresses.prefix()
+                        + "' yet; HTTP reads return 503 until one starts");
         return Future.succeededFuture();
     }
 
     /**
-     * The latest picture.
+     * Returns the latest snapshot.
      *
-     * @throws ProblemException 503 if there is no node
+     * @throws ProblemException 503 if no node is running
      */
     public ClusterPicture current() {
-        ClusterView present = view;
-        if (present != null && LocalMember.latest(vertx, addresses).isEmpty()) {
-            lose(present);
-            present = null;
+        ClusterView tracked = view;
+        if (tracked != null && LocalMember.latest(vertx, addresses).isEmpty()) {
+            onNodeStopped(tracked);
+            tracked = null;
         }
-        if (present == null) {
-            throw new ProblemException(503, absence);
+        if (tracked == null) {
+            throw new ProblemException(503, unavailableReason);
         }
-        return present.current();
+        return tracked.current();
     }
 
-    /** The latest picture, once {@link #protocolVersion} and {@link #seedAddresses} are as the node said within the interval. */
-    public Future<ClusterPicture> settled() {
+    /**
+     * Refreshes {@link #protocolVersion} and {@link #seedAddresses} if they are older than the interval, and then
+     * returns the latest snapshot.
+     */
+    public Future<ClusterPicture> refreshSettings() {
         try {
             current();
         } catch (ProblemException absent) {
             return Future.failedFuture(absent);
         }
-        return statuses.get().transform(told -> {
-            ClusterPicture picture = current(); // says why, if the node went meanwhile
-            return told.succeeded() ? Future.succeededFuture(picture) : Future.failedFuture(told.cause());
+        return statuses.get().transform(result -> {
+            ClusterPicture picture = current(); // throws the reason if the node has stopped meanwhile
+            return result.succeeded() ? Future.succeededFuture(picture) : Future.failedFuture(result.cause());
         });
     }
 
-    /** The generation of the node, as far as it is known. */
+    /** Returns the generation of the node, if one is running. */
     Optional<Long> generation() {
-        return Optional.ofNullable(view).map(present -> present.current().self().generation());
+        return Optional.ofNullable(view).map(tracked -> tracked.current().self().generation());
     }
 
-    /** The version in which the node opens handshakes, as it said when it was asked last. */
+    /** Returns the protocol version in which the node starts handshakes, as of the last query. */
     public ProtocolVersion protocolVersion() {
         return protocolVersion;
     }
 
-    /** The addresses of the seed nodes, as the node said when it was asked last. */
+    /** Returns the addresses of the seed nodes, as of the last query. */
     public List<GossipAddress> seedAddresses() {
         return seedAddresses;
     }
 
-    /** Asks the node anew before the next answer: it has other settings. */
-    public void askAgain() {
-        statuses.forget();
+    /** Discards the cached settings, because the node was reconfigured. */
+    public void invalidateSettings() {
+        statuses.invalidate();
     }
 
-    /** Follows no longer; from now on readers are told why. */
+    /** Stops tracking. Later reads fail with the given reason. */
     public Future<Void> close(String reason) {
         closed = true;
-        absence = reason;
-        ClusterView present = view;
+        unavailableReason = reason;
+        ClusterView tracked = view;
         view = null;
-        return present == null ? Future.succeededFuture() : present.close();
+        return tracked == null ? Future.succeededFuture() : tracked.close();
     }
 
-    private void heard(NodeStatus status) {
+    private void updateSettings(NodeStatus status) {
         boolean same = status.protocolVersion() == protocolVersion
                 && status.seedAddresses().equals(seedAddresses);
         protocolVersion = status.protocolVersion();
         seedAddresses = status.seedAddresses();
         if (!same) {
-            followers.forEach(SnapshotListener::settled);
+            listeners.forEach(SnapshotListener::onSettingsChanged);
         }
     }
 
-    private void lose(ClusterView gone) {
+    private void onNodeStopped(ClusterView stopped) {
         LOGGER.log(
                 System.Logger.Level.INFO,
-                "the node that served '" + addresses.prefix() + "' is gone, readers get 503 until one serves it again");
-        absence = "the node is not running";
+                "The node with address prefix '" + addresses.prefix()
+                        + "' has stopped; HTTP reads return 503 until another one starts");
+        unavailableReason = "the node is not running";
         view = null;
-        statuses.forget();
-        followers.forEach(follower -> follower.lost(absence));
-        gone.close().onComplete(done -> follow());
+        statuses.invalidate();
+        listeners.forEach(listener -> listener.onNodeLost(unavailableReason));
+        stopped.close().onComplete(done -> follow());
     }
 
     private Future<Void> follow() {
@@ -160,9 +165,9 @@ public final class SnapshotTracker {
             return followed.close();
         }
         view = followed;
-        followed.onPublication(publication -> followers.forEach(follower -> follower.changed(publication)));
-        followed.onReset(picture -> followers.forEach(follower -> follower.started(picture)));
-        followers.forEach(follower -> follower.started(followed.current()));
+        followed.onPublication(publication -> listeners.forEach(listener -> listener.onPublication(publication)));
+        followed.onReset(picture -> listeners.forEach(listener -> listener.onSnapshot(picture)));
+        listeners.forEach(listener -> listener.onSnapshot(followed.current()));
         return Future.succeededFuture();
     }
 }

@@ -5,21 +5,22 @@ import io.gossip.core.identity.GossipAddress;
 import java.util.Arrays;
 
 /**
- * How far an IP address reaches, nearest first. An IPv6 address that stands for an IPv4 one reaches as far as that one.
+ * The scope of an IP address, from narrowest to widest. An IPv6 address that embeds an IPv4 address has the scope of
+ * that address.
  *
- * <p>Java's own questions ({@code InetAddress.isSiteLocalAddress} and so on) leave out unique local, carrier and embedded
- * addresses, which are just as much somebody's inner network.
+ * <p>The JDK's methods, such as {@code InetAddress.isSiteLocalAddress}, miss unique local, carrier-grade NAT and
+ * embedded addresses, which also belong to private networks.
  */
 enum AddressScope {
-    /** Nobody: wildcard, multicast, broadcast and what is reserved. */
+    /** A wildcard, multicast, broadcast or reserved address. */
     NONE,
-    /** This machine. */
+    /** A loopback address. */
     LOOPBACK,
-    /** This wire; also where clouds serve the credentials of their machines. */
+    /** A link-local address. Cloud providers serve instance credentials in this range. */
     LINK,
-    /** Some inner network. */
+    /** An address in a private network. */
     PRIVATE,
-    /** The internet. */
+    /** A public address. */
     GLOBAL;
 
     static AddressScope of(GossipAddress address) {
@@ -45,13 +46,13 @@ enum AddressScope {
         if (first == 169 && second == 254) {
             return LINK;
         }
-        boolean inner = first == 10
+        boolean isPrivate = first == 10
                 || (first == 172 && second >= 16 && second < 32)
                 || (first == 192 && second == 168)
-                || (first == 100 && second >= 64 && second < 128) // carriers
+                || (first == 100 && second >= 64 && second < 128) // carrier-grade NAT
                 || (first == 198 && (second == 18 || second == 19)) // benchmarks
                 || (first == 192 && second == 0 && ip[2] == 0);
-        return inner ? PRIVATE : GLOBAL;
+        return isPrivate ? PRIVATE : GLOBAL;
     }
 
     private static AddressScope ofIpv6(byte[] ip) {
@@ -64,7 +65,7 @@ enum AddressScope {
             return of(Arrays.copyOfRange(ip, 12, 16)); // IPv4-compatible or -mapped
         }
         if (first == 0 && second == 0x64 && (ip[2] & 0xff) == 0xff && (ip[3] & 0xff) == 0x9b) {
-            return isZero(ip, 4, 12) ? of(Arrays.copyOfRange(ip, 12, 16)) : PRIVATE; // NAT64; its local-use prefix
+            return isZero(ip, 4, 12) ? of(Arrays.copyOfRange(ip, 12, 16)) : PRIVATE; // NAT64, or its local-use prefix
         }
         if (first == 0x20 && second == 0x02) {
             return of(Arrays.copyOfRange(ip, 2, 6)); // 6to4
@@ -72,8 +73,8 @@ enum AddressScope {
         if (first == 0xfe && (second & 0xc0) == 0x80) {
             return LINK;
         }
-        boolean inner = (first & 0xfe) == 0xfc || (first == 0xfe && (second & 0xc0) == 0xc0);
-        return inner ? PRIVATE : (first & 0xe0) == 0x20 ? GLOBAL : NONE;
+        boolean isPrivate = (first & 0xfe) == 0xfc || (first == 0xfe && (second & 0xc0) == 0xc0);
+        return isPrivate ? PRIVATE : (first & 0xe0) == 0x20 ? GLOBAL : NONE;
     }
 
     private static boolean isZero(byte[] ip, int from, int to) {

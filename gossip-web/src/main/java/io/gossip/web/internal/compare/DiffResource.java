@@ -23,71 +23,73 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /api/v1/diff?node_id=ID[&keys_of=ID]}: what this node believes versus another live member. Who asks the same thing within a second gets the same
- * answer, and there is a limit to the questions of one second, so that nobody can use the node to flood its peers.
+ * Serves {@code GET /api/v1/diff?node_id=ID[&keys_of=ID]}, which compares this node's view with that of another live
+ * member. Results are cached for a second and distinct comparisons are rate-limited, so that a client cannot use the
+ * node to flood its peers.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class DiffResource {
-    private static final int MOST_QUESTIONS = 16;
-    private static final long KEPT_MILLIS = 1_000;
-    private static final int SUMMARY_BYTES = 16 * 1024;
-    private static final int VIEW_BYTES = 4 * 1024 * 1024;
-    private static final int MOST_KEYS = 2_000;
+    private static final int MAX_CACHED_DIFFS = 16;
+    private static final long CACHE_MILLIS = 1_000;
+    private static final int MAX_SUMMARY_BYTES = 16 * 1024;
+    private static final int MAX_VIEW_BYTES = 4 * 1024 * 1024;
+    private static final int MAX_KEYS = 2_000;
 
     private final Vertx vertx;
     private final SnapshotTracker cluster;
-    private final boolean isAllowed;
+    private final boolean enabled;
     private final PeerHttpClient client;
-    private final Map<Question, Future<JsonObject>> questions = new HashMap<>();
+    private final Map<DiffRequest, Future<JsonObject>> cache = new HashMap<>();
 
-    /** Those of a node that may ask others, or not. */
-    public DiffResource(Vertx vertx, SnapshotTracker cluster, boolean isAllowed) {
-        this.isAllowed = isAllowed;
+    /** Creates the resource. If {@code enabled} is false, it responds with 403. */
+    public DiffResource(Vertx vertx, SnapshotTracker cluster, boolean enabled) {
+        this.enabled = enabled;
         this.vertx = vertx;
         this.cluster = cluster;
         this.client = new PeerHttpClient(vertx);
     }
 
-    /** What is compared with whom: all members, or the keys of one. */
-    private record Question(String other, Optional<String> keysOf) {}
+    /** A comparison with another member, of either the member list or the keys of one member. */
+    private record DiffRequest(String other, Optional<String> keysOf) {}
 
     public void addTo(ResourceRouter resources) {
-        resources.add(HttpResource.json("/api/v1/diff").read(this::answer));
+        resources.add(HttpResource.json("/api/v1/diff").read(this::respond));
     }
 
-    private void answer(RoutingContext context) {
-        if (!isAllowed) {
-            throw new ProblemException(403, "this node is set up not to ask other members (compareMembers)");
+    private void respond(RoutingContext context) {
+        if (!enabled) {
+            throw new ProblemException(403, "comparisons are disabled on this node; enable compareMembers");
         }
         RequestParameters parameters = RequestParameters.of(context, "node_id", "keys_of");
-        compare(new Question(parameters.required("node_id"), parameters.get("keys_of")))
+        compare(new DiffRequest(parameters.required("node_id"), parameters.get("keys_of")))
                 .onComplete(diff -> JsonResponse.send(context, diff), context::fail);
     }
 
     /** {@return the differences; fails with a {@link ProblemException}} */
-    private Future<JsonObject> compare(Question question) {
-        Future<JsonObject> known = questions.get(question);
-        if (known != null) {
-            return known;
+    private Future<JsonObject> compare(DiffRequest request) {
+        Future<JsonObject> cached = cache.get(request);
+        if (cached != null) {
+            return cached;
         }
-        if (questions.size() >= MOST_QUESTIONS) {
-            return Future.failedFuture(new ProblemException(429, "too many members are being compared, ask again"));
+        if (cache.size() >= MAX_CACHED_DIFFS) {
+            return Future.failedFuture(
+                    new ProblemException(429, "too many comparisons are in progress; retry in a second"));
         }
-        Future<JsonObject> asked = ask(cluster.current(), question);
-        questions.put(question, asked);
-        asked.onComplete(done -> vertx.setTimer(KEPT_MILLIS, timer -> questions.remove(question)));
-        return asked;
+        Future<JsonObject> pending = queryPeer(cluster.current(), request);
+        cache.put(request, pending);
+        pending.onComplete(done -> vertx.setTimer(CACHE_MILLIS, timer -> cache.remove(request)));
+        return pending;
     }
 
-    private Future<JsonObject> ask(ClusterPicture picture, Question question) {
-        MemberPicture other = picture.member(question.other())
-                .orElseThrow(() -> new ProblemException(404, "no member with this node id is listed"));
+    private Future<JsonObject> queryPeer(ClusterPicture picture, DiffRequest request) {
+        MemberPicture other = picture.member(request.other())
+                .orElseThrow(() -> new ProblemException(404, "no member has this node id; see /api/v1/members"));
         PeerHttpAddress address = PeerHttpAddress.of(picture.self(), other);
-        return client.get(address, "/api/v1/cluster", SUMMARY_BYTES)
-                .compose(summary -> check(summary, picture, other.identity()))
-                .compose(checked -> question.keysOf().isPresent()
-                        ? keys(address, question.keysOf().get())
+        return client.get(address, "/api/v1/cluster", MAX_SUMMARY_BYTES)
+                .compose(summary -> verifyIdentity(summary, picture, other.identity()))
+                .compose(checked -> request.keysOf().isPresent()
+                        ? keys(address, request.keysOf().get())
                         : members(address))
                 .map(diff -> new JsonObject()
                         .put("self", JsonFields.identity(picture.self()))
@@ -96,25 +98,26 @@ public final class DiffResource {
                         .mergeIn(diff));
     }
 
-    /** Another node may have taken the port since. */
-    private static Future<Void> check(JsonObject summary, ClusterPicture picture, NodeIdentity expected) {
+    /** Verifies the identity of the responding node, because another process may have taken over the port. */
+    private static Future<Void> verifyIdentity(JsonObject summary, ClusterPicture picture, NodeIdentity expected) {
         boolean same = picture.clusterId().equals(summary.getValue("cluster_id"))
                 && JsonFields.identity(expected).equals(summary.getValue("self"));
         return same
                 ? Future.succeededFuture()
-                : Future.failedFuture(new ProblemException(502, "another than this member answers there"));
+                : Future.failedFuture(
+                        new ProblemException(502, "a different node responded at the member's HTTP address"));
     }
 
     private Future<JsonObject> members(PeerHttpAddress address) {
-        return client.get(address, "/api/v1/members", VIEW_BYTES)
-                .compose(view -> with(picture -> StateDiff.ofMembers(picture, view)));
+        return client.get(address, "/api/v1/members", MAX_VIEW_BYTES)
+                .compose(view -> compareWith(picture -> StateDiff.ofMembers(picture, view)));
     }
 
     private Future<JsonObject> keys(PeerHttpAddress address, String nodeId) {
-        String uri = "/api/v1/keys?reserved=true&limit=" + MOST_KEYS + "&node_id="
+        String uri = "/api/v1/keys?reserved=true&limit=" + MAX_KEYS + "&node_id="
                 + URLEncoder.encode(nodeId, StandardCharsets.UTF_8);
-        return client.get(address, uri, VIEW_BYTES)
-                .compose(view -> with(picture -> StateDiff.ofKeys(
+        return client.get(address, uri, MAX_VIEW_BYTES)
+                .compose(view -> compareWith(picture -> StateDiff.ofKeys(
                         picture.member(nodeId)
                                 .filter(member ->
                                         JsonFields.identity(member.identity()).equals(view.getValue("node")))
@@ -122,18 +125,21 @@ public final class DiffResource {
                         view)));
     }
 
-    /** Ours is taken when theirs has come: what changed meanwhile is no difference. */
-    private Future<JsonObject> with(Comparison comparison) {
+    /**
+     * Takes the local snapshot after the peer's response has arrived, so that changes during the request are not
+     * reported as differences.
+     */
+    private Future<JsonObject> compareWith(Comparison comparison) {
         ClusterPicture picture = cluster.current();
-        return vertx.executeBlocking(() -> comparison.with(picture), true)
+        return vertx.executeBlocking(() -> comparison.compareWith(picture), true)
                 .recover(failure -> Future.failedFuture(
                         failure instanceof ProblemException
                                 ? failure
-                                : new ProblemException(502, "the member answers with something else than its view")));
+                                : new ProblemException(502, "the member's response is not a valid cluster view")));
     }
 
     private interface Comparison {
         @Nullable
-        JsonObject with(ClusterPicture picture);
+        JsonObject compareWith(ClusterPicture picture);
     }
 }

@@ -9,39 +9,39 @@ import io.gossip.web.internal.routing.ProblemException;
 import java.util.Arrays;
 
 /**
- * Where another member may be asked over HTTP. What it advertises is a stranger's word, and this node may stand where that
- * stranger cannot reach: so only the machine that the member gossips from is asked, and never one nearer than that.
+ * The validated HTTP address of another member. The advertised address is untrusted, and this node may reach networks
+ * that the other member cannot. To prevent server-side request forgery, the address must have the member's gossip IP
+ * address, and its scope must not be narrower than that of this node's address.
  *
- * @param address IP address and TCP port
- * @param secure whether TLS is spoken there
+ * @param address the IP address and TCP port
+ * @param secure whether the member uses TLS
  */
 public record PeerHttpAddress(GossipAddress address, boolean secure) {
 
     private static final String SECURE = "https://";
 
     /**
-     * The address of a live member.
+     * Returns the validated address of a live member.
      *
-     * @param other who to ask
-     * @return where to ask
-     * @throws ProblemException 409, saying which rule forbids to ask it
+     * @param other the member to query
+     * @return the address to query
+     * @throws ProblemException 409 with the rule that forbids querying the member
      */
     static PeerHttpAddress of(NodeIdentity self, MemberPicture other) {
         if (other.identity().equals(self)) {
-            throw refusal("this is the node itself, name another member");
+            throw conflict("cannot compare the node with itself; choose another member");
         }
         if (!other.isLive()) {
-            throw refusal("the member is not live");
+            throw conflict("the member is not live; choose a live member");
         }
-        String told = other.value(ReservedKeys.HTTP)
-                .orElseThrow(() ->
-                        refusal("the member does not tell where it serves HTTP (its key " + ReservedKeys.HTTP + ")"));
-        boolean secure = told.startsWith(SECURE);
-        GossipAddress address = parse(secure ? told.substring(SECURE.length()) : told);
+        String advertised = other.value(ReservedKeys.HTTP)
+                .orElseThrow(() -> conflict("the member does not advertise an HTTP address in " + ReservedKeys.HTTP));
+        boolean secure = advertised.startsWith(SECURE);
+        GossipAddress address = parse(secure ? advertised.substring(SECURE.length()) : advertised);
         if (!Arrays.equals(address.ip(), other.identity().gossipAddress().ip())) {
-            throw refusal("the member advertises HTTP on another machine than the one it gossips from");
+            throw conflict("the member's advertised HTTP address does not have its gossip IP address");
         }
-        checkReach(self.gossipAddress(), address);
+        checkScope(self.gossipAddress(), address);
         return new PeerHttpAddress(address, secure);
     }
 
@@ -57,23 +57,23 @@ public record PeerHttpAddress(GossipAddress address, boolean secure) {
                 return address;
             }
         } catch (IllegalArgumentException notAnAddress) {
-            // told below
+            // reported below
         }
-        throw refusal("the member's key " + ReservedKeys.HTTP + " is not an IP address with a port");
+        throw conflict("the member's key " + ReservedKeys.HTTP + " is not an IP address with a port");
     }
 
-    private static void checkReach(GossipAddress ours, GossipAddress theirs) {
-        AddressScope reach = AddressScope.of(theirs);
-        if (reach == AddressScope.NONE) {
-            throw refusal("the member advertises an address that stands for no single machine");
+    private static void checkScope(GossipAddress local, GossipAddress remote) {
+        AddressScope scope = AddressScope.of(remote);
+        if (scope == AddressScope.NONE) {
+            throw conflict("the member advertises a wildcard, multicast or reserved address");
         }
-        if (reach.compareTo(AddressScope.of(ours)) < 0) {
-            throw refusal("the member advertises an address that is nearer than our own: one of this machine, of its"
-                    + " wire or of an inner network");
+        if (scope.compareTo(AddressScope.of(local)) < 0) {
+            throw conflict("the member advertises a loopback, link-local or private address with a narrower scope"
+                    + " than this node's address");
         }
     }
 
-    private static ProblemException refusal(String detail) {
+    private static ProblemException conflict(String detail) {
         return new ProblemException(409, detail);
     }
 }

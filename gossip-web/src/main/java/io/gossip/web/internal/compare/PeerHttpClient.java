@@ -18,42 +18,42 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /**
- * Reads JSON from another member: GET only, no credentials, no redirects, no compression, limited in bytes, time and
- * connections. Nothing of an answer that is not what it should be is passed on.
+ * Reads JSON from another member. It sends only GET requests, without credentials, redirects or compression, and limits
+ * the size, the time and the number of connections. No content of an invalid response is passed on.
  */
 public final class PeerHttpClient {
-    private static final int CONNECT_MILLIS = 1_000;
-    private static final long WHOLE_MILLIS = 5_000;
-    private static final int CONNECTIONS = 2;
-    private static final int WAITING = 16;
+    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+    private static final long REQUEST_TIMEOUT_MILLIS = 5_000;
+    private static final int MAX_CONNECTIONS = 2;
+    private static final int MAX_QUEUED_REQUESTS = 16;
 
     private final Vertx vertx;
-    private final long wholeMillis;
+    private final long timeoutMillis;
     private final HttpClientAgent client;
 
     public PeerHttpClient(Vertx vertx) {
-        this(vertx, WHOLE_MILLIS);
+        this(vertx, REQUEST_TIMEOUT_MILLIS);
     }
 
-    /** For tests that have no time. */
-    public PeerHttpClient(Vertx vertx, long wholeMillis) {
+    /** Creates a client with a custom request timeout, for tests. */
+    public PeerHttpClient(Vertx vertx, long timeoutMillis) {
         this.vertx = vertx;
-        this.wholeMillis = wholeMillis;
+        this.timeoutMillis = timeoutMillis;
         HttpClientOptions options = new HttpClientOptions()
-                .setConnectTimeout(CONNECT_MILLIS)
+                .setConnectTimeout(CONNECT_TIMEOUT_MILLIS)
                 .setKeepAlive(false)
                 .setDecompressionSupported(false);
         client = vertx.createHttpClient(
-                options, new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING));
+                options, new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(MAX_QUEUED_REQUESTS));
     }
 
     /**
-     * Asks once.
+     * Sends one request.
      *
-     * @param uri path and query
-     * @param maxBytes of the body
-     * @return the object in the body; fails with a {@link ProblemException}: 404 or 409 if the peer answers so or
-     *     refuses to, 502, or 504 if it took too long
+     * @param uri the path and query
+     * @param maxBytes the maximum size of the body
+     * @return the JSON object in the body. The future fails with a {@link ProblemException}: 404 if the peer responds
+     *     with 404, 409 if it denies access, 504 after a timeout, and otherwise 502
      */
     public Future<JsonObject> get(PeerHttpAddress peer, String uri, int maxBytes) {
         Promise<Buffer> body = Promise.promise();
@@ -65,15 +65,15 @@ public final class PeerHttpClient {
                 .setURI(uri)
                 .setFollowRedirects(false)
                 .putHeader("Accept", "application/json");
-        client.request(options).onComplete(request -> ask(request, maxBytes, body), body::tryFail);
+        client.request(options).onComplete(request -> sendRequest(request, maxBytes, body), body::tryFail);
         return body.future()
-                .timeout(wholeMillis, TimeUnit.MILLISECONDS)
-                .onFailure(body::tryFail) // which ends the request
+                .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
+                .onFailure(body::tryFail) // resets the request
                 .compose(this::parse)
                 .recover(failure -> Future.failedFuture(problem(failure)));
     }
 
-    private static void ask(HttpClientRequest request, int maxBytes, Promise<Buffer> body) {
+    private static void sendRequest(HttpClientRequest request, int maxBytes, Promise<Buffer> body) {
         body.future().onFailure(failure -> request.reset());
         request.send().onComplete(response -> collect(response, maxBytes, body), body::tryFail);
     }
@@ -81,13 +81,13 @@ public final class PeerHttpClient {
     private static void collect(HttpClientResponse response, int maxBytes, Promise<Buffer> body) {
         response.exceptionHandler(body::tryFail);
         if (response.statusCode() != 200) {
-            body.tryFail(refusal(response.statusCode()));
+            body.tryFail(problemForStatus(response.statusCode()));
             return;
         }
         Buffer collected = Buffer.buffer();
         response.handler(chunk -> {
             if (collected.length() + chunk.length() > maxBytes) {
-                body.tryFail(new ProblemException(502, "the member answers with more than " + maxBytes + " bytes"));
+                body.tryFail(new ProblemException(502, "the member's response has more than " + maxBytes + " bytes"));
             } else {
                 collected.appendBuffer(chunk);
             }
@@ -95,19 +95,22 @@ public final class PeerHttpClient {
         response.endHandler(end -> body.tryComplete(collected));
     }
 
-    private static ProblemException refusal(int status) {
+    private static ProblemException problemForStatus(int status) {
         return switch (status) {
-            case 401, 403 -> new ProblemException(409, "the member answers " + status + ": it lets no stranger ask");
-            case 404 -> new ProblemException(404, "the member answers 404: it knows no member of this name");
-            default -> new ProblemException(502, "the member answers " + status);
+            case 401, 403 ->
+                new ProblemException(
+                        409,
+                        "the member responded with " + status + ": it denies access, and comparisons send no token");
+            case 404 -> new ProblemException(404, "the member responded with 404: it does not know this node id");
+            default -> new ProblemException(502, "the member responded with " + status);
         };
     }
 
-    /** One after the other, because an object takes many times the memory of its text. */
+    /** Parses bodies one at a time, because a parsed object takes many times the memory of its text. */
     private Future<JsonObject> parse(Buffer body) {
         return vertx.executeBlocking(() -> new JsonObject(body), true)
                 .recover(failure ->
-                        Future.failedFuture(new ProblemException(502, "the member does not answer with JSON")));
+                        Future.failedFuture(new ProblemException(502, "the member's response is not a JSON object")));
     }
 
     private static ProblemException problem(Throwable failure) {
@@ -115,14 +118,14 @@ public final class PeerHttpClient {
             return known;
         }
         if (failure instanceof java.util.concurrent.TimeoutException) {
-            return new ProblemException(504, "the member does not answer in time");
+            return new ProblemException(504, "the request to the member timed out");
         }
         if (failure instanceof SSLException) {
             return new ProblemException(
                     502,
-                    "the member's TLS certificate is not one that this node's JVM trusts for its address: it must name the"
-                            + " address and be signed by one in the trust store (-Djavax.net.ssl.trustStore)");
+                    "the member's TLS certificate is not trusted: it must include the member's IP address and be"
+                            + " issued by a CA in this JVM's trust store (-Djavax.net.ssl.trustStore)");
         }
-        return new ProblemException(502, "the member cannot be reached where it says that it serves HTTP");
+        return new ProblemException(502, "the member cannot be reached at its advertised HTTP address");
     }
 }

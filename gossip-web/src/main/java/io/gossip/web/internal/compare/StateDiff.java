@@ -21,23 +21,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What two members believe differently. Pure.
+ * Computes the differences between the views of two members. The functions are pure.
  *
- * <p>The other's view is read from its answers; what is malformed there ends in a {@link RuntimeException}, which the caller
- * turns into one clear problem.
+ * <p>The remote view is parsed from HTTP responses. Malformed input causes a {@link RuntimeException}, which the caller
+ * reports as a single problem.
  */
 public final class StateDiff {
-    /** Differences shown; those beyond are counted only. */
-    static final int SHOWN = 500;
+    /** The maximum number of listed differences. Further ones are only counted. */
+    static final int MAX_LISTED = 500;
 
-    /** Characters of a value that are shown at most, of UTF-16. */
-    static final int VALUE_LENGTH = 1_000;
+    /** The maximum length of a listed value, in UTF-16 code units. */
+    static final int MAX_VALUE_LENGTH = 1_000;
 
     private StateDiff() {}
 
-    /** What is believed of a member. When tombstones are collected is each member's own affair, and no difference. */
-    private record Belief(MemberState state, long maxVersion) {
-        Belief(MemberSummary member) {
+    /** The compared state of a member. It omits the GC version, because each node collects tombstones independently. */
+    private record MemberVersion(MemberState state, long maxVersion) {
+        MemberVersion(MemberSummary member) {
             this(member.state(), member.maxVersion());
         }
 
@@ -48,48 +48,50 @@ public final class StateDiff {
         }
     }
 
-    private static JsonObject shown(KeyMutation entry) {
-        JsonObject json = JsonFields.entry(entry).put("value", Utf8.start(entry.value(), VALUE_LENGTH));
-        json.remove("key"); // it stands beside both sides
+    private static JsonObject describe(KeyMutation entry) {
+        JsonObject json = JsonFields.entry(entry).put("value", Utf8.start(entry.value(), MAX_VALUE_LENGTH));
+        json.remove("key"); // the key is listed once for both sides
         return json;
     }
 
     /**
      * Compares the states and versions of all members.
      *
-     * @param here this node's picture
-     * @param there the other's answer to {@code /api/v1/members}
+     * @param here this node's snapshot
+     * @param there the peer's response to {@code /api/v1/members}
      * @return {@code {"compared","differing","truncated","differences":[{"id","here","there"}…]}}
      */
     static JsonObject ofMembers(ClusterPicture here, JsonObject there) {
-        TreeMap<NodeIdentity, Belief> ours = new TreeMap<>();
-        here.members().forEach(member -> ours.put(member.identity(), new Belief(member.state(), member.maxVersion())));
-        TreeMap<NodeIdentity, Belief> theirs = new TreeMap<>();
-        for (Object shown : there.getJsonArray("members")) {
-            MemberSummary member = MemberSummary.fromJson((JsonObject) shown);
-            theirs.put(member.identity(), new Belief(member));
+        TreeMap<NodeIdentity, MemberVersion> local = new TreeMap<>();
+        here.members()
+                .forEach(
+                        member -> local.put(member.identity(), new MemberVersion(member.state(), member.maxVersion())));
+        TreeMap<NodeIdentity, MemberVersion> remote = new TreeMap<>();
+        for (Object element : there.getJsonArray("members")) {
+            MemberSummary member = MemberSummary.fromJson((JsonObject) element);
+            remote.put(member.identity(), new MemberVersion(member));
         }
-        return compare(ours, theirs, id -> new JsonObject().put("id", JsonFields.identity(id)), Belief::toJson);
+        return compare(local, remote, id -> new JsonObject().put("id", JsonFields.identity(id)), MemberVersion::toJson);
     }
 
     /**
-     * Compares the keys that both see of one member, reserved keys included, tombstones left out.
+     * Compares the keys of one member in both views, including reserved keys and excluding tombstones.
      *
-     * @param here the member as this node sees it; null if it is not listed
-     * @param there the other's answer to {@code /api/v1/keys}, as far as its limit goes; null if it lists no such member
+     * @param here the member in this node's view, or null if it is not listed
+     * @param there the peer's first page of {@code /api/v1/keys}, or null if it does not list the member
      * @return {@code {"compared","differing","truncated","differences":[{"key","here","there"}…]}}
      */
     static JsonObject ofKeys(@Nullable MemberPicture here, @Nullable JsonObject there) {
-        NavigableMap<String, KeyMutation> ours = visible(here == null ? List.of() : here.entries());
-        NavigableMap<String, KeyMutation> theirs =
+        NavigableMap<String, KeyMutation> local = visible(here == null ? List.of() : here.entries());
+        NavigableMap<String, KeyMutation> remote =
                 visible(there == null ? List.of() : JsonFields.array(there, "keys", JsonFields::entry));
-        boolean cut = there != null && there.getBoolean("more");
-        if (cut) {
-            ours.tailMap(theirs.lastKey(), false).clear(); // what the other shows behind its last key is not known
+        boolean partial = there != null && there.getBoolean("more");
+        if (partial) {
+            local.tailMap(remote.lastKey(), false).clear(); // the peer's keys after its first page are unknown
         }
-        theirs.keySet().removeIf(ReservedKeys::isSecret); // which members of release 0.1 still show
-        JsonObject diff = compare(ours, theirs, key -> new JsonObject().put("key", key), StateDiff::shown);
-        return diff.put("truncated", cut || diff.getBoolean("truncated"));
+        remote.keySet().removeIf(ReservedKeys::isSecret); // members of release 0.1 still list these
+        JsonObject diff = compare(local, remote, key -> new JsonObject().put("key", key), StateDiff::describe);
+        return diff.put("truncated", partial || diff.getBoolean("truncated"));
     }
 
     private static NavigableMap<String, KeyMutation> visible(List<KeyMutation> entries) {
@@ -101,32 +103,32 @@ public final class StateDiff {
     }
 
     private static <K, V> JsonObject compare(
-            NavigableMap<K, V> ours,
-            NavigableMap<K, V> theirs,
-            Function<K, JsonObject> named,
-            Function<V, JsonObject> shown) {
-        TreeSet<K> all = new TreeSet<>(ours.comparator());
-        all.addAll(ours.keySet());
-        all.addAll(theirs.keySet());
+            NavigableMap<K, V> local,
+            NavigableMap<K, V> remote,
+            Function<K, JsonObject> identify,
+            Function<V, JsonObject> describe) {
+        TreeSet<K> all = new TreeSet<>(local.comparator());
+        all.addAll(local.keySet());
+        all.addAll(remote.keySet());
         JsonArray differences = new JsonArray();
         int differing = 0;
         for (K key : all) {
-            @Nullable V here = ours.get(key);
-            @Nullable V there = theirs.get(key);
+            @Nullable V here = local.get(key);
+            @Nullable V there = remote.get(key);
             if (here != null && here.equals(there)) {
                 continue;
             }
             differing++;
-            if (differing <= SHOWN) {
-                differences.add(named.apply(key)
-                        .put("here", here == null ? null : shown.apply(here))
-                        .put("there", there == null ? null : shown.apply(there)));
+            if (differing <= MAX_LISTED) {
+                differences.add(identify.apply(key)
+                        .put("here", here == null ? null : describe.apply(here))
+                        .put("there", there == null ? null : describe.apply(there)));
             }
         }
         return new JsonObject()
                 .put("compared", all.size())
                 .put("differing", differing)
-                .put("truncated", differing > SHOWN)
+                .put("truncated", differing > MAX_LISTED)
                 .put("differences", differences);
     }
 }

@@ -1,9 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * What this node believes versus another member: whom it may ask, how, and the difference of the two views.
- *
- * <p>Internal: not part of the API, whatever is public in it.
- */
+/** The comparison of this node's view with that of another member, which is queried over HTTP. */
 @NullMarked
 package io.gossip.web.internal.compare;
 

@@ -15,12 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * {@code GET /dashboard}: the live page and the files it is made of, from the jar. It holds no data: what it shows it
- * asks for with the requests that are open to everybody else. Nothing is loaded from elsewhere, and no script runs but
- * ours: what other members wrote is text, whoever wrote it.
+ * Serves {@code GET /dashboard} and its files from the jar. The page contains no data; it uses the same API as any
+ * other client. Its content security policy allows only its own scripts and resources, and it displays data from
+ * members only as text.
  *
- * <p>Plain HTML, CSS and modules, served as they lie in the sources: nothing has to be built, downloaded or kept up to
- * date.
+ * <p>The page is plain HTML, CSS and JavaScript modules, so it needs no build step and has no dependencies.
  */
 public final class DashboardPage {
     private static final String PATH = "/dashboard";
@@ -67,15 +66,16 @@ public final class DashboardPage {
                         "Cross-Origin-Opener-Policy", "same-origin",
                         "Referrer-Policy", "no-referrer"));
         Map<String, StaticContent> files = FILES.stream().collect(Collectors.toMap(name -> name, DashboardPage::file));
-        resources.add(HttpResource.at(PATH).readByAnyone(page::answerAsPage));
-        resources.add(HttpResource.at(PATH + "/{file}").readByAnyone(context -> answerFile(context, files)));
+        resources.add(HttpResource.at(PATH).readByAnyone(page::respondAsPage));
+        resources.add(HttpResource.at(PATH + "/{file}").readByAnyone(context -> sendFile(context, files)));
     }
 
     /**
-     * Whether a browser navigates: then {@code Accept} names {@code application/xhtml+xml}. {@code text/html} says less,
-     * the JDK's {@code HttpURLConnection} names it unless told otherwise; it decides where JSON is ruled out.
+     * Returns whether a request is a browser navigation, which lists {@code application/xhtml+xml} in {@code Accept}.
+     * {@code text/html} counts only if JSON is not acceptable, because the JDK's {@code HttpURLConnection} sends it by
+     * default.
      */
-    public static boolean isWantedBy(RoutingContext context) {
+    public static boolean isBrowserNavigation(RoutingContext context) {
         return context.parsedHeaders().accept().stream()
                         .anyMatch(range -> range.mediaType().equalsIgnoreCase(NAVIGATION))
                 || (ContentNegotiation.accepts(context, HTML)
@@ -83,22 +83,23 @@ public final class DashboardPage {
     }
 
     /**
-     * Sends a browser that asks for the cluster to the page, as seen from here: there may be a path before ours. If that has no
-     * slash at its end, only the proxy that took it away can tell it.
+     * Redirects a browser from the root to the dashboard. The location is relative, because a proxy may add a path
+     * prefix. If the browser's URL lacks a trailing slash, a relative location is wrong, so {@code X-Forwarded-Prefix}
+     * takes precedence.
      */
     public static void redirect(RoutingContext context) {
-        String told = Objects.requireNonNullElse(context.request().getHeader("X-Forwarded-Prefix"), "");
-        Matcher prefix = PREFIX.matcher(told);
+        String forwardedPrefix = Objects.requireNonNullElse(context.request().getHeader("X-Forwarded-Prefix"), "");
+        Matcher prefix = PREFIX.matcher(forwardedPrefix);
         StaticContent.redirect(context, prefix.matches() ? prefix.group(1) + PATH : PATH.substring(1));
     }
 
-    private static void answerFile(RoutingContext context, Map<String, StaticContent> files) {
-        String name = RequestParameters.among(context).required("file");
+    private static void sendFile(RoutingContext context, Map<String, StaticContent> files) {
+        String name = RequestParameters.ignoringUnknown(context).required("file");
         StaticContent file = files.get(name);
         if (file == null) {
             throw new ProblemException(404, "the dashboard has no such file");
         }
-        file.answer(context);
+        file.respond(context);
     }
 
     private static StaticContent file(String name) {

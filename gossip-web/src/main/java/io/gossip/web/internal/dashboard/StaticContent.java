@@ -16,8 +16,9 @@ import java.util.Objects;
 import java.util.zip.CRC32;
 
 /**
- * What does not change while the program runs. Its entity tag tells one release, and one configuration, from another. The
- * handler of Vert.x for static files knows no such tags, and copies what is in a jar into a temporary directory.
+ * A constant response with an entity tag that is derived from its content, and so differs between releases and
+ * configurations. The {@code StaticHandler} of Vert.x has no such tags, and copies jar resources into a temporary
+ * directory.
  */
 public final class StaticContent {
     private final Buffer body;
@@ -25,10 +26,10 @@ public final class StaticContent {
     private final EntityTag tag;
 
     /**
-     * Content to be served.
+     * Creates the content.
      *
-     * @param body its bytes
-     * @param headers that describe it, {@code Content-Type} among them
+     * @param body the response body
+     * @param headers the response headers, including {@code Content-Type}
      */
     public StaticContent(Buffer body, Map<String, String> headers) {
         this.body = body;
@@ -38,7 +39,7 @@ public final class StaticContent {
         tag = new EntityTag("W/\"" + Long.toHexString(sum.getValue()) + "-" + body.length() + "\"");
     }
 
-    /** The bytes of a file that lies beside the classes. */
+    /** Reads a class path resource of this module. */
     public static Buffer load(String name) {
         try (InputStream in = StaticContent.class.getResourceAsStream("/io/gossip/web/" + name)) {
             return Buffer.buffer(Objects.requireNonNull(in, name + " is missing from the jar")
@@ -48,12 +49,12 @@ public final class StaticContent {
         }
     }
 
-    /** Answers as a page, which names its files as seen from a path without slashes at the end. */
-    public void answerAsPage(RoutingContext context) {
+    /** Serves an HTML page. A path with trailing slashes is redirected, because it would break relative links. */
+    public void respondAsPage(RoutingContext context) {
         String path = context.request().path();
         int slashes = path.length() - path.replaceAll("/+$", "").length();
         if (slashes == 0) {
-            answer(context);
+            respond(context);
         } else {
             redirect(
                     context,
@@ -62,7 +63,7 @@ public final class StaticContent {
         }
     }
 
-    /** Leads to another path, with the same query: the filters of a page stand there. */
+    /** Redirects to another path. The query is kept, because it holds the filters of the page. */
     static void redirect(RoutingContext context, String path) {
         String query = context.request().query();
         context.response()
@@ -72,15 +73,15 @@ public final class StaticContent {
                 .end();
     }
 
-    /** Answers GET and HEAD. */
-    public void answer(RoutingContext context) {
+    /** Responds to GET and HEAD. */
+    public void respond(RoutingContext context) {
         EntityTagCondition.requireMatch(context, tag);
         HttpServerResponse response = context.response()
                 .putHeader("ETag", tag.text())
                 .putHeader("Vary", "Accept")
                 .putHeader("Cache-Control", "no-cache")
                 .putHeader("X-Content-Type-Options", "nosniff");
-        if (EntityTagCondition.isKnown(context, tag)) {
+        if (EntityTagCondition.isNotModified(context, tag)) {
             response.setStatusCode(304).end();
             return;
         }

@@ -1,9 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * Pages for people and the files they are made of.
- *
- * <p>Internal: not part of the API, whatever is public in it.
- */
+/** The dashboard and other static content. */
 @NullMarked
 package io.gossip.web.internal.dashboard;
 

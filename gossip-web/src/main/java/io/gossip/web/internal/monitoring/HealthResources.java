@@ -20,62 +20,65 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * {@code GET /health/live} and {@code GET /health/ready}: what an orchestrator asks before it restarts a process, or
- * sends it work.
+ * Serves the liveness and readiness probes {@code GET /health/live} and {@code GET /health/ready}, and the health of
+ * the Raft group.
  *
- * <p>Not alive is only what a restart heals: the event loop of the node does not answer, or runs no rounds. A node that
- * is not deployed, has left, or re-opens its socket is not ready, but restarting the process of which it is a part would
- * not be called for.
+ * <p>Liveness fails only for problems that a restart fixes: the node's event loop is unresponsive, or gossip rounds
+ * have stopped. A node that is not deployed, has left or is reopening its socket is not ready, but that is no reason to
+ * restart its process.
  *
- * <p>However often it is asked, the node answers no more often than {@link CachedQuery} asks it.
+ * <p>A {@link CachedQuery} bounds the load that probes put on the node.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class HealthResources {
     private static final Readiness ALIVE = new Readiness(true, "");
-    static final long ANSWER_SECONDS = 2;
-    private static final Readiness SILENT =
-            new Readiness(false, "the event loop of the node has not answered for " + ANSWER_SECONDS + " s");
-    private static final long LEAST_STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
+    static final long TIMEOUT_SECONDS = 2;
+    private static final Readiness UNRESPONSIVE =
+            new Readiness(false, "the event loop of the node has not responded for " + TIMEOUT_SECONDS + " s");
+    private static final long MIN_STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int STALLED_INTERVALS = 10;
 
     private final CachedQuery<NodeStatus> statuses;
     private long stallNanos;
     private final LongSupplier nanoTime;
-    private final AccessLevel needed;
+    private final AccessLevel requiredAccess;
     private long rounds = -1;
     private long roundsNanos;
 
     public HealthResources(
-            CachedQuery<NodeStatus> statuses, Duration interval, LongSupplier nanoTime, AccessLevel needed) {
+            CachedQuery<NodeStatus> statuses, Duration interval, LongSupplier nanoTime, AccessLevel requiredAccess) {
         this.statuses = statuses;
-        this.stallNanos = Math.max(LEAST_STALL_NANOS, STALLED_INTERVALS * interval.toNanos());
+        interval(interval);
         this.nanoTime = nanoTime;
-        this.needed = needed;
+        this.requiredAccess = requiredAccess;
     }
 
-    /** Rounds come at another interval from now on, so another time without one is too long. */
+    /** Sets the gossip interval, from which the time that counts as a stall is derived. */
     public void interval(Duration interval) {
-        stallNanos = Math.max(LEAST_STALL_NANOS, STALLED_INTERVALS * interval.toNanos());
+        stallNanos = Math.max(MIN_STALL_NANOS, STALLED_INTERVALS * interval.toNanos());
     }
 
     public void addTo(ResourceRouter resources) {
-        resources.add(HttpResource.at("/health/live").readBy(needed, this::live));
-        resources.add(HttpResource.at("/health/ready").readBy(needed, this::ready));
+        resources.add(HttpResource.at("/health/live").readBy(requiredAccess, this::live));
+        resources.add(HttpResource.at("/health/ready").readBy(requiredAccess, this::ready));
     }
 
-    /** {@code GET /health/group}. No part of readiness: members that wait for one another to be ready would never found a group. */
+    /**
+     * Adds {@code GET /health/group}. It is separate from readiness, because members that wait for each other to become
+     * ready would never bootstrap a Raft group.
+     */
     public void addGroupTo(ResourceRouter resources, CachedQuery<Optional<GroupStatus>> groups) {
         resources.add(HttpResource.at("/health/group")
                 .readBy(
-                        needed,
-                        context ->
-                                answer(context, groups.get().map(HealthResources::verdict), HealthResources::absent)));
+                        requiredAccess,
+                        context -> respond(
+                                context, groups.get().map(HealthResources::health), HealthResources::unavailable)));
     }
 
-    private static Readiness verdict(Optional<GroupStatus> group) {
+    private static Readiness health(Optional<GroupStatus> group) {
         if (group.isEmpty()) {
-            return new Readiness(true, "this member takes no part in consistent data");
+            return new Readiness(true, "this member does not use consistent data");
         }
         GroupStatus status = group.get();
         String trouble = status.trouble();
@@ -83,26 +86,27 @@ public final class HealthResources {
                 ? new Readiness(false, trouble)
                 : new Readiness(
                         true,
-                        "group %s has a leader and %s voters; %s operations were refused here"
+                        "group %s has a leader and %s voters; %s operations were rejected at this member"
                                 .formatted(status.group(), status.voters().size(), status.refused()));
     }
 
-    private static Readiness absent(Throwable failure) {
+    private static Readiness unavailable(Throwable failure) {
         return new Readiness(false, String.valueOf(failure.getMessage()));
     }
 
     private void live(RoutingContext context) {
-        answer(context, statuses.get().map(this::liveness), absent -> ALIVE);
+        respond(context, statuses.get().map(this::liveness), unavailable -> ALIVE);
     }
 
     private void ready(RoutingContext context) {
-        answer(context, statuses.get().map(NodeStatus::readiness), HealthResources::absent);
+        respond(context, statuses.get().map(NodeStatus::readiness), HealthResources::unavailable);
     }
 
-    private static void answer(RoutingContext context, Future<Readiness> heard, Function<Throwable, Readiness> absent) {
-        heard.timeout(ANSWER_SECONDS, TimeUnit.SECONDS)
-                .otherwise(failure -> failure instanceof TimeoutException ? SILENT : absent.apply(failure))
-                .onSuccess(verdict -> answer(context, verdict));
+    private static void respond(
+            RoutingContext context, Future<Readiness> result, Function<Throwable, Readiness> unavailable) {
+        result.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .otherwise(failure -> failure instanceof TimeoutException ? UNRESPONSIVE : unavailable.apply(failure))
+                .onSuccess(health -> respond(context, health));
     }
 
     private Readiness liveness(NodeStatus status) {
@@ -111,22 +115,22 @@ public final class HealthResources {
             rounds = status.stats().rounds();
             roundsNanos = now;
         }
-        long still = now - roundsNanos;
-        return still < stallNanos
+        long sinceLastRound = now - roundsNanos;
+        return sinceLastRound < stallNanos
                 ? ALIVE
-                : new Readiness(false, "no gossip round for " + TimeUnit.NANOSECONDS.toSeconds(still) + " s");
+                : new Readiness(false, "no gossip round for " + TimeUnit.NANOSECONDS.toSeconds(sinceLastRound) + " s");
     }
 
-    private static void answer(RoutingContext context, Readiness verdict) {
+    private static void respond(RoutingContext context, Readiness health) {
         if (context.response().ended() || context.response().closed()) {
             return;
         }
-        context.response().setStatusCode(verdict.ready() ? 200 : 503);
-        JsonResponse.send(context, body(verdict));
+        context.response().setStatusCode(health.ready() ? 200 : 503);
+        JsonResponse.send(context, body(health));
     }
 
-    private static JsonObject body(Readiness verdict) {
-        JsonObject body = new JsonObject().put("status", verdict.ready() ? "UP" : "DOWN");
-        return verdict.reason().isEmpty() ? body : body.put("reason", verdict.reason());
+    private static JsonObject body(Readiness health) {
+        JsonObject body = new JsonObject().put("status", health.ready() ? "UP" : "DOWN");
+        return health.reason().isEmpty() ? body : body.put("reason", health.reason());
     }
 }

@@ -15,8 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the other members where this one answers HTTP, in the reserved key {@code gossip:http}, each time a node begins to
- * serve.
+ * Advertises this member's HTTP address in the reserved key {@code gossip:http} whenever a node starts.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -44,7 +43,8 @@ public final class HttpAnnouncement {
         LOGGER.log(
                 System.Logger.Level.INFO,
                 (secure ? "HTTPS" : "HTTP") + " of " + self.nodeId() + " listens on " + new HostPort(boundHost, port)
-                        + address.map(told -> ", advertised as " + told).orElse(", not advertised to other members"));
+                        + address.map(advertised -> ", advertised as " + advertised)
+                                .orElse(", not advertised to other members"));
         if (address.isEmpty()) {
             return;
         }
@@ -52,15 +52,15 @@ public final class HttpAnnouncement {
         latest = service.serveHttp(new HttpAddress(address.get(), secure))
                 .onFailure(failure -> LOGGER.log(
                         System.Logger.Level.WARNING,
-                        "cannot tell the other members where HTTP is served: " + failure.getMessage()));
+                        "Failed to advertise the HTTP address to other members: " + failure.getMessage()));
     }
 
-    /** Completes when the node has taken the latest announcement, or has rejected it. */
-    public Future<Void> settled() {
+    /** Returns a future that completes when the node has accepted or rejected the latest announcement. */
+    public Future<Void> completion() {
         return latest.otherwiseEmpty();
     }
 
-    /** Takes it back; completes when the node has, or soon if it is gone. */
+    /** Withdraws the address. Completes when the node has done so, or after a short timeout if it has stopped. */
     public Future<Void> withdraw() {
         if (!announced) {
             return Future.succeededFuture();
@@ -72,9 +72,9 @@ public final class HttpAnnouncement {
     }
 
     /**
-     * Where others reach what is bound here. Bound to the loopback only, nobody else does, unless the whole cluster is on
-     * this machine. Otherwise the host is the one at which others gossip with the member: what is bound may be a wildcard,
-     * or an address behind a translation.
+     * Returns the address to advertise. A server that is bound to the loopback interface is advertised only if gossip
+     * uses that interface too. Otherwise the host is the advertised gossip host, because the bound host may be a
+     * wildcard or behind NAT.
      */
     public Optional<HostPort> address(NodeIdentity self, int port) {
         if (configured != null) {
@@ -88,12 +88,12 @@ public final class HttpAnnouncement {
         return isLoopback(gossip.host()) ? Optional.of(new HostPort(boundHost, port)) : Optional.empty();
     }
 
-    /** Whether only programs of this machine reach a host; names are not looked up. */
+    /** Returns whether a host is a loopback address or name, without a DNS lookup. */
     public static boolean isLoopback(String host) {
-        String known = HostPort.canonicalHost(host).orElse("");
-        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(known);
+        String canonical = HostPort.canonicalHost(host).orElse("");
+        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(canonical);
         return literal == null
-                ? known.equals("localhost") || known.endsWith(".localhost")
+                ? canonical.equals("localhost") || canonical.endsWith(".localhost")
                 : literal.isLoopbackAddress();
     }
 }

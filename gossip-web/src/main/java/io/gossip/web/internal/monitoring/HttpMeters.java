@@ -19,9 +19,9 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of the web interface. They appear when the cluster is known, whose name they bear; what was counted until
- * then is in them. A request is known by method, the pattern of its path, and status: all three from small sets, however
- * clients make their requests up.
+ * The meters of the HTTP interface. They are registered once the cluster id is known, which they need as a tag, and
+ * include earlier requests. Requests are tagged with method, route pattern and status, so clients cannot increase the
+ * cardinality without bound.
  *
  * <p><b>Threads:</b> confined to one context; meters are read on any thread.
  */
@@ -41,15 +41,15 @@ public final class HttpMeters {
     private final IntSupplier streams;
     private final Map<Tags, LongAdder> requests = new HashMap<>();
     private final List<Meter> meters = new ArrayList<>();
-    private @Nullable String clusterId; // while the meters are registered
+    private @Nullable String clusterId; // set while the meters are registered
 
     public HttpMeters(MeterRegistry registry, IntSupplier streams) {
         this.registry = registry;
         this.streams = streams;
     }
 
-    /** Counts an answer; {@code route} is the pattern of the path, if there is something at it. */
-    public void answered(HttpMethod method, Optional<String> route, int status) {
+    /** Counts a response. {@code route} is the path pattern, or empty if no resource matched. */
+    public void countResponse(HttpMethod method, Optional<String> route, int status) {
         Tags kind = Tags.of(
                 "method",
                 METHODS.contains(method) ? method.name() : "OTHER",
@@ -75,8 +75,8 @@ public final class HttpMeters {
         if (registry.find(STREAMS).tags(tags).meter() != null) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
-                    "the meter registry has those of another web interface of cluster '" + cluster
-                            + "', give each a registry of its own; the requests of this one are not shown");
+                    "HTTP meters not registered: the registry already has them for cluster '" + cluster
+                            + "'; give each web interface its own registry");
             return;
         }
         clusterId = cluster;
@@ -96,7 +96,7 @@ public final class HttpMeters {
     private void add(Tags kind, LongAdder count) {
         if (clusterId != null) {
             meters.add(FunctionCounter.builder("gossip.http.requests", count, LongAdder::sum)
-                    .description("HTTP requests answered")
+                    .description("Completed HTTP requests")
                     .tags(kind.and("cluster", clusterId))
                     .register(registry));
         }

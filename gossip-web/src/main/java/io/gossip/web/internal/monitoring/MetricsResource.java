@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /metrics}: all meters of the registry, the application's own too, as Prometheus text. Who asks while it is
- * being written shares it: an application may have many meters, and slow ones, and worker threads are few.
+ * Serves {@code GET /metrics}: all meters of the registry, including the application's, in the Prometheus text format.
+ * Concurrent requests share one scrape, because a scrape can be slow and worker threads are few.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -30,12 +30,12 @@ public final class MetricsResource {
     }
 
     public void addTo(ResourceRouter resources) {
-        resources.add(HttpResource.at("/metrics").read(this::answer));
+        resources.add(HttpResource.at("/metrics").read(this::respond));
     }
 
-    private void answer(RoutingContext context) {
-        Supplier<String> scrape = text.orElseThrow(() -> new ProblemException(
-                404, "this node was started without a Prometheus registry, so there is nothing to scrape"));
+    private void respond(RoutingContext context) {
+        Supplier<String> scrape = text.orElseThrow(() ->
+                new ProblemException(404, "metrics are disabled: this node was started without a Prometheus registry"));
         shared(scrape)
                 .onComplete(
                         body -> context.response()

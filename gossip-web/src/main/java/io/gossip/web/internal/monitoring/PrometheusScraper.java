@@ -7,18 +7,18 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Finds who can write meters as Prometheus text. The only class that needs the Prometheus registry of Micrometer. */
+/** Finds the Prometheus registry to scrape. This is the only class that needs Micrometer's Prometheus module. */
 final class PrometheusScraper {
     static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     private PrometheusScraper() {}
 
-    /** What scrapes the registry, or the first Prometheus registry among its parts; empty if there is none. */
+    /** Returns the scrape function of the registry or of its first Prometheus component, or empty if there is none. */
     static Optional<Supplier<String>> of(MeterRegistry registry) {
         try {
             return find(registry).map(found -> found::scrape);
         } catch (NoClassDefFoundError notOnTheClassPath) {
-            return Optional.empty(); // then no registry can be one
+            return Optional.empty(); // without the class, there can be no such registry
         }
     }
 

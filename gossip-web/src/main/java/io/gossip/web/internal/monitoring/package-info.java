@@ -1,9 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * What those need who run the node: health, metrics, and the others' knowledge of where it serves HTTP.
- *
- * <p>Internal: not part of the API, whatever is public in it.
- */
+/** Health checks, metrics, and the advertisement of the HTTP address to other members. */
 @NullMarked
 package io.gossip.web.internal.monitoring;
 

@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What a node lets its own member write, as schemas say it.
+ * The node's constraints on writes, for the schemas of the OpenAPI document.
  *
- * <p>Keys and values have no {@code maxLength}: what counts is the sum of both in bytes of UTF-8. At that limit a
- * schema would call valid what is refused once a character takes two bytes; at a quarter of it, invalid what the node
- * takes. So the limit stands beside the schema, and more is 413.
+ * <p>Keys and values have no {@code maxLength}, because the limit applies to their combined size in UTF-8 bytes. Using
+ * that limit would accept invalid multi-byte text, and using a quarter of it would reject valid text. An extension
+ * field states the limit instead, and larger entries get status 413.
  *
- * @param types the services that it may offer
- * @param profile decides which keys it may set
- * @param maxEntryBytes the most that key and value may take together, in bytes of UTF-8
- * @param maxDatagramBytes the most that a datagram of the node may take
+ * @param types the allowed service types
+ * @param profile the profile, which determines the allowed keys
+ * @param maxEntryBytes the maximum combined size of a key and its value, in UTF-8 bytes
+ * @param maxDatagramBytes the maximum size of the node's datagrams
  */
 public record NodeConstraints(ServiceTypes types, Profile profile, int maxEntryBytes, int maxDatagramBytes) {
-    private static final String MAX_ENTRY_BYTES = "x-max-entry-bytes"; // no schema knows of bytes, or of sums
+    private static final String MAX_ENTRY_BYTES = "x-max-entry-bytes"; // JSON Schema cannot limit bytes or sums
 
-    /** The rules of a node with these options. */
+    /** Returns the constraints of a node with the given options. */
     public static NodeConstraints of(GossipOptions options) {
         return new NodeConstraints(
                 ServiceTypes.KNOWN.with(options.getServiceTypes()),
@@ -33,7 +33,7 @@ public record NodeConstraints(ServiceTypes types, Profile profile, int maxEntryB
                 options.getNode().getMaxDatagramBytes());
     }
 
-    /** Puts the rules into the OpenAPI document, in place of the ones that were written by hand. */
+    /** Replaces the default constraints in the OpenAPI document with these. */
     void describeIn(JsonObject document) {
         JsonObject components = document.getJsonObject("components");
         JsonObject schemas = components.getJsonObject("schemas");
@@ -47,10 +47,13 @@ public record NodeConstraints(ServiceTypes types, Profile profile, int maxEntryB
                 .getJsonObject("ServiceType")
                 .getJsonObject("schema")
                 .put("enum", new JsonArray(List.copyOf(types.names())));
-        String whole = types.names().stream().filter(name -> !isSharded(name)).collect(Collectors.joining(", "));
+        String unsharded =
+                types.names().stream().filter(name -> !isSharded(name)).collect(Collectors.joining(", "));
         parameters
                 .getJsonObject("Shard")
-                .put("description", "Which shard; 0 if left out, and always for types without shards (" + whole + ").");
+                .put(
+                        "description",
+                        "The shard. Defaults to 0, and must be 0 for types without shards (" + unsharded + ").");
     }
 
     private boolean isSharded(String type) {

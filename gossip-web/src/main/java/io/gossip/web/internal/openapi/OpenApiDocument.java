@@ -15,41 +15,41 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The OpenAPI document: what is written by hand, and what follows from that. HEAD follows from GET, OPTIONS is
- * everywhere, and so are the refusals of a request that is too long. What a node does not have, because it is switched
- * off, is left out; what it lets its member write, and whom it lets in, is told as it is set up.
+ * Builds the OpenAPI document from the template in {@code openapi.json}. It derives HEAD from GET, adds OPTIONS and the
+ * responses to oversized requests everywhere, removes disabled operations, and fills in the node's constraints and
+ * authentication requirements.
  *
- * <p>Generated clients have to compile and to read every answer: so unsigned numbers are {@code int64}, though the
- * greatest do not fit, and {@code /update_service} has three plain parameters, though only sharded services have
- * shards.
+ * <p>Generated clients must compile and parse every response. Therefore unsigned numbers are declared as {@code int64},
+ * although the largest do not fit, and {@code /update_service} has three plain parameters, although only sharded
+ * services have shards.
  */
 final class OpenApiDocument {
-    private static final Map<String, String> EVERYWHERE = Map.of("414", "UriTooLong", "431", "HeadersTooLarge");
+    private static final Map<String, String> COMMON_ERRORS = Map.of("414", "UriTooLong", "431", "HeadersTooLarge");
 
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
 
-    private final JsonObject written;
+    private final JsonObject template;
     private final SecurityRequirements access;
 
     /**
-     * A document.
+     * Creates a document for a node.
      *
-     * @param written as it was written by hand
-     * @param rules what the node lets its member write
-     * @param access whom it lets in
+     * @param template the content of {@code openapi.json}, which is copied
+     * @param constraints the node's constraints on writes
+     * @param access the authentication requirements
      */
-    OpenApiDocument(JsonObject written, NodeConstraints rules, SecurityRequirements access) {
-        this.written = written.copy();
+    OpenApiDocument(JsonObject template, NodeConstraints constraints, SecurityRequirements access) {
+        this.template = template.copy();
         this.access = access;
-        rules.describeIn(this.written);
-        access.describeIn(this.written);
+        constraints.describeIn(this.template);
+        access.describeIn(this.template);
     }
 
-    /** The document of a node that has these resources. */
+    /** Returns the document, restricted to the given resources. */
     JsonObject limitedTo(ResourceRouter resources) {
         Map<String, HttpResource> byPath = resources.all().stream()
                 .collect(Collectors.toMap(resource -> resource.path().text(), resource -> resource));
-        JsonObject paths = written.getJsonObject("paths");
+        JsonObject paths = template.getJsonObject("paths");
         for (String path : List.copyOf(paths.fieldNames())) {
             HttpResource resource = byPath.get(path);
             if (resource == null) {
@@ -58,7 +58,7 @@ final class OpenApiDocument {
                 complete(path, paths.getJsonObject(path), resource);
             }
         }
-        return written;
+        return template;
     }
 
     private void complete(String path, JsonObject operations, HttpResource resource) {
@@ -78,8 +78,8 @@ final class OpenApiDocument {
         operations.put("options", options(path, anyId, operations));
         for (String name : operations.fieldNames()) {
             JsonObject operation = operations.getJsonObject(name);
-            addRefusals(operation);
-            access.describe(operation, resource.needed(method(name)));
+            addCommonErrors(operation);
+            access.describe(operation, resource.requiredAccess(method(name)));
         }
     }
 
@@ -90,7 +90,7 @@ final class OpenApiDocument {
     private static JsonObject head(JsonObject get) {
         JsonObject head = get.copy();
         head.put("operationId", get.getString("operationId") + "Head");
-        head.put("summary", get.getString("summary") + ": the headers");
+        head.put("summary", get.getString("summary") + " (headers only)");
         JsonObject responses = head.getJsonObject("responses");
         for (String status : responses.fieldNames()) {
             JsonObject response = responses.getJsonObject(status);
@@ -111,13 +111,13 @@ final class OpenApiDocument {
                                 .findFirst()
                                 .orElse(new JsonArray()))
                 .put("operationId", id + "Options")
-                .put("summary", "The methods of this path")
-                .put("parameters", anyText(path))
+                .put("summary", "List the allowed methods")
+                .put("parameters", pathParameters(path))
                 .put("responses", new JsonObject().put("204", reference("responses", "Options")));
     }
 
-    // Any text will do: OPTIONS does not look at what the path names.
-    private static JsonArray anyText(String path) {
+    // OPTIONS ignores the values of path variables, so any string is valid.
+    private static JsonArray pathParameters(String path) {
         JsonArray parameters = new JsonArray();
         Matcher variables = VARIABLE.matcher(path);
         while (variables.find()) {
@@ -130,9 +130,9 @@ final class OpenApiDocument {
         return parameters;
     }
 
-    private static void addRefusals(JsonObject operation) {
+    private static void addCommonErrors(JsonObject operation) {
         JsonObject responses = operation.getJsonObject("responses");
-        EVERYWHERE.forEach((status, name) -> responses.put(status, reference("responses", name)));
+        COMMON_ERRORS.forEach((status, name) -> responses.put(status, reference("responses", name)));
     }
 
     private static JsonObject reference(String kind, String name) {

@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 
-/** {@code /openapi.json} and, for people, {@code /docs}: a page that shows it and loads nothing from elsewhere. */
+/** Serves {@code /openapi.json}, and {@code /docs}, a self-contained page that displays it. */
 public final class OpenApiResources {
     private static final String CONTENT_POLICY = "default-src 'none'; style-src 'unsafe-inline';"
             + " script-src 'unsafe-inline'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
@@ -19,20 +19,22 @@ public final class OpenApiResources {
             StaticContent.load("docs.html"),
             Map.of("Content-Type", "text/html; charset=utf-8", "Content-Security-Policy", CONTENT_POLICY));
 
-    private OpenApiResources(ResourceRouter resources, NodeConstraints rules, SecurityRequirements access) {
-        resources.add(HttpResource.at("/openapi.json").readByAnyone(this::answerDocument));
-        resources.add(HttpResource.at("/docs").readByAnyone(page::answerAsPage));
-        JsonObject written = new JsonObject(StaticContent.load("openapi.json"));
-        JsonObject described = new OpenApiDocument(written, rules, access).limitedTo(resources);
+    private OpenApiResources(ResourceRouter resources, NodeConstraints constraints, SecurityRequirements access) {
+        resources.add(HttpResource.at("/openapi.json").readByAnyone(this::sendDocument));
+        resources.add(HttpResource.at("/docs").readByAnyone(page::respondAsPage));
+        JsonObject template = new JsonObject(StaticContent.load("openapi.json"));
+        JsonObject described = new OpenApiDocument(template, constraints, access).limitedTo(resources);
         document = new StaticContent(described.toBuffer(), Map.of("Content-Type", ContentNegotiation.JSON));
     }
 
-    /** Describes all resources that there are, and itself. To be called when there are no more to come. */
-    public static void addTo(ResourceRouter resources, NodeConstraints rules, SecurityRequirements access) {
-        new OpenApiResources(resources, rules, access);
+    /**
+     * Adds both resources. Must be called last, because the document describes the resources that exist at that time.
+     */
+    public static void addTo(ResourceRouter resources, NodeConstraints constraints, SecurityRequirements access) {
+        new OpenApiResources(resources, constraints, access);
     }
 
-    private void answerDocument(RoutingContext context) {
-        document.answer(context);
+    private void sendDocument(RoutingContext context) {
+        document.respond(context);
     }
 }

@@ -7,14 +7,14 @@ import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 
 /**
- * Who may do what, as the OpenAPI document says it.
+ * Adds the authentication requirements to the OpenAPI document.
  *
- * @param tokens whether bearer tokens are needed
+ * @param tokens whether bearer tokens are required
  */
 public record SecurityRequirements(boolean tokens) {
     private static final String SCHEME = "bearer";
 
-    /** Declares the bearer scheme if there are tokens, otherwise takes away what only they explain. */
+    /** Declares the bearer scheme if tokens are required, and otherwise removes the 401 response. */
     void describeIn(JsonObject document) {
         JsonObject components = document.getJsonObject("components");
         if (!tokens) {
@@ -26,22 +26,22 @@ public record SecurityRequirements(boolean tokens) {
                 .put("scheme", SCHEME)
                 .put(
                         "description",
-                        "One of the tokens that the node was set up with. The role 'write' includes the role 'read'.");
+                        "One of the tokens that are configured on the node. The role 'write' includes the role 'read'.");
         components.put("securitySchemes", new JsonObject().put(SCHEME, scheme));
     }
 
-    /** Declares what one operation needs, and how it refuses who has not got that. */
-    void describe(JsonObject operation, AccessLevel needed) {
+    /** Declares the role that an operation requires, and its 401 and 403 responses. */
+    void describe(JsonObject operation, AccessLevel requiredAccess) {
         JsonObject responses = operation.getJsonObject("responses");
-        if (needed != AccessLevel.ANYONE) {
+        if (requiredAccess != AccessLevel.ANYONE) {
             responses.put("403", response("Forbidden"));
         }
         if (!tokens) {
             return;
         }
         JsonArray security = new JsonArray();
-        if (needed != AccessLevel.ANYONE) {
-            String role = needed.name().toLowerCase(Locale.ROOT);
+        if (requiredAccess != AccessLevel.ANYONE) {
+            String role = requiredAccess.name().toLowerCase(Locale.ROOT);
             security.add(new JsonObject().put(SCHEME, new JsonArray().add(role)));
             responses.put("401", response("Unauthorized"));
         }

@@ -1,9 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * The document at {@code /openapi.json}, cut to what this node really serves and to the rules of its node.
- *
- * <p>Internal: not part of the API, whatever is public in it.
- */
+/** The OpenAPI document, adapted to the routes and the configuration of the running node. */
 @NullMarked
 package io.gossip.web.internal.openapi;
 

@@ -5,36 +5,36 @@ import io.vertx.core.buffer.Buffer;
 import java.util.IdentityHashMap;
 
 /**
- * Counts the memory that bodies take together: documents of neighbouring states share the chunks of what did not change.
- * Only the first and the last reader of a body cost a look at its chunks.
+ * Counts the memory that response bodies use together. Documents of consecutive states share unchanged chunks, which
+ * count once. The chunks of a body are visited only for its first and its last client.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 final class BodyMemoryCounter {
-    private final IdentityHashMap<ChunkedBody, Integer> readers = new IdentityHashMap<>();
-    private final IdentityHashMap<Buffer, Integer> users = new IdentityHashMap<>();
+    private final IdentityHashMap<ChunkedBody, Integer> bodyReferences = new IdentityHashMap<>();
+    private final IdentityHashMap<Buffer, Integer> chunkReferences = new IdentityHashMap<>();
     private long total;
 
     void add(ChunkedBody body) {
-        if (readers.merge(body, 1, Integer::sum) > 1) {
+        if (bodyReferences.merge(body, 1, Integer::sum) > 1) {
             return;
         }
         for (Buffer chunk : body.buffers()) {
-            if (users.merge(chunk, 1, Integer::sum) == 1) {
+            if (chunkReferences.merge(chunk, 1, Integer::sum) == 1) {
                 total += chunk.length();
             }
         }
     }
 
-    /** Takes back what was added once. */
+    /** Reverses one call of {@link #add}. */
     void remove(ChunkedBody body) {
-        if (readers.merge(body, -1, Integer::sum) > 0) {
+        if (bodyReferences.merge(body, -1, Integer::sum) > 0) {
             return;
         }
-        readers.remove(body);
+        bodyReferences.remove(body);
         for (Buffer chunk : body.buffers()) {
-            if (users.merge(chunk, -1, Integer::sum) == 0) {
-                users.remove(chunk);
+            if (chunkReferences.merge(chunk, -1, Integer::sum) == 0) {
+                chunkReferences.remove(chunk);
                 total -= chunk.length();
             }
         }

@@ -11,8 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Writes one body chunk by chunk: the next one only when the reader has room for it. What waits is the document shared by
- * all, never a copy.
+ * Writes one response body chunk by chunk, with backpressure. It refers to the shared document and never copies it.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -23,33 +22,33 @@ final class BodyWriter {
     private final LongSupplier nanoTime;
     private final ResponseWriteQueue queue;
     private final long startNanos;
-    private Iterator<Buffer> rest;
+    private Iterator<Buffer> remaining;
     private long progressNanos;
     private boolean finished;
 
     /**
-     * Nothing written yet.
+     * Creates a writer that has not started yet.
      *
-     * @param request whose response has its headers
-     * @param body what to write
-     * @param afterBreak see {@link ResponseWriteQueue}
+     * @param request the request, whose response headers are already set
+     * @param body the body to write
+     * @param scheduler resumes writing after a pause; see {@link ResponseWriteQueue}
      */
-    BodyWriter(HttpServerRequest request, ChunkedBody body, LongSupplier nanoTime, Consumer<Runnable> afterBreak) {
+    BodyWriter(HttpServerRequest request, ChunkedBody body, LongSupplier nanoTime, Consumer<Runnable> scheduler) {
         this.request = request;
         this.response = request.response();
         this.body = body;
         this.nanoTime = nanoTime;
-        queue = new ResponseWriteQueue(afterBreak, response, this::write);
+        queue = new ResponseWriteQueue(scheduler, response, this::write);
         startNanos = nanoTime.getAsLong();
         progressNanos = startNanos;
-        rest = body.buffers().iterator();
+        remaining = body.buffers().iterator();
     }
 
     ChunkedBody body() {
         return body;
     }
 
-    /** Whether there is nothing more to do: all was handed over, or the reader is gone. */
+    /** Returns whether all chunks were written or the client has disconnected. */
     boolean isFinished() {
         return finished || response.closed();
     }
@@ -58,31 +57,31 @@ final class BodyWriter {
         return startNanos;
     }
 
-    /** When the reader had room for a chunk last. */
+    /** Returns the time at which the last chunk was written. */
     long progressNanos() {
         return progressNanos;
     }
 
-    /** Writes as much as the reader has room for. */
+    /** Writes chunks until the queue is full. */
     void write() {
         if (isFinished()) {
             return;
         }
-        while (rest.hasNext() && queue.hasRoom()) {
-            queue.write(rest.next());
+        while (remaining.hasNext() && queue.isWritable()) {
+            queue.write(remaining.next());
             progressNanos = nanoTime.getAsLong();
         }
-        if (!rest.hasNext()) {
+        if (!remaining.hasNext()) {
             finish();
             response.end();
         }
     }
 
     /**
-     * Lets go of the body at once and ends the connection in the middle of it: when the reader has taken the little that is
-     * written, or when the connection was idle for too long.
+     * Releases the body immediately and closes the connection. The close takes effect when the client has read the
+     * queued bytes, or at the idle timeout.
      */
-    void cut() {
+    void abort() {
         if (!isFinished()) {
             finish();
             Future<Void> unused = request.connection().close();
@@ -91,6 +90,6 @@ final class BodyWriter {
 
     private void finish() {
         finished = true;
-        rest = Collections.emptyIterator();
+        remaining = Collections.emptyIterator();
     }
 }

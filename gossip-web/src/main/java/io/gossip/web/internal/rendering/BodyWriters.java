@@ -14,45 +14,45 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * All large bodies that are being written. A reader keeps the document that it reads in memory, however old it grows; so a
- * reader must take something every {@value #STANDSTILL_SECONDS} s, and must be done after {@value #WHOLE_SECONDS} s and a
- * second more for each {@value #SLOWEST_BYTES} bytes. If all documents together take more than a bound even so, those are
- * cut that have taken nothing for longest. Who reads at a decent pace never notices.
+ * Manages all large response bodies that are being written, and disconnects slow clients. A client keeps its document
+ * in memory even after it is outdated. It must therefore read something every {@value #STALL_SECONDS} s, and finish
+ * within {@value #BASE_TIMEOUT_SECONDS} s plus one second per {@value #MIN_BYTES_PER_SECOND} bytes. If the documents
+ * still exceed the memory limit, the clients that have stalled longest are disconnected.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class BodyWriters {
     private static final System.Logger LOGGER = Loggers.of(BodyWriters.class);
     public static final long CHECK_MILLIS = 5_000;
-    static final int STANDSTILL_SECONDS = 30;
-    static final int WHOLE_SECONDS = 60;
-    static final int SLOWEST_BYTES = 64 * 1024;
-    private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
+    static final int STALL_SECONDS = 30;
+    static final int BASE_TIMEOUT_SECONDS = 60;
+    static final int MIN_BYTES_PER_SECOND = 64 * 1024;
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int HEAP_SHARE = 8;
 
-    private final long mostBytes;
+    private final long maxBytes;
     private final LongSupplier nanoTime;
-    private final Consumer<Runnable> afterBreak;
+    private final Consumer<Runnable> scheduler;
     private final Set<BodyWriter> unfinished = new LinkedHashSet<>();
     private final BodyMemoryCounter bytes = new BodyMemoryCounter();
-    private int cutSinceTold;
-    private long cut;
-    private long toldNanos;
+    private int abortedSinceLog;
+    private long abortedCount;
+    private long lastLogNanos;
 
     /**
-     * Nothing to write yet.
+     * Creates a manager without writers.
      *
-     * @param mostBytes that all documents may take together; one is always let be
-     * @param afterBreak see {@link ResponseWriteQueue}
+     * @param maxBytes the memory limit for all documents; the newest document may exceed it
+     * @param scheduler resumes writing after a pause; see {@link ResponseWriteQueue}
      */
-    BodyWriters(long mostBytes, LongSupplier nanoTime, Consumer<Runnable> afterBreak) {
-        this.mostBytes = mostBytes;
+    BodyWriters(long maxBytes, LongSupplier nanoTime, Consumer<Runnable> scheduler) {
+        this.maxBytes = maxBytes;
         this.nanoTime = nanoTime;
-        this.afterBreak = afterBreak;
-        toldNanos = nanoTime.getAsLong() - TELL_NANOS;
+        this.scheduler = scheduler;
+        lastLogNanos = nanoTime.getAsLong() - LOG_INTERVAL_NANOS;
     }
 
-    /** Those of one server; its documents may take an eighth of the heap. */
+    /** Creates a manager whose documents may use an eighth of the heap. */
     public BodyWriters(Vertx vertx) {
         this(
                 Runtime.getRuntime().maxMemory() / HEAP_SHARE,
@@ -60,65 +60,65 @@ public final class BodyWriters {
                 next -> vertx.setTimer(1, timer -> next.run()));
     }
 
-    /** Writes a body and ends the response to a request, which has its headers. */
+    /** Writes a body and ends the response, whose headers must already be set. */
     public void write(HttpServerRequest request, ChunkedBody body) {
-        BodyWriter writer = new BodyWriter(request, body, nanoTime, afterBreak);
+        BodyWriter writer = new BodyWriter(request, body, nanoTime, scheduler);
         unfinished.add(writer);
         bytes.add(body);
-        makeRoom(writer);
+        enforceMemoryLimit(writer);
         writer.write();
     }
 
-    /** Cuts who is too slow; to be called every now and then. */
+    /** Disconnects slow clients. Must be called periodically. */
     public void check() {
-        forgetFinished();
+        removeFinished();
         long now = nanoTime.getAsLong();
-        unfinished.stream().filter(writer -> isTooSlow(writer, now)).forEach(this::cut);
-        forgetFinished();
-        tell(now);
+        unfinished.stream().filter(writer -> isTooSlow(writer, now)).forEach(this::abort);
+        removeFinished();
+        logAborted(now);
     }
 
-    /** How many readers were cut so far. */
-    long cut() {
-        return cut;
+    /** Returns the number of clients that were disconnected so far. */
+    long abortedCount() {
+        return abortedCount;
     }
 
-    /** How many bodies are being written, as far as is known. */
+    /** Returns the number of unfinished bodies as of the last check, plus those added since. */
     int size() {
         return unfinished.size();
     }
 
     private static boolean isTooSlow(BodyWriter writer, long now) {
-        long wholeSeconds = WHOLE_SECONDS + writer.body().length() / SLOWEST_BYTES;
-        return now - writer.progressNanos() > TimeUnit.SECONDS.toNanos(STANDSTILL_SECONDS)
-                || now - writer.startNanos() > TimeUnit.SECONDS.toNanos(wholeSeconds);
+        long timeoutSeconds = BASE_TIMEOUT_SECONDS + writer.body().length() / MIN_BYTES_PER_SECOND;
+        return now - writer.progressNanos() > TimeUnit.SECONDS.toNanos(STALL_SECONDS)
+                || now - writer.startNanos() > TimeUnit.SECONDS.toNanos(timeoutSeconds);
     }
 
-    @SuppressWarnings("ReferenceEquality") // one object per document
-    private void makeRoom(BodyWriter newest) {
-        if (bytes.total() > mostBytes) {
-            forgetFinished();
+    @SuppressWarnings("ReferenceEquality") // each document has one body object
+    private void enforceMemoryLimit(BodyWriter newest) {
+        if (bytes.total() > maxBytes) {
+            removeFinished();
         }
-        Iterator<BodyWriter> slowestFirst = bytes.total() <= mostBytes
+        Iterator<BodyWriter> slowestFirst = bytes.total() <= maxBytes
                 ? Collections.emptyIterator()
                 : unfinished.stream()
                         .filter(writer -> writer.body() != newest.body())
                         .sorted(Comparator.comparingLong(writer -> writer.progressNanos() - newest.startNanos()))
                         .toList()
                         .iterator();
-        while (bytes.total() > mostBytes && slowestFirst.hasNext()) {
-            cut(slowestFirst.next());
-            forgetFinished();
+        while (bytes.total() > maxBytes && slowestFirst.hasNext()) {
+            abort(slowestFirst.next());
+            removeFinished();
         }
     }
 
-    private void cut(BodyWriter writer) {
-        cut++;
-        cutSinceTold++;
-        writer.cut();
+    private void abort(BodyWriter writer) {
+        abortedCount++;
+        abortedSinceLog++;
+        writer.abort();
     }
 
-    private void forgetFinished() {
+    private void removeFinished() {
         unfinished.removeIf(writer -> {
             if (writer.isFinished()) {
                 bytes.remove(writer.body());
@@ -127,14 +127,14 @@ public final class BodyWriters {
         });
     }
 
-    // Who is slow in the thousands must not flood the log as well.
-    private void tell(long now) {
-        if (cutSinceTold > 0 && now - toldNanos >= TELL_NANOS) {
+    // Logs at most once per minute, so that many slow clients cannot flood the log.
+    private void logAborted(long now) {
+        if (abortedSinceLog > 0 && now - lastLogNanos >= LOG_INTERVAL_NANOS) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
-                    "closed " + cutSinceTold + " HTTP connections whose readers took large answers too slowly");
-            cutSinceTold = 0;
-            toldNanos = now;
+                    "Closed " + abortedSinceLog + " HTTP connections whose clients read large responses too slowly");
+            abortedSinceLog = 0;
+            lastLogNanos = now;
         }
     }
 }

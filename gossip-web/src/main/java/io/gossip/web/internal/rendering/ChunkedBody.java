@@ -5,10 +5,11 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 
 /**
- * Bytes in pieces, shared by all who write them out.
+ * A response body in chunks, which all clients share.
  *
- * @param buffers at most {@value ChunkedBodyBuilder#CHUNK} bytes each; never changed
- * @param length bytes of all together
+ * @param buffers the chunks, which are never modified and have at most {@value ChunkedBodyBuilder#CHUNK_BYTES} bytes
+ *     each
+ * @param length the total size in bytes
  */
 public record ChunkedBody(List<Buffer> buffers, long length) {
     public ChunkedBody {

@@ -10,25 +10,26 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Collects bytes into chunks small enough to be written one at a time. A large chunk that exists already is taken over
- * by reference, so that a body made of big fragments costs no copy of them.
+ * Builds a {@link ChunkedBody}. Existing large chunks are appended by reference, so a body that consists of large
+ * fragments does not copy them.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class ChunkedBodyBuilder extends OutputStream {
-    // What the sockets of all readers may have waiting at once is written in one turn of the loop: little for each.
-    public static final int CHUNK = 16 * 1024;
-    private static final int SMALL = 4 * 1024; // below this a copy is cheaper than a chunk of its own
-    private static final int FIRST = 256;
+    // Kept small, because one turn of the event loop may fill the write queues of all clients.
+    public static final int CHUNK_BYTES = 16 * 1024;
+    private static final int MIN_SHARED_CHUNK_BYTES =
+            4 * 1024; // below this size, copying is cheaper than a separate chunk
+    private static final int INITIAL_CAPACITY = 256;
 
     private final List<Buffer> chunks = new ArrayList<>();
-    private byte[] current = new byte[FIRST];
+    private byte[] current = new byte[INITIAL_CAPACITY];
     private int used;
 
     @Override
     public void write(int value) {
         if (used == current.length) {
-            makeRoom();
+            ensureCapacity();
         }
         current[used++] = (byte) value;
     }
@@ -39,7 +40,7 @@ public final class ChunkedBodyBuilder extends OutputStream {
         int left = length;
         while (left > 0) {
             if (used == current.length) {
-                makeRoom();
+                ensureCapacity();
             }
             int part = Math.min(left, current.length - used);
             System.arraycopy(bytes, from, current, used, part);
@@ -53,16 +54,16 @@ public final class ChunkedBodyBuilder extends OutputStream {
         write(bytes, 0, bytes.length);
     }
 
-    /** Appends text that has only characters of ASCII. */
+    /** Appends ASCII text. */
     public void append(String ascii) {
         append(ascii.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Appends a JSON array of some elements, which are JSON already: those at the places that are wanted. */
-    public void appendArray(List<byte[]> elements, IntPredicate wanted) {
+    /** Appends a JSON array of the already encoded elements whose indexes are accepted by {@code included}. */
+    public void appendArray(List<byte[]> elements, IntPredicate included) {
         String separator = "[";
         for (int i = 0; i < elements.size(); i++) {
-            if (wanted.test(i)) {
+            if (included.test(i)) {
                 append(separator);
                 append(elements.get(i));
                 separator = ",";
@@ -73,30 +74,30 @@ public final class ChunkedBodyBuilder extends OutputStream {
 
     public void append(ChunkedBody other) {
         for (Buffer chunk : other.buffers()) {
-            if (chunk.length() < SMALL) {
+            if (chunk.length() < MIN_SHARED_CHUNK_BYTES) {
                 append(chunk.getBytes());
             } else {
-                cut();
+                finishChunk();
                 chunks.add(chunk);
             }
         }
     }
 
-    /** What was collected; nothing may be written afterwards. */
+    /** Returns the body. The builder must not be used afterwards. */
     public ChunkedBody finish() {
-        cut();
+        finishChunk();
         return new ChunkedBody(chunks);
     }
 
-    private void makeRoom() {
-        if (current.length < CHUNK) {
-            current = Arrays.copyOf(current, Math.min(CHUNK, 2 * current.length));
+    private void ensureCapacity() {
+        if (current.length < CHUNK_BYTES) {
+            current = Arrays.copyOf(current, Math.min(CHUNK_BYTES, 2 * current.length));
         } else {
-            cut();
+            finishChunk();
         }
     }
 
-    private void cut() {
+    private void finishChunk() {
         if (used > 0) {
             chunks.add(Buffer.buffer(Arrays.copyOf(current, used)));
             used = 0;

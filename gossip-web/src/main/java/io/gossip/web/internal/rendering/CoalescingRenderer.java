@@ -8,58 +8,58 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a document in a worker thread, once for all who ask for it: who asks for what is being made waits for that; who asks
- * for something newer waits for the next one, of which there is never more than one in the queue.
+ * Renders a document on a worker thread and coalesces concurrent requests. Callers that need the document in progress
+ * share it. Callers that need a newer one share the next rendering, so at most one is ever queued.
  *
- * <p><b>Threads:</b> confined to one context; the maker runs in worker threads, one call after the other.
+ * <p><b>Threads:</b> confined to one context; the render function runs on worker threads, one call at a time.
  *
- * @param <K> what the document is made of; the comparison should be cheap
+ * @param <K> the input of a rendering, which should be cheap to compare
  * @param <T> the document
  */
 public final class CoalescingRenderer<K, T> {
     private final Vertx vertx;
     private final Function<K, ?> identity;
-    private final Function<K, T> maker;
-    private @Nullable Object made; // identity of the key, so that a key that takes much memory is not kept
+    private final Function<K, T> renderer;
+    private @Nullable Object renderedIdentity; // retained instead of the key, which may be large
     private @Nullable Future<T> document;
     private @Nullable K nextKey;
     private @Nullable Promise<T> next;
     private boolean running;
 
-    public CoalescingRenderer(Vertx vertx, Function<K, T> maker) {
-        this(vertx, key -> key, maker);
+    public CoalescingRenderer(Vertx vertx, Function<K, T> renderer) {
+        this(vertx, key -> key, renderer);
     }
 
     /**
-     * One that remembers less of a key than the key.
+     * Creates a renderer that retains only the identity of each key.
      *
-     * @param vertx has the worker threads
-     * @param identity of a key: equal if and only if the document is the same
-     * @param maker makes the document
+     * @param vertx provides the worker threads
+     * @param identity maps a key to a value; two values are equal exactly if the documents are
+     * @param renderer renders the document
      */
-    public CoalescingRenderer(Vertx vertx, Function<K, ?> identity, Function<K, T> maker) {
+    public CoalescingRenderer(Vertx vertx, Function<K, ?> identity, Function<K, T> renderer) {
         this.vertx = vertx;
         this.identity = identity;
-        this.maker = maker;
+        this.renderer = renderer;
     }
 
     /**
-     * The document of a key or, if others have asked meanwhile, of a later key.
+     * Returns the document for a key, or for a later key that another caller requests before rendering starts.
      *
      * @param wanted the latest key
      */
     public Future<T> of(K wanted) {
-        Future<T> present = document;
-        if (present == null || (!running && present.failed())) {
-            return make(wanted);
+        Future<T> current = document;
+        if (current == null || (!running && current.failed())) {
+            return render(wanted);
         }
-        if (identity.apply(wanted).equals(made)) {
-            return present;
+        if (identity.apply(wanted).equals(renderedIdentity)) {
+            return current;
         }
-        return running ? later(wanted) : make(wanted);
+        return running ? enqueue(wanted) : render(wanted);
     }
 
-    private Future<T> later(K wanted) {
+    private Future<T> enqueue(K wanted) {
         nextKey = wanted;
         Promise<T> waiting = next;
         if (waiting == null) {
@@ -69,23 +69,23 @@ public final class CoalescingRenderer<K, T> {
         return waiting.future();
     }
 
-    private Future<T> make(K wanted) {
+    private Future<T> render(K wanted) {
         running = true;
-        made = identity.apply(wanted);
-        Future<T> making = vertx.executeBlocking(() -> maker.apply(wanted), false);
-        document = making;
-        making.onComplete(done -> makeNext());
-        return making;
+        renderedIdentity = identity.apply(wanted);
+        Future<T> rendering = vertx.executeBlocking(() -> renderer.apply(wanted), false);
+        document = rendering;
+        rendering.onComplete(done -> renderNext());
+        return rendering;
     }
 
-    private void makeNext() {
-        running = false; // not before: the future is complete a moment earlier than this context hears of it
+    private void renderNext() {
+        running = false; // only here: the future completes slightly before this context is notified
         K wanted = nextKey;
         Promise<T> waiting = next;
         nextKey = null;
         next = null;
         if (wanted != null && waiting != null) {
-            make(wanted).onComplete(waiting);
+            render(wanted).onComplete(waiting);
         }
     }
 }

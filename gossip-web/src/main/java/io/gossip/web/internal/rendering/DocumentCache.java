@@ -9,65 +9,67 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Documents that depend on a question as well as on the state: each question has a {@link CoalescingRenderer} of its own. The
- * questions asked last are remembered, as long as their documents together take no more than a bound.
+ * Caches documents that depend on both a query and the state. Each query has its own {@link CoalescingRenderer}. The
+ * least recently used queries are evicted when there are too many or their documents are too large.
  *
- * <p><b>Threads:</b> confined to one context; makers run in worker threads, those of one question one after the other.
+ * <p><b>Threads:</b> confined to one context; render functions run on worker threads, sequentially for each query.
  *
- * @param <Q> the question; a value
- * @param <K> the state, as {@link CoalescingRenderer} wants it
+ * @param <Q> the query, a value type
+ * @param <K> the state, as required by {@link CoalescingRenderer}
  */
 public final class DocumentCache<Q, K> {
-    private static final int MAX_QUESTIONS = 64;
+    private static final int MAX_QUERIES = 64;
     private static final long MAX_BYTES = 16L * 1024 * 1024;
 
     private final Vertx vertx;
     private final Function<K, ?> identity;
-    private final Function<Q, Function<K, JsonDocument>> makers;
-    private final Map<Q, Kept<K>> byQuestion = new LinkedHashMap<>(16, 0.75f, true);
+    private final Function<Q, Function<K, JsonDocument>> renderers;
+    private final Map<Q, CacheEntry<K>> byQuery = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
-     * Nothing rendered yet.
+     * Creates an empty cache.
      *
-     * @param vertx has the worker threads
-     * @param identity of a state, the only part of it that is kept: equal if and only if the documents are the same
-     * @param makers what makes the documents that answer a question; it may remember parts of its last one
+     * @param vertx provides the worker threads
+     * @param identity maps a state to the value that is retained instead; two values are equal exactly if the documents
+     *     are
+     * @param renderers creates the render function for a query, which may cache parts of its last document
      */
-    public DocumentCache(Vertx vertx, Function<K, ?> identity, Function<Q, Function<K, JsonDocument>> makers) {
+    public DocumentCache(Vertx vertx, Function<K, ?> identity, Function<Q, Function<K, JsonDocument>> renderers) {
         this.vertx = vertx;
         this.identity = identity;
-        this.makers = makers;
+        this.renderers = renderers;
     }
 
-    public Future<JsonDocument> of(Q question, K wanted) {
-        Kept<K> kept = byQuestion.computeIfAbsent(
-                question, asked -> new Kept<>(new CoalescingRenderer<>(vertx, identity, makers.apply(asked))));
-        return kept.rendering
-                .of(wanted)
-                .onSuccess(document -> kept.bytes = document.body().length())
+    public Future<JsonDocument> of(Q query, K state) {
+        CacheEntry<K> entry = byQuery.computeIfAbsent(
+                query,
+                missing -> new CacheEntry<>(new CoalescingRenderer<>(vertx, identity, renderers.apply(missing))));
+        return entry.renderer
+                .of(state)
+                .onSuccess(document -> entry.bytes = document.body().length())
                 .onComplete(done -> trim());
     }
 
-    /** How many questions are remembered. */
+    /** Returns the number of cached queries. */
     int size() {
-        return byQuestion.size();
+        return byQuery.size();
     }
 
     private void trim() {
-        long bytes = byQuestion.values().stream().mapToLong(kept -> kept.bytes).sum();
-        Iterator<Kept<K>> longestUnasked = byQuestion.values().iterator();
-        while (byQuestion.size() > 1 && (bytes > MAX_BYTES || byQuestion.size() > MAX_QUESTIONS)) {
-            bytes -= longestUnasked.next().bytes;
-            longestUnasked.remove();
+        long bytes = byQuery.values().stream().mapToLong(entry -> entry.bytes).sum();
+        Iterator<CacheEntry<K>> leastRecentlyUsed = byQuery.values().iterator();
+        while (byQuery.size() > 1 && (bytes > MAX_BYTES || byQuery.size() > MAX_QUERIES)) {
+            bytes -= leastRecentlyUsed.next().bytes;
+            leastRecentlyUsed.remove();
         }
     }
 
-    private static final class Kept<K> {
-        private final CoalescingRenderer<K, JsonDocument> rendering;
+    private static final class CacheEntry<K> {
+        private final CoalescingRenderer<K, JsonDocument> renderer;
         private long bytes;
 
-        Kept(CoalescingRenderer<K, JsonDocument> rendering) {
-            this.rendering = rendering;
+        CacheEntry(CoalescingRenderer<K, JsonDocument> renderer) {
+            this.renderer = renderer;
         }
     }
 }

@@ -9,15 +9,15 @@ import java.util.regex.Pattern;
 /**
  * An entity tag (RFC 9110 §8.8.3).
  *
- * @param text as the header has it
+ * @param text the header value, including its quotes
  */
 public record EntityTag(String text) {
     private static final String WEAK = "W/";
     private static final Pattern ENTRY = Pattern.compile("\"([0-9]+)\\.([1-9][0-9]*)\"");
 
     /**
-     * The weak tag of something that shows more than one entry: made of the node's generation, the sequence of its picture and
-     * the name of the representation, it is equal as long as nothing but heartbeats changed.
+     * Returns the weak tag of a representation that covers more than one entry. It consists of the node's generation,
+     * the snapshot's sequence number and the name of the representation, so heartbeats do not change it.
      */
     public static EntityTag of(ClusterPicture picture, String representation) {
         return new EntityTag(WEAK + "\"" + Long.toUnsignedString(picture.self().generation()) + "-"
@@ -25,16 +25,17 @@ public record EntityTag(String text) {
     }
 
     /**
-     * The strong tag of one entry, which changes with it and with nothing else. No event has an id that looks like it.
+     * Returns the strong tag of one entry, which changes only when the entry does. Its format differs from that of
+     * event ids.
      *
-     * @param generation of the member that wrote it, unsigned
-     * @param version of the entry, unsigned
+     * @param generation the unsigned generation of the entry's owner
+     * @param version the unsigned version of the entry
      */
     public static EntityTag ofEntry(long generation, long version) {
         return new EntityTag("\"" + Long.toUnsignedString(generation) + "." + Long.toUnsignedString(version) + "\"");
     }
 
-    /** The version of the entry of a generation whose tag this is, unsigned; empty if it is that of something else. */
+    /** Returns the unsigned version in this tag, or empty if it is not an entry tag of the given generation. */
     Optional<Long> entryVersion(long generation) {
         Matcher entry = ENTRY.matcher(text);
         try {
@@ -50,7 +51,7 @@ public record EntityTag(String text) {
         return !text.startsWith(WEAK);
     }
 
-    /** What two tags have in common that are the same, compared weakly. */
+    /** Returns the tag without its weakness prefix, for weak comparison. */
     String opaque() {
         return isStrong() ? text : text.substring(WEAK.length());
     }

@@ -12,125 +12,125 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The entity tags that {@code If-Match} or {@code If-None-Match} names (RFC 9110 §13.1), all lines of the header together.
- * Conditions with dates do not count, for nothing here has a date.
+ * The entity tags in all lines of an {@code If-Match} or {@code If-None-Match} header (RFC 9110 §13.1). Date conditions
+ * are ignored, because no resource has a modification date.
  *
- * @param members of the list as they were sent; what is neither a tag nor an asterisk names nothing
+ * @param tags the list elements as sent; one that is neither a tag nor {@code *} matches nothing
  */
-public record EntityTagCondition(List<String> members) {
+public record EntityTagCondition(List<String> tags) {
     public static final String IF_MATCH = "If-Match";
     public static final String IF_NONE_MATCH = "If-None-Match";
     private static final String ANY = "*";
-    private static final String WEAK_NEVER_MATCH =
-            "; weak tags, W/\"...\", never match in If-Match, only * and the strong tag of an entry do";
+    private static final String WEAK_TAG_HINT =
+            "; weak tags (W/\"...\") never match in If-Match, so use * or the strong tag of an entry";
     private static final String TAG = "(?:W/)?\"[^\"]*\"";
-    private static final Pattern MEMBER = Pattern.compile("\\s*(" + TAG + "|[^,]*)\\s*(?:,|$)");
+    private static final Pattern ELEMENT = Pattern.compile("\\s*(" + TAG + "|[^,]*)\\s*(?:,|$)");
 
-    /** Those that a request names; none if it has no such header. */
-    static EntityTagCondition in(RoutingContext context, String header) {
-        List<String> members = new ArrayList<>();
+    /** Parses a header leniently. The result is empty if the header is absent. */
+    static EntityTagCondition parse(RoutingContext context, String header) {
+        List<String> tags = new ArrayList<>();
         for (String line : context.request().headers().getAll(header)) {
-            Matcher member = MEMBER.matcher(line);
-            for (int from = 0; from < line.length(); from = member.end()) {
-                member.region(from, line.length()).lookingAt(); // whatever comes, up to the next comma
-                members.add(member.group(1).trim());
+            Matcher element = ELEMENT.matcher(line);
+            for (int from = 0; from < line.length(); from = element.end()) {
+                element.region(from, line.length()).lookingAt(); // always matches, up to the next comma
+                tags.add(element.group(1).trim());
             }
         }
-        members.removeIf(String::isEmpty);
-        return new EntityTagCondition(members);
+        tags.removeIf(String::isEmpty);
+        return new EntityTagCondition(tags);
     }
 
     /**
-     * Those of a request that changes something, where a condition that is misread would let through what was not to happen.
+     * Parses a header strictly, because a misread condition could allow an unintended write.
      *
-     * @throws ProblemException 400 if the header is neither an asterisk nor a list of tags
+     * @throws ProblemException 400 if the header is neither {@code *} nor a list of tags
      */
-    public static EntityTagCondition strictlyIn(RoutingContext context, String header) {
-        EntityTagCondition named = in(context, header);
-        if (!named.members.equals(List.of(ANY)) && !named.members.stream().allMatch(member -> member.matches(TAG))) {
-            throw new ProblemException(
-                    400, header + " must be * or a list of tags as ETag has them, in quotes, such as \"1-2\"");
+    public static EntityTagCondition parseStrictly(RoutingContext context, String header) {
+        EntityTagCondition condition = parse(context, header);
+        if (!condition.tags.equals(List.of(ANY))
+                && !condition.tags.stream().allMatch(element -> element.matches(TAG))) {
+            throw new ProblemException(400, header + " must be * or a list of entity tags in quotes, such as \"1-2\"");
         }
-        return named;
+        return condition;
     }
 
-    /** Whether a reader has what the tag names. */
-    public static boolean isKnown(RoutingContext context, EntityTag tag) {
-        EntityTagCondition known = in(context, IF_NONE_MATCH);
-        return known.haveAny() || known.have(tag);
+    /** Returns whether {@code If-None-Match} contains the tag or {@code *}. */
+    public static boolean isNotModified(RoutingContext context, EntityTag tag) {
+        EntityTagCondition ifNoneMatch = parse(context, IF_NONE_MATCH);
+        return ifNoneMatch.hasWildcard() || ifNoneMatch.matchesWeakly(tag);
     }
 
-    /** Whether a reader names what it has, so that it makes sense to wait for something else. */
-    public static boolean isNamed(RoutingContext context, EntityTag tag) {
-        return in(context, IF_NONE_MATCH).have(tag);
+    /** Returns whether {@code If-None-Match} contains the tag itself, which long polling requires. */
+    public static boolean listsTag(RoutingContext context, EntityTag tag) {
+        return parse(context, IF_NONE_MATCH).matchesWeakly(tag);
     }
 
     /**
      * Checks {@code If-Match}.
      *
-     * @throws ProblemException 412 if the header does not name it, compared strongly; 400 if it is malformed
+     * @throws ProblemException 412 if no tag matches under strong comparison, or 400 if the header is malformed
      */
-    public static void requireMatch(RoutingContext context, EntityTag present) {
+    public static void requireMatch(RoutingContext context, EntityTag current) {
         if (context.request().headers().contains(IF_MATCH)) {
-            EntityTagCondition wanted = strictlyIn(context, IF_MATCH);
-            if (!wanted.haveAny() && !wanted.haveStrongly(present)) {
-                throw new ProblemException(412, "If-Match does not name what is there now");
+            EntityTagCondition ifMatch = parseStrictly(context, IF_MATCH);
+            if (!ifMatch.hasWildcard() && !ifMatch.matchesStrongly(current)) {
+                throw new ProblemException(412, "If-Match does not match the current ETag; read the resource again");
             }
         }
     }
 
     /**
-     * Checks {@code If-Match} and {@code If-None-Match} of a request that changes something.
+     * Checks {@code If-Match} and {@code If-None-Match} for a write.
      *
-     * @throws ProblemException 412 if one of them does not hold; 400 if one is malformed
+     * @throws ProblemException 412 if a condition fails, or 400 if one is malformed
      */
-    public static void requireForChange(RoutingContext context, EntityTag present) {
-        requireMatch(context, present);
-        EntityTagCondition unwanted = strictlyIn(context, IF_NONE_MATCH);
-        if (unwanted.haveAny() || unwanted.have(present)) {
-            throw new ProblemException(412, "If-None-Match names what is there now");
+    public static void requireForChange(RoutingContext context, EntityTag current) {
+        requireMatch(context, current);
+        EntityTagCondition ifNoneMatch = parseStrictly(context, IF_NONE_MATCH);
+        if (ifNoneMatch.hasWildcard() || ifNoneMatch.matchesWeakly(current)) {
+            throw new ProblemException(412, "If-None-Match matches the current ETag");
         }
     }
 
     /**
-     * Says why a condition does not hold where that lies in the kind of a tag: what is compressed on its way, and lists, have weak
-     * ones.
+     * Adds a hint to a 412 if {@code If-Match} contains a weak tag. Lists have weak tags, and compressing proxies
+     * weaken strong ones.
      *
-     * @param problem of any status; only 412 is about conditions
+     * @param problem any problem; other statuses are returned unchanged
      */
-    public static ProblemException explained(RoutingContext context, ProblemException problem) {
+    public static ProblemException withWeakTagHint(RoutingContext context, ProblemException problem) {
         boolean unmet = problem.status() == 412;
-        return unmet && in(context, IF_MATCH).members.stream().anyMatch(member -> !new EntityTag(member).isStrong())
-                ? new ProblemException(412, problem.detail() + WEAK_NEVER_MATCH)
+        return unmet && parse(context, IF_MATCH).tags.stream().anyMatch(element -> !new EntityTag(element).isStrong())
+                ? new ProblemException(412, problem.detail() + WEAK_TAG_HINT)
                 : problem;
     }
 
-    /** Whether there is an asterisk, for whatever there is. */
-    public boolean haveAny() {
-        return members.contains(ANY);
+    /** Returns whether the list contains {@code *}. */
+    public boolean hasWildcard() {
+        return tags.contains(ANY);
     }
 
-    /** The same, each as if it were strong. */
-    public EntityTagCondition weakly() {
+    /** Returns the same tags without their weakness prefixes. */
+    public EntityTagCondition withoutWeakPrefixes() {
         return new EntityTagCondition(
-                members.stream().map(member -> new EntityTag(member).opaque()).toList());
+                tags.stream().map(element -> new EntityTag(element).opaque()).toList());
     }
 
-    /** The versions of those that are strong tags of entries of one generation, unsigned. */
+    /** Returns the unsigned versions in the strong entry tags of the given generation. */
     public Set<Long> entryVersions(long generation) {
-        return members.stream()
-                .map(member -> new EntityTag(member).entryVersion(generation))
+        return tags.stream()
+                .map(element -> new EntityTag(element).entryVersion(generation))
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
     }
 
-    /** Whether the tag is among them, compared weakly. */
-    boolean have(EntityTag tag) {
-        return weakly().members.contains(tag.opaque());
+    /** Returns whether the list contains the tag under weak comparison. */
+    boolean matchesWeakly(EntityTag tag) {
+        return withoutWeakPrefixes().tags.contains(tag.opaque());
     }
 
-    /** Whether the tag is among them, compared strongly. */
-    boolean haveStrongly(EntityTag tag) {
-        return tag.isStrong() && members.contains(tag.text());
+    /** Returns whether the list contains the tag under strong comparison. */
+    boolean matchesStrongly(EntityTag tag) {
+        return tag.isStrong() && tags.contains(tag.text());
     }
 }

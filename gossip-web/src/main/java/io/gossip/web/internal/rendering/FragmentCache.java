@@ -13,20 +13,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what was made of each member for as long as the member is the same object, which it is until it changes.
+ * Caches a rendered fragment per member. A member's snapshot is the same object until it changes, so the cache compares
+ * by identity.
  *
- * <p><b>Threads:</b> thread-safe; who comes while another makes fragments waits for it.
+ * <p><b>Threads:</b> thread-safe; concurrent callers block each other.
  */
 public final class FragmentCache<T> {
-    private final Function<MemberPicture, T> maker;
-    private final AtomicLong made = new AtomicLong();
+    private final Function<MemberPicture, T> renderer;
+    private final AtomicLong renderCount = new AtomicLong();
     private Map<NodeIdentity, Entry<T>> entries = new HashMap<>();
 
-    public FragmentCache(Function<MemberPicture, T> maker) {
-        this.maker = maker;
+    public FragmentCache(Function<MemberPicture, T> renderer) {
+        this.renderer = renderer;
     }
 
-    /** The fragments of all members, in their order. Those of members no longer listed are forgotten. */
+    /** Returns the fragments of all members in order, and evicts those of members that are no longer listed. */
     public synchronized List<T> of(ClusterPicture picture) {
         int size = picture.members().size();
         Map<NodeIdentity, Entry<T>> next = new HashMap<>(2 * size);
@@ -40,19 +41,19 @@ public final class FragmentCache<T> {
         return fragments;
     }
 
-    /** How many fragments were made so far. */
-    public long made() {
-        return made.get();
+    /** Returns the number of fragments rendered so far. */
+    public long renderCount() {
+        return renderCount.get();
     }
 
-    @SuppressWarnings("ReferenceEquality") // comparing all keys would cost as much as writing them
+    @SuppressWarnings("ReferenceEquality") // comparing all keys would cost as much as rendering them
     private Entry<T> entryOf(MemberPicture member) {
         @Nullable Entry<T> known = entries.get(member.identity());
         if (known != null && known.member() == member) {
             return known;
         }
-        made.incrementAndGet();
-        return new Entry<>(member, maker.apply(member));
+        renderCount.incrementAndGet();
+        return new Entry<>(member, renderer.apply(member));
     }
 
     private record Entry<T>(MemberPicture member, T fragment) {}

@@ -4,10 +4,10 @@ package io.gossip.web.internal.rendering;
 import io.vertx.core.json.JsonObject;
 
 /**
- * One representation, ready to be sent to any number of readers.
+ * A rendered JSON response that can be sent to any number of clients.
  *
- * @param tag its entity tag
- * @param body its JSON
+ * @param tag the entity tag
+ * @param body the encoded JSON
  */
 public record JsonDocument(EntityTag tag, ChunkedBody body) {
     public static JsonDocument of(EntityTag tag, JsonObject json) {

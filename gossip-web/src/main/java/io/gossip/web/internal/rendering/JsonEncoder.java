@@ -10,27 +10,27 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Writes the parts that several documents have in common, straight to bytes. */
+/** Encodes JSON directly to UTF-8 bytes. */
 public final class JsonEncoder {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private JsonEncoder() {}
 
-    /** Writes with a generator to memory, where no input or output can fail. */
-    public static void write(OutputStream target, Writing writing) {
+    /** Runs a generator on an in-memory stream, where I/O cannot fail. */
+    public static void write(OutputStream target, JsonWriter writer) {
         try (JsonGenerator json = FACTORY.createGenerator(target)) {
-            writing.to(json);
+            writer.writeTo(json);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
     }
 
-    /** An object, or what else there is in JSON. */
+    /** Encodes any JSON value. */
     public static byte[] bytes(Object json) {
         return wellFormed(Json.encode(json)).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** {@code {"key","value","version","status"}}. */
+    /** Writes an entry as {@code {"key","value","version","status"}}. */
     public static void entry(JsonGenerator json, String key, String value, long version, String status)
             throws IOException {
         json.writeStartObject();
@@ -51,8 +51,8 @@ public final class JsonEncoder {
         json.writeString(wellFormed(value));
     }
 
-    // Text of other members that came through JSON escapes may hold unpaired surrogates, which have no UTF-8 form: one
-    // such text must not keep everybody from reading the rest.
+    // Text from other members can contain unpaired surrogates through JSON escapes. They cannot be encoded in UTF-8,
+    // and one such string must not make the whole response fail.
     public static String wellFormed(String value) {
         return Utf8.isWellFormed(value) ? value : repaired(value);
     }
@@ -64,8 +64,8 @@ public final class JsonEncoder {
                 .toString();
     }
 
-    /** Something that writes JSON. */
-    public interface Writing {
-        void to(JsonGenerator json) throws IOException;
+    /** A function that writes JSON to a generator. */
+    public interface JsonWriter {
+        void writeTo(JsonGenerator json) throws IOException;
     }
 }

@@ -7,16 +7,16 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 
-/** Answers with JSON that nobody may keep. */
+/** Sends JSON responses that must not be cached. */
 public final class JsonResponse {
     private JsonResponse() {}
 
-    /** Sends an object. */
+    /** Sends a JSON object. */
     public static void send(RoutingContext context, JsonObject body) {
         send(context, Buffer.buffer(JsonEncoder.bytes(body)));
     }
 
-    /** Sends a body, or to HEAD what goes with it. The status is what the response has. */
+    /** Sends encoded JSON, or only the headers for HEAD. The status of the response is left unchanged. */
     public static void send(RoutingContext context, Buffer body) {
         context.response()
                 .putHeader("Content-Type", ContentNegotiation.JSON)

@@ -7,65 +7,65 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.function.Consumer;
 
 /**
- * What is on its way to one reader, in bytes. The queue of Vert.x is full with sixteen messages, whether they are bytes or
- * kilobytes.
+ * Applies backpressure to one response by counting queued bytes. The write queue of Vert.x counts sixteen messages
+ * instead, regardless of their size.
  *
- * <p>A fast reader has room for megabytes, and two hundred of them may come at once. So each has a break of a millisecond
- * now and then, in which the event loop gets to others, such as who asks for the health of the node.
+ * <p>A fast client can accept megabytes at once, and hundreds of clients may do so together. The queue therefore pauses
+ * regularly for a millisecond, so that the event loop can serve other requests, such as health checks.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class ResponseWriteQueue {
-    /** So many bytes may wait in this process for a reader; the last chunk may go beyond. */
-    static final int MOST_BYTES = 4 * ChunkedBodyBuilder.CHUNK;
+    /** The maximum number of queued bytes per response. The last chunk may exceed it. */
+    static final int MAX_QUEUED_BYTES = 4 * ChunkedBodyBuilder.CHUNK_BYTES;
 
-    private static final int BYTES_BETWEEN_BREAKS = 256 * 1024;
+    private static final int BYTES_BETWEEN_PAUSES = 256 * 1024;
 
-    private final Consumer<Runnable> afterBreak;
+    private final Consumer<Runnable> scheduler;
     private final HttpServerResponse response;
-    private final Runnable whenThereIsRoom;
-    private long waiting;
-    private long sinceBreak;
-    private boolean wanted;
+    private final Runnable drainHandler;
+    private long queuedBytes;
+    private long bytesSincePause;
+    private boolean blocked;
 
-    /** An empty one. {@code whenThereIsRoom} is run once after each {@link #hasRoom} that was not so. */
-    public ResponseWriteQueue(Vertx vertx, HttpServerResponse response, Runnable whenThereIsRoom) {
-        this(next -> vertx.setTimer(1, timer -> next.run()), response, whenThereIsRoom);
+    /** Creates an empty queue. {@code drainHandler} runs once each time the queue becomes writable again. */
+    public ResponseWriteQueue(Vertx vertx, HttpServerResponse response, Runnable drainHandler) {
+        this(next -> vertx.setTimer(1, timer -> next.run()), response, drainHandler);
     }
 
-    /** The same; {@code afterBreak} runs something on this context after other work. */
-    ResponseWriteQueue(Consumer<Runnable> afterBreak, HttpServerResponse response, Runnable whenThereIsRoom) {
-        this.afterBreak = afterBreak;
+    /** Creates an empty queue whose {@code scheduler} runs a task on this context after other pending work. */
+    ResponseWriteQueue(Consumer<Runnable> scheduler, HttpServerResponse response, Runnable drainHandler) {
+        this.scheduler = scheduler;
         this.response = response;
-        this.whenThereIsRoom = whenThereIsRoom;
+        this.drainHandler = drainHandler;
     }
 
-    /** Whether more should be written now. */
-    public boolean hasRoom() {
-        wanted = waiting >= MOST_BYTES || sinceBreak >= BYTES_BETWEEN_BREAKS;
-        return !wanted;
+    /** Returns whether more can be written now. If not, the drain handler is called later. */
+    public boolean isWritable() {
+        blocked = queuedBytes >= MAX_QUEUED_BYTES || bytesSincePause >= BYTES_BETWEEN_PAUSES;
+        return !blocked;
     }
 
-    /** Writes something, if there {@linkplain #hasRoom() is room}. */
+    /** Writes bytes. The caller must check {@link #isWritable()} first. */
     public void write(Buffer bytes) {
         int length = bytes.length();
-        waiting += length;
-        sinceBreak += length;
-        if (sinceBreak >= BYTES_BETWEEN_BREAKS) {
-            afterBreak.accept(() -> {
-                sinceBreak = 0;
-                goOn();
+        queuedBytes += length;
+        bytesSincePause += length;
+        if (bytesSincePause >= BYTES_BETWEEN_PAUSES) {
+            scheduler.accept(() -> {
+                bytesSincePause = 0;
+                resume();
             });
         }
-        response.write(bytes).onComplete(gone -> {
-            waiting -= length;
-            goOn();
+        response.write(bytes).onComplete(written -> {
+            queuedBytes -= length;
+            resume();
         });
     }
 
-    private void goOn() {
-        if (wanted && hasRoom()) {
-            whenThereIsRoom.run();
+    private void resume() {
+        if (blocked && isWritable()) {
+            drainHandler.run();
         }
     }
 }

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What is answered: bytes in chunks that all readers share, made once in a worker thread, named by an entity tag, and
- * written as fast as each reader takes them. It knows nothing of paths.
- *
- * <p>Internal: not part of the API, whatever is public in it.
+ * Response bodies that are rendered once on a worker thread, shared by all clients, identified by entity tags and
+ * written with backpressure.
  */
 @NullMarked
 package io.gossip.web.internal.rendering;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.routing;
 
-/** What a request needs to be let in. */
+/** The access level that a request requires. */
 public enum AccessLevel {
-    /** Nothing: probes, and pages that hold no data. */
+    /** No permission: health checks and static pages. */
     ANYONE,
-    /** To see the cluster. */
+    /** Permission to read the cluster state. */
     READ,
-    /** To change this member. */
+    /** Permission to change this member. */
     WRITE
 }

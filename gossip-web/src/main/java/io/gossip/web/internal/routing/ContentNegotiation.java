@@ -6,7 +6,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Comparator;
 import java.util.List;
 
-/** Whether the one media type that a resource has is acceptable (RFC 9110 §12.5.1). */
+/** Checks whether the single media type of a resource is acceptable to the client (RFC 9110 §12.5.1). */
 public final class ContentNegotiation {
     public static final String JSON = "application/json";
     public static final String EVENTS = "text/event-stream";
@@ -14,18 +14,20 @@ public final class ContentNegotiation {
     private ContentNegotiation() {}
 
     /**
-     * Refuses a request whose {@code Accept} rules the media type out. Without that header, all is acceptable.
+     * Rejects a request whose {@code Accept} header excludes the media type. Without the header, every type is
+     * acceptable.
      *
-     * @param mediaType type and subtype in lower case, without parameters
-     * @throws ProblemException 406
+     * @param mediaType the type and subtype in lower case, without parameters
+     * @throws ProblemException 406 if the type is not acceptable
      */
     public static void require(RoutingContext context, String mediaType) {
         if (!accepts(context, mediaType)) {
-            throw new ProblemException(406, "what is here is " + mediaType + ", which Accept rules out");
+            throw new ProblemException(
+                    406, "this resource is available only as " + mediaType + ", which Accept excludes");
         }
     }
 
-    /** The most specific range that covers the type decides; its weight must not be 0, which Vert.x does not look at. */
+    /** Returns whether the most specific matching range has a weight above 0. Vert.x itself ignores a weight of 0. */
     public static boolean accepts(RoutingContext context, String mediaType) {
         List<MIMEHeader> ranges = context.parsedHeaders().accept();
         return ranges.isEmpty()

@@ -8,7 +8,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** When an answer was made (RFC 9110 §6.6.1): held answers are not of the time of their request. */
+/**
+ * Sets the {@code Date} header (RFC 9110 §6.6.1) when a response is sent, which for a long poll is well after the
+ * request.
+ */
 public final class HttpDate {
     private static final DateTimeFormatter FORM = DateTimeFormatter.ofPattern(
                     "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
@@ -16,13 +19,13 @@ public final class HttpDate {
 
     private HttpDate() {}
 
-    /** Has the answer to a request say it, and lets the request go on. */
+    /** Arranges for the response to get the header, and calls the next handler. */
     public static void handle(RoutingContext context) {
         context.addHeadersEndHandler(end -> put(context.response()));
         context.next();
     }
 
-    /** For answers to what does not get as far as a handler. */
+    /** Sets the header directly, for requests that do not reach the router. */
     static void put(HttpServerResponse response) {
         response.putHeader("Date", FORM.format(Instant.now()));
     }

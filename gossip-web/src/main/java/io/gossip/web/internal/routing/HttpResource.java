@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One path and what each method does there; a {@link ProblemException} thrown becomes the answer. OPTIONS tells which methods
- * those are; any other is answered 405.
+ * A path with a handler for each supported method. A {@link ProblemException} from a handler becomes the response.
+ * OPTIONS lists the supported methods, and other methods get status 405.
  */
 public final class HttpResource {
     private static final String PATH_VALUES = "gossip.pathValues";
@@ -24,9 +24,9 @@ public final class HttpResource {
 
     private final PathPattern path;
     private final boolean isJson;
-    private final Map<HttpMethod, Guarded> actions = new LinkedHashMap<>();
-    private Predicate<RoutingContext> takesDetour = context -> false;
-    private Handler<RoutingContext> detour = context -> {};
+    private final Map<HttpMethod, MethodHandler> actions = new LinkedHashMap<>();
+    private Predicate<RoutingContext> redirectCondition = context -> false;
+    private Handler<RoutingContext> redirect = context -> {};
 
     private HttpResource(PathPattern path, boolean isJson) {
         this.path = path;
@@ -34,50 +34,54 @@ public final class HttpResource {
     }
 
     /**
-     * A resource that does nothing yet.
+     * Creates a resource without handlers.
      *
-     * @param path see {@link PathPattern}
+     * @param path the pattern; see {@link PathPattern}
      */
     public static HttpResource at(String path) {
         return new HttpResource(new PathPattern(path), false);
     }
 
-    /** The same, with answers in JSON: who does not accept that gets 406, and nothing is done. */
+    /**
+     * Creates a JSON resource without handlers. A client that does not accept JSON gets status 406 before any handler
+     * runs.
+     */
     public static HttpResource json(String path) {
         return new HttpResource(new PathPattern(path), true);
     }
 
-    /** GET, and HEAD with it: what the action sends to HEAD must have no body. */
+    /** Handles GET and HEAD with read access. For HEAD, the handler must not send a body. */
     public HttpResource read(Handler<RoutingContext> action) {
         return readBy(AccessLevel.READ, action);
     }
 
-    /** GET and HEAD of what is no secret. */
+    /** Handles GET and HEAD without access checks. */
     public HttpResource readByAnyone(Handler<RoutingContext> action) {
         return readBy(AccessLevel.ANYONE, action);
     }
 
-    /** GET and HEAD, with a say in who may. */
-    public HttpResource readBy(AccessLevel needed, Handler<RoutingContext> action) {
-        actions.put(HttpMethod.GET, new Guarded(needed, action));
-        actions.put(HttpMethod.HEAD, new Guarded(needed, action));
+    /** Handles GET and HEAD with the given access level. */
+    public HttpResource readBy(AccessLevel requiredAccess, Handler<RoutingContext> action) {
+        actions.put(HttpMethod.GET, new MethodHandler(requiredAccess, action));
+        actions.put(HttpMethod.HEAD, new MethodHandler(requiredAccess, action));
         return this;
     }
 
     /**
-     * GET and HEAD of some readers only lead elsewhere, which is no secret: they need no right for it.
+     * Redirects the GET and HEAD requests that match a condition. The redirect discloses nothing, so it has no access
+     * checks.
      *
-     * @param action redirects them
+     * @param action sends the redirect
      */
-    public HttpResource detour(Predicate<RoutingContext> readers, Handler<RoutingContext> action) {
-        takesDetour = readers;
-        detour = action;
+    public HttpResource redirect(Predicate<RoutingContext> condition, Handler<RoutingContext> action) {
+        redirectCondition = condition;
+        redirect = action;
         return this;
     }
 
-    /** A method that changes something: never HEAD. */
+    /** Handles a method that requires write access. It must not be HEAD. */
     public HttpResource write(HttpMethod method, Handler<RoutingContext> action) {
-        actions.put(method, new Guarded(AccessLevel.WRITE, action));
+        actions.put(method, new MethodHandler(AccessLevel.WRITE, action));
         return this;
     }
 
@@ -85,43 +89,46 @@ public final class HttpResource {
         return path;
     }
 
-    /** The methods that do something, OPTIONS not among them. */
+    /** Returns the methods that have handlers, which excludes OPTIONS. */
     public Set<HttpMethod> methods() {
         return actions.keySet();
     }
 
-    /** What a request with this method needs to be let in; nothing if the method does nothing here. */
-    public AccessLevel needed(HttpMethod method) {
-        Guarded guarded = actions.get(method);
-        return guarded == null ? AccessLevel.ANYONE : guarded.needed();
+    /** Returns the access level that a method requires. A method without a handler requires none. */
+    public AccessLevel requiredAccess(HttpMethod method) {
+        MethodHandler handler = actions.get(method);
+        return handler == null ? AccessLevel.ANYONE : handler.requiredAccess();
     }
 
-    /** Whether the request is for this resource; then its path values are known. */
-    boolean isAt(RoutingContext context, String rawPath) {
+    /** Returns whether the path matches, and if so stores its variables in the context. */
+    boolean matches(RoutingContext context, String rawPath) {
         Optional<Map<String, String>> values = path.match(rawPath);
         values.ifPresent(found -> context.put(PATH_VALUES, found));
         return values.isPresent();
     }
 
-    /** The decoded texts that stand in the path for the variables of the pattern. */
+    /** Returns the decoded path variables of the request. */
     static Map<String, String> pathValues(RoutingContext context) {
         Map<String, String> values = context.get(PATH_VALUES);
         return values == null ? Map.of() : values;
     }
 
-    /** The pattern of the path that the request was for, if it was for a resource. */
+    /** Returns the path pattern of the resource that matched the request, if any. */
     public static Optional<String> pattern(RoutingContext context) {
         return Optional.ofNullable(context.get(PATTERN));
     }
 
-    /** Lets a request in, for {@link #act} to answer it once its body was read; answers it if nothing is to be done. */
-    void enter(RoutingContext context, BiConsumer<RoutingContext, AccessLevel> gate) {
+    /**
+     * Authorizes a request, which {@link #dispatch} handles after its body has been read. Responds immediately if the
+     * method has no handler.
+     */
+    void authorize(RoutingContext context, BiConsumer<RoutingContext, AccessLevel> accessCheck) {
         context.put(PATTERN, path.text());
         HttpMethod method = context.request().method();
-        Guarded guarded = actions.get(method);
-        if (guarded != null) {
-            Guarded allowed = isDetoured(context) ? new Guarded(AccessLevel.ANYONE, detour) : guarded;
-            gate.accept(context, allowed.needed());
+        MethodHandler handler = actions.get(method);
+        if (handler != null) {
+            MethodHandler allowed = shouldRedirect(context) ? new MethodHandler(AccessLevel.ANYONE, redirect) : handler;
+            accessCheck.accept(context, allowed.requiredAccess());
             if (isJson) {
                 ContentNegotiation.require(context, ContentNegotiation.JSON);
             }
@@ -130,18 +137,18 @@ public final class HttpResource {
         }
         context.response().putHeader("Allow", allowed());
         if (!method.equals(HttpMethod.OPTIONS)) {
-            throw new ProblemException(405, method.name() + " is not allowed here");
+            throw new ProblemException(405, method.name() + " is not allowed for this path; see the Allow header");
         }
         context.response().setStatusCode(204).end();
     }
 
-    private boolean isDetoured(RoutingContext context) {
+    private boolean shouldRedirect(RoutingContext context) {
         HttpMethod method = context.request().method();
-        return (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD)) && takesDetour.test(context);
+        return (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD)) && redirectCondition.test(context);
     }
 
-    /** Does what the method does. */
-    static void act(RoutingContext context) {
+    /** Calls the handler of an authorized request. */
+    static void dispatch(RoutingContext context) {
         context.<Handler<RoutingContext>>get(ACTION).handle(context);
     }
 
@@ -151,5 +158,5 @@ public final class HttpResource {
                 .collect(Collectors.joining(", "));
     }
 
-    private record Guarded(AccessLevel needed, Handler<RoutingContext> action) {}
+    private record MethodHandler(AccessLevel requiredAccess, Handler<RoutingContext> action) {}
 }

@@ -10,17 +10,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A path with variables, {@code /api/v1/members/{nodeId}/keys/{key}}. It is compared with the path as the client sent it,
- * split before it is decoded: a segment may stand for any text, {@code .}, {@code ..} and escaped slashes included. Several
- * slashes are as good as one, and those at the end do not count. Only a variable at the end that is marked, {@code {key*}},
- * takes the whole rest with its slashes.
+ * A path with variables, such as {@code /api/v1/members/{nodeId}/keys/{key}}. The raw path is split before it is
+ * decoded, so a segment can hold any text, including {@code .}, {@code ..} and escaped slashes. Repeated and trailing
+ * slashes are ignored, except in a final variable such as {@code {key*}}, which captures the rest of the path with its
+ * slashes.
  */
 public final class PathPattern {
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)(\\*?)}");
 
     private final String text;
     private final List<String> variables = new ArrayList<>();
-    private final Pattern form;
+    private final Pattern regex;
 
     PathPattern(String text) {
         this.text = text;
@@ -34,28 +34,28 @@ public final class PathPattern {
                 expression.append("/++").append(Pattern.quote(segment));
             }
         }
-        form = Pattern.compile(expression + "/*+", Pattern.DOTALL);
+        regex = Pattern.compile(expression + "/*+", Pattern.DOTALL);
     }
 
-    /** Whether there is but one path, so that it can be looked up. */
+    /** Returns whether the pattern has no variables, so that it can be looked up in a map. */
     boolean isFixed() {
         return variables.isEmpty();
     }
 
-    /** The pattern as the API document writes it. */
+    /** Returns the pattern as it appears in the OpenAPI document. */
     public String text() {
         return text.replace("*}", "}");
     }
 
     /**
-     * Compares with a path.
+     * Matches a path.
      *
-     * @param rawPath begins with a slash; percent-encoded
-     * @return the decoded variables by name; empty if it is another path
-     * @throws ProblemException 400 if it is this path, and a variable in it is malformed
+     * @param rawPath the percent-encoded path, which starts with a slash
+     * @return the decoded variables by name, or empty if the path does not match
+     * @throws ProblemException 400 if the path matches but a variable is malformed
      */
     Optional<Map<String, String>> match(String rawPath) {
-        Matcher parts = form.matcher(rawPath);
+        Matcher parts = regex.matcher(rawPath);
         if (!parts.matches()) {
             return Optional.empty();
         }
@@ -66,8 +66,8 @@ public final class PathPattern {
         return Optional.of(values);
     }
 
-    /** The path without the slashes that do not count, for those that have no variable. */
-    static String tidied(String rawPath) {
+    /** Removes repeated and trailing slashes, for looking up patterns without variables. */
+    static String normalized(String rawPath) {
         String single = rawPath.replaceAll("/+", "/");
         return single.length() > 1 && single.endsWith("/") ? single.substring(0, single.length() - 1) : single;
     }

@@ -6,27 +6,27 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Percent-encoded text, decoded strictly: what a lenient reader would silently change (a broken escape, bytes that are not
- * UTF-8) would end up as another key or value than the client meant.
+ * Decodes percent-encoded text strictly. A lenient decoder would silently turn a broken escape or invalid UTF-8 into a
+ * key or value that the client did not mean.
  */
 final class PercentDecoder {
     private PercentDecoder() {}
 
     /**
-     * Decodes a part of a path.
+     * Decodes part of a path.
      *
-     * @param encoded one char for each byte
-     * @throws ProblemException 400 if it is malformed
+     * @param encoded the text, with one char per byte
+     * @throws ProblemException 400 if the text is malformed
      */
     static String ofPath(String encoded) {
         return decode(encoded, false, "the path");
     }
 
     /**
-     * Decodes a name or value of a query or form, where a plus sign is a space.
+     * Decodes a name or value of a query or form, in which a plus sign is a space.
      *
-     * @param encoded one char for each byte
-     * @throws ProblemException 400 if it is malformed
+     * @param encoded the text, with one char per byte
+     * @throws ProblemException 400 if the text is malformed
      */
     static String ofForm(String encoded) {
         return decode(encoded, true, "a parameter");
@@ -41,7 +41,7 @@ final class PercentDecoder {
                 bytes[length++] = escaped(encoded, i, where);
                 i += 2;
             } else if (c > 0xff) {
-                throw new ProblemException(400, where + " holds a character that must be percent-encoded");
+                throw new ProblemException(400, where + " contains a character that must be percent-encoded");
             } else {
                 bytes[length++] = (byte) (c == '+' && plusIsSpace ? ' ' : c);
             }
@@ -60,7 +60,7 @@ final class PercentDecoder {
         int high = at + 2 < encoded.length() ? Character.digit(encoded.charAt(at + 1), 16) : -1;
         int low = at + 2 < encoded.length() ? Character.digit(encoded.charAt(at + 2), 16) : -1;
         if (high < 0 || low < 0) {
-            throw new ProblemException(400, where + " holds a '%' that two hexadecimal digits do not follow");
+            throw new ProblemException(400, where + " contains a '%' that is not followed by two hexadecimal digits");
         }
         return (byte) (high << 4 | low);
     }

@@ -14,20 +14,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a request is not answered, as RFC 9457 {@code application/problem+json} shows it. The type is always {@code
- * about:blank}: the status says it all, the detail is for people.
+ * An HTTP error that is sent as {@code application/problem+json} (RFC 9457). The type is always {@code about:blank}:
+ * programs use the status, and the detail is human-readable.
  */
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final System.Logger LOGGER = Loggers.of(ProblemException.class);
-    private static final Set<Integer> CODES_OF_THE_SERVICE = Set.of(400, 403, 404, 412, 413, 422, 503, 507);
+    private static final Set<Integer> SERVICE_ERROR_CODES = Set.of(400, 403, 404, 412, 413, 422, 503, 507);
 
     private final int status;
     private final String detail;
 
-    /** {@code detail} says what was wrong with this request. */
+    /** Creates a problem. The detail says what was wrong with the request and how to correct it. */
     public ProblemException(int status, String detail) {
-        super(detail, null, false, false); // it is an answer, nobody reads its stack
+        super(detail, null, false, false); // an expected response needs no stack trace
         this.status = status;
         this.detail = detail;
     }
@@ -40,7 +40,7 @@ public final class ProblemException extends RuntimeException {
         return detail;
     }
 
-    /** What the failure of a request means to its client. A failure that is nobody's answer is logged, not shown. */
+    /** Converts a failure to the problem for the client. An unexpected failure is logged and not disclosed. */
     public static ProblemException of(@Nullable Throwable failure, int status) {
         if (failure instanceof ProblemException known) {
             return known;
@@ -49,33 +49,33 @@ public final class ProblemException extends RuntimeException {
             return of(reply);
         }
         if (failure instanceof HttpClosedException) {
-            return new ProblemException(400, "the request ended early");
+            return new ProblemException(400, "the connection was closed before the request was complete");
         }
         if (status >= 400 && status < 500) {
             return new ProblemException(
                     status,
                     status == 413
                             ? "the body must not exceed " + RequestBody.MAX_BYTES + " bytes"
-                            : "the request cannot be understood");
+                            : "the request is malformed");
         }
-        LOGGER.log(System.Logger.Level.ERROR, "request failed", failure);
-        return new ProblemException(500, "unexpected failure, see the log of the node");
+        LOGGER.log(System.Logger.Level.ERROR, "HTTP request failed", failure);
+        return new ProblemException(500, "internal error; see the log of the node");
     }
 
     private static ProblemException of(ReplyException reply) {
-        boolean answered = reply.failureType() == ReplyFailure.RECIPIENT_FAILURE;
-        int status = answered && CODES_OF_THE_SERVICE.contains(reply.failureCode()) ? reply.failureCode() : 503;
+        boolean hasFailureCode = reply.failureType() == ReplyFailure.RECIPIENT_FAILURE;
+        int status = hasFailureCode && SERVICE_ERROR_CODES.contains(reply.failureCode()) ? reply.failureCode() : 503;
         String message = reply.getMessage();
-        return new ProblemException(status, message == null ? "the node gave no reason" : message);
+        return new ProblemException(status, message == null ? "the node failed without an error message" : message);
     }
 
-    public void answer(RoutingContext context) {
-        answer(context.request(), context.response());
+    public void respond(RoutingContext context) {
+        respond(context.request(), context.response());
     }
 
-    public void answer(HttpServerRequest request, HttpServerResponse response) {
+    public void respond(HttpServerRequest request, HttpServerResponse response) {
         if (response.headWritten()) {
-            request.connection().close(); // half an answer: only a broken connection tells the client
+            request.connection().close(); // the only way to signal an error in a partial response
             return;
         }
         HttpDate.put(response);
@@ -93,7 +93,7 @@ public final class ProblemException extends RuntimeException {
         response.end(toJson().toBuffer());
     }
 
-    /** As RFC 9110 has it; Netty knows these by older names. */
+    /** Returns the reason phrase from RFC 9110. Netty uses older phrases for some statuses. */
     private String title() {
         return switch (status) {
             case 413 -> "Content Too Large";

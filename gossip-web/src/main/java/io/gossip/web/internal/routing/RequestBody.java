@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a request sends, once a {@link BodyHandler} has read it: the value of a key, or a form. */
+/** Parses a request body that a {@link BodyHandler} has read, as either the value of a key or a form. */
 public final class RequestBody {
     public static final int MAX_BYTES = 256 * 1024;
 
@@ -27,7 +27,7 @@ public final class RequestBody {
     private static final String FIELD = "value";
     private static final String BYTE_ORDER_MARK = "\ufeff";
 
-    /** Of a field that is there twice nobody knows which one is meant. */
+    /** Rejects duplicate fields, because they are ambiguous. */
     private static final JsonFactory STRICT = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
@@ -35,12 +35,13 @@ public final class RequestBody {
     private RequestBody() {}
 
     /**
-     * The value of a key: the body itself if it is {@code text/plain} or says nothing of its type, or {@code {"value":"…"}}.
+     * Returns the value of a key. A body that is {@code text/plain} or has no content type is the value itself. A JSON
+     * body is {@code {"value":"…"}} or a string.
      *
-     * @throws ProblemException 400 if there is none, 415 if it is of another type
+     * @throws ProblemException 400 if the value is missing or malformed, or 415 for another content type
      */
     public static String value(RoutingContext context) {
-        Buffer body = whole(context);
+        Buffer body = completeBody(context);
         String encoding = context.request().getHeader("Content-Encoding");
         if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
             throw new ProblemException(415, "the body must not be compressed");
@@ -62,12 +63,12 @@ public final class RequestBody {
     }
 
     /**
-     * The encoded form, one char for each byte; empty without a body.
+     * Returns the encoded form with one char per byte, or an empty string if there is no body.
      *
-     * @throws ProblemException 415 if the body is something else
+     * @throws ProblemException 415 if the body is not a form
      */
     public static String form(RoutingContext context) {
-        Buffer body = whole(context);
+        Buffer body = completeBody(context);
         if (body.length() > 0
                 && !context.parsedHeaders().contentType().mediaType().equalsIgnoreCase(FORM)) {
             throw new ProblemException(415, "the body must be " + FORM);
@@ -75,10 +76,10 @@ public final class RequestBody {
         return body.toString(StandardCharsets.ISO_8859_1);
     }
 
-    private static Buffer whole(RoutingContext context) {
-        if (context.request().headers().contains("Content-Range")) { // RFC 9110 §14.5: not to be taken for the whole
+    private static Buffer completeBody(RoutingContext context) {
+        if (context.request().headers().contains("Content-Range")) { // RFC 9110 §14.5: reject partial writes
             throw new ProblemException(
-                    400, "a part of a value cannot be written: send all of it, without Content-Range");
+                    400, "partial writes are not supported: send the whole value, without Content-Range");
         }
         Buffer body = context.body().buffer();
         return body == null ? Buffer.buffer() : body;
@@ -103,7 +104,7 @@ public final class RequestBody {
         try {
             String unmarked = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
             Object json = JacksonCodec.fromParser(STRICT.createParser(unmarked), Object.class);
-            if (json instanceof String value) { // so generated clients send it
+            if (json instanceof String value) { // generated clients send this form
                 return value;
             }
             if (json instanceof JsonObject object
@@ -112,9 +113,8 @@ public final class RequestBody {
                 return value;
             }
         } catch (DecodeException | IOException malformed) {
-            // told below
+            // reported below
         }
-        throw new ProblemException(
-                400, "the body must be {\"value\":\"…\"} with a string and nothing else, or a string in quotes");
+        throw new ProblemException(400, "the body must be {\"value\":\"…\"} with no other fields, or a JSON string");
     }
 }

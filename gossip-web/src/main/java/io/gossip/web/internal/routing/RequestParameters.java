@@ -14,36 +14,36 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of a request, read strictly: what a lenient reader would silently change (a broken escape, bytes that
- * are not UTF-8, a semicolon taken for a separator) would end up as another key or value than the client meant.
+ * The strictly parsed parameters of a request. A lenient parser would silently change the key or value that the client
+ * meant, for example for a broken escape, invalid UTF-8 or a semicolon.
  *
- * <p>Only the names asked for are kept, so that a long query of nonsense costs nothing.
+ * <p>Only the expected names are retained, so that a long query with other names uses no memory.
  */
 public final class RequestParameters {
     public static final String WAIT = "wait";
     private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
     private final Set<String> names;
-    private final boolean othersAllowed;
+    private final boolean ignoreUnknown;
     private final Map<String, String> values = new HashMap<>();
 
-    private RequestParameters(boolean othersAllowed, String... names) {
+    private RequestParameters(boolean ignoreUnknown, String... names) {
         this.names = Set.of(names);
-        this.othersAllowed = othersAllowed;
+        this.ignoreUnknown = ignoreUnknown;
     }
 
     /**
-     * What the path of a request holds, and its query.
+     * Parses the path variables and the query. The path variable {@code nodeId} becomes {@code node_id}.
      *
-     * @param names that the query may have, and no others; what is {@code nodeId} in the path is {@code node_id} here
-     * @throws ProblemException 400 if the query is malformed, has another name, or one twice or in the path already
+     * @param names the only names that the query may contain
+     * @throws ProblemException 400 if the query is malformed, contains another name, or repeats a name or path variable
      */
     public static RequestParameters of(RoutingContext context, String... names) {
         return read(context, new RequestParameters(false, names));
     }
 
-    /** The same, but other names in the query do not count. */
-    public static RequestParameters among(RoutingContext context, String... names) {
+    /** Parses like {@link #of}, but ignores unknown names in the query. */
+    public static RequestParameters ignoringUnknown(RoutingContext context, String... names) {
         return read(context, new RequestParameters(true, names));
     }
 
@@ -54,10 +54,10 @@ public final class RequestParameters {
     }
 
     /**
-     * Adds parameters in the form of {@code application/x-www-form-urlencoded}.
+     * Adds parameters in the format {@code application/x-www-form-urlencoded}.
      *
-     * @param encoded one char for each byte; null for none
-     * @throws ProblemException 400 if it is malformed or gives one of the names twice
+     * @param encoded the parameters, with one char per byte, or null for none
+     * @throws ProblemException 400 if they are malformed or repeat a name
      */
     public RequestParameters add(@Nullable String encoded) {
         if (encoded == null) {
@@ -79,16 +79,16 @@ public final class RequestParameters {
         return Optional.ofNullable(values.get(name));
     }
 
-    /** A parameter that must be there, with a problem 400 if it is not. */
+    /** Returns a required parameter, or throws a problem with status 400. */
     public String required(String name) {
         return get(name).orElseThrow(() -> new ProblemException(400, "parameter '" + name + "' is missing"));
     }
 
     /**
-     * How long the answer may be held: {@value #WAIT}, such as {@code 30s}, {@code 500ms} or {@code 1m}.
+     * Returns the parameter {@value #WAIT}, a duration such as {@code 30s}, {@code 500ms} or {@code 1m}.
      *
-     * @return milliseconds, 0 to 60,000; 0 if it was not given
-     * @throws ProblemException 400 if it is no such time, or a longer one
+     * @return 0 to 60,000 milliseconds; 0 if the parameter is absent
+     * @throws ProblemException 400 if the duration is malformed or too long
      */
     public long waitMillis() {
         Duration wait;
@@ -99,33 +99,33 @@ public final class RequestParameters {
         }
         if (wait.compareTo(MAX_WAIT) > 0) {
             throw new ProblemException(
-                    400, "parameter '" + WAIT + "' must be a time of at most 60s, such as 30s or 500ms");
+                    400, "parameter '" + WAIT + "' must be a duration of at most 60s, such as 30s or 500ms");
         }
         return wait.toMillis();
     }
 
     /**
-     * How many to answer at most: {@code limit}.
+     * Returns the parameter {@code limit}, the maximum number of results.
      *
-     * @param most that may be asked for
-     * @return 1 to {@code most}; empty if it was not given
-     * @throws ProblemException 400 if it is another
+     * @param max the largest allowed value
+     * @return 1 to {@code max}, or empty if the parameter is absent
+     * @throws ProblemException 400 if the value is malformed or out of range
      */
-    public Optional<Integer> limit(int most) {
+    public Optional<Integer> limit(int max) {
         return get("limit").map(text -> {
-            if (text.matches("[1-9][0-9]{0,8}") && Integer.parseInt(text) <= most) {
+            if (text.matches("[1-9][0-9]{0,8}") && Integer.parseInt(text) <= max) {
                 return Integer.valueOf(text);
             }
-            throw new ProblemException(400, "parameter 'limit' must be between 1 and " + most);
+            throw new ProblemException(400, "parameter 'limit' must be between 1 and " + max);
         });
     }
 
-    /** A parameter that is {@code true} or {@code false}; false if it was not given. */
+    /** Returns a boolean parameter, which defaults to false. */
     public boolean flag(String name) {
         return oneOf(name, List.of("false", "true")).equals("true");
     }
 
-    /** A parameter that has one of some values; the first of them if it was not given. */
+    /** Returns a parameter that must have one of the allowed values. The first is the default. */
     public String oneOf(String name, List<String> allowed) {
         String value = get(name).orElse(allowed.get(0));
         if (!allowed.contains(value)) {
@@ -134,16 +134,16 @@ public final class RequestParameters {
         return value;
     }
 
-    private void refuseOther(String name) {
-        if (!othersAllowed) {
+    private void rejectUnknown(String name) {
+        if (!ignoreUnknown) {
             throw new ProblemException(
                     400,
-                    "parameter '" + shown(name) + "' is unknown here"
-                            + (names.isEmpty() ? "" : ", known: " + String.join(", ", new TreeSet<>(names))));
+                    "parameter '" + abbreviate(name) + "' is unknown"
+                            + (names.isEmpty() ? "" : "; allowed: " + String.join(", ", new TreeSet<>(names))));
         }
     }
 
-    private static String shown(String name) {
+    private static String abbreviate(String name) {
         return Utf8.shortened(name, 80);
     }
 
@@ -151,7 +151,7 @@ public final class RequestParameters {
         int equals = pair.indexOf('=');
         String name = PercentDecoder.ofForm(equals < 0 ? pair : pair.substring(0, equals));
         if (!names.contains(name)) {
-            refuseOther(name);
+            rejectUnknown(name);
             return;
         }
         String value = equals < 0 ? "" : PercentDecoder.ofForm(pair.substring(equals + 1));

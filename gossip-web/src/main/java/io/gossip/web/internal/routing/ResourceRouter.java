@@ -11,24 +11,25 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * All there is, by path. A path that none has is answered 404. Slashes too many do not count, see {@link PathPattern}.
+ * Routes requests to resources by path, and responds to unknown paths with 404. Extra slashes are ignored; see
+ * {@link PathPattern}.
  *
- * <p>The router of Vert.x normalises a path before it compares it: a key such as {@code ..} would be lost.
+ * <p>The router of Vert.x normalizes a path before matching it, which would lose a key such as {@code ..}.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class ResourceRouter {
-    private final BiConsumer<RoutingContext, AccessLevel> gate;
+    private final BiConsumer<RoutingContext, AccessLevel> accessCheck;
     private final Map<String, HttpResource> fixed = new HashMap<>();
     private final List<HttpResource> withVariables = new ArrayList<>();
 
     /**
-     * None yet.
+     * Creates a router without resources.
      *
-     * @param gate throws a {@link ProblemException} at requests that must not do what they need to; may add headers
+     * @param accessCheck throws a {@link ProblemException} if a request lacks the required access; it may add headers
      */
-    public ResourceRouter(BiConsumer<RoutingContext, AccessLevel> gate) {
-        this.gate = gate;
+    public ResourceRouter(BiConsumer<RoutingContext, AccessLevel> accessCheck) {
+        this.accessCheck = accessCheck;
     }
 
     public ResourceRouter add(HttpResource resource) {
@@ -40,19 +41,19 @@ public final class ResourceRouter {
         return this;
     }
 
-    /** Every resource, in no order. */
+    /** Returns all resources, in no particular order. */
     public List<HttpResource> all() {
         List<HttpResource> all = new ArrayList<>(fixed.values());
         all.addAll(withVariables);
         return all;
     }
 
-    /** Has a router answer all requests from here on. */
+    /** Installs these resources as the final handlers of a Vert.x router. */
     public void addTo(Router router) {
         router.route()
-                .handler(context -> find(context, context.request().path()).enter(context, gate));
+                .handler(context -> find(context, context.request().path()).authorize(context, accessCheck));
         router.route().handler(BodyHandler.create(false).setBodyLimit(RequestBody.MAX_BYTES));
-        router.route().handler(HttpResource::act);
+        router.route().handler(HttpResource::dispatch);
     }
 
     private HttpResource find(RoutingContext context, String rawPath) {
@@ -61,15 +62,15 @@ public final class ResourceRouter {
             return exact;
         }
         for (HttpResource candidate : withVariables) {
-            if (candidate.isAt(context, rawPath)) {
+            if (candidate.matches(context, rawPath)) {
                 return candidate;
             }
         }
-        HttpResource tidied = fixed.get(PathPattern.tidied(rawPath));
-        if (tidied != null) {
-            return tidied;
+        HttpResource normalized = fixed.get(PathPattern.normalized(rawPath));
+        if (normalized != null) {
+            return normalized;
         }
-        PercentDecoder.ofPath(rawPath); // malformed is worse than unknown
-        throw new ProblemException(404, "there is nothing at this path");
+        PercentDecoder.ofPath(rawPath); // a malformed path gets 400 rather than 404
+        throw new ProblemException(404, "no resource at this path; see /docs for the available routes");
     }
 }

@@ -15,16 +15,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The names by which this node may be called, and the gate that refuses other ones.
+ * Checks the {@code Host} header against the names of this node, to prevent DNS rebinding.
  *
- * <p>A page of a name that its owner lets resolve to this machine is of our origin for the browser, which then adds no
- * header that would tell (DNS rebinding). Only the name gives it away. Where only this machine can connect, no other name
- * than those here is in use, so all others are refused. Elsewhere names are the usual way to reach a node, and we
- * cannot know them: then the gate is shut only if they are configured.
+ * <p>If an attacker's name resolves to this machine, the browser treats the attacker's page as same-origin, and only
+ * the name reveals it. On the loopback interface, no other names are legitimate, so they are always rejected. On other
+ * interfaces, clients usually use names that this node cannot know, so the check applies only if allowed hosts are
+ * configured.
  */
 public final class AllowedHosts {
-    /** What HTTP asks for (RFC 9112 §3.2). */
-    public static final String ONE_HOST = "there must be one Host, like 127.0.0.1:10000";
+    /** The error for a request without exactly one valid {@code Host} header (RFC 9112 §3.2). */
+    public static final String INVALID_HOST =
+            "the request must have exactly one valid Host header, such as 127.0.0.1:10000";
 
     private final Set<String> names;
     private final boolean strict;
@@ -37,37 +38,37 @@ public final class AllowedHosts {
         strict = HttpAnnouncement.isLoopback(boundHost) || !allowed.isEmpty();
     }
 
-    /** Lets a request go on unless it names several hosts. Vert.x refuses what names none. */
-    public static void requireOne(RoutingContext context) {
+    /** Rejects a request with several {@code Host} headers. Vert.x itself rejects one without any. */
+    public static void requireSingleHost(RoutingContext context) {
         if (context.request().headers().getAll("Host").size() > 1) {
-            throw new ProblemException(400, ONE_HOST);
+            throw new ProblemException(400, INVALID_HOST);
         }
         context.next();
     }
 
-    public void check(RoutingContext context, AccessLevel needed) {
-        HttpServerRequest request = context.request(); // HTTP/1.0 need not name a host, and no browser speaks it
-        if (strict && needed != AccessLevel.ANYONE && request.authority() != null && !areNamedBy(request)) {
+    public void check(RoutingContext context, AccessLevel requiredAccess) {
+        HttpServerRequest request = context.request(); // HTTP/1.0 may omit Host, and no browser uses it
+        if (strict && requiredAccess != AccessLevel.ANYONE && request.authority() != null && !allowsHostOf(request)) {
             throw new ProblemException(
                     403,
-                    "this node does not answer to the name in Host: use an IP address or localhost, or allow the name"
+                    "the name in the Host header is not allowed: use an IP address or localhost, or allow the name"
                             + " with --allowed-host NAME (allowedHosts)");
         }
     }
 
-    /** Whether {@code Host} is one of them. */
-    boolean areNamedBy(HttpServerRequest request) {
+    /** Returns whether the {@code Host} header of a request is allowed. */
+    boolean allowsHostOf(HttpServerRequest request) {
         HostAndPort host = request.authority();
         return host != null && contains(host.host());
     }
 
-    /** Whether a host is one that a foreign page cannot be of. */
+    /** Returns whether a host is allowed, which means that an attacker's page cannot be served from it. */
     public boolean contains(String host) {
         return HostPort.canonicalHost(host)
                 .filter(name -> names.contains(name)
                         || NetUtil.isValidIpV4Address(name)
                         || NetUtil.isValidIpV6Address(name)
-                        || name.endsWith(".localhost")) // belongs to nobody, RFC 6761
+                        || name.endsWith(".localhost")) // reserved by RFC 6761
                 .isPresent();
     }
 }

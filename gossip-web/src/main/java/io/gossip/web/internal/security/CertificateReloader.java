@@ -11,10 +11,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a server's certificate what its files say, without closing the listener or a connection. Contents are compared,
- * not times: mounted secrets are replaced by turning links, and clocks differ.
+ * Reloads a server's TLS certificate when its files change, without closing the listener or any connection. It compares
+ * contents rather than modification times, because mounted secrets are replaced by switching symbolic links, and clocks
+ * differ.
  *
- * <p><b>Threads:</b> confined to one context; files are read in worker threads.
+ * <p><b>Threads:</b> confined to one context; files are read on worker threads.
  */
 public final class CertificateReloader {
     private static final System.Logger LOGGER = Loggers.of(CertificateReloader.class);
@@ -23,7 +24,7 @@ public final class CertificateReloader {
     private final Vertx vertx;
     private String certificatePath;
     private String keyPath;
-    private @Nullable TlsKeyPair used;
+    private @Nullable TlsKeyPair current;
     private @Nullable HttpServer server;
     private String lastFailure = "";
 
@@ -33,38 +34,37 @@ public final class CertificateReloader {
         this.keyPath = keyPath;
     }
 
-    /** What to listen with. */
-    public Future<TlsKeyPair> first() {
-        return read().onSuccess(pair -> used = pair);
+    /** Loads the initial certificate and key. */
+    public Future<TlsKeyPair> loadInitial() {
+        return read().onSuccess(pair -> current = pair);
     }
 
-    /** Looks at the files again and again until the verticle stops. */
+    /** Checks the files periodically until the verticle stops. */
     public void watch(HttpServer bound) {
         server = bound;
         vertx.setPeriodic(PERIOD_MILLIS, tick -> reload());
     }
 
-    /** Whether something else is used from now on; fails if the files cannot be used, and then nothing changes. */
+    /** Reloads the files and returns whether they changed. Fails without changes if they are unusable. */
     public Future<Boolean> reload() {
-        return read().compose(this::use).onFailure(this::tell);
+        return read().compose(this::install).onFailure(this::logFailure);
     }
 
     /**
-     * Goes over to other files; fails with an {@link IllegalArgumentException} if they cannot be used, and then nothing
-     * changes.
+     * Switches to other files. Fails with an {@link IllegalArgumentException}, without changes, if they are unusable.
      */
     public Future<Boolean> change(String newCertificatePath, String newKeyPath) {
         return read(newCertificatePath, newKeyPath)
                 .recover(unusable -> Future.failedFuture(new IllegalArgumentException(unusable.getMessage(), unusable)))
-                .compose(this::use)
-                .onSuccess(used -> {
+                .compose(this::install)
+                .onSuccess(changed -> {
                     certificatePath = newCertificatePath;
                     keyPath = newKeyPath;
                 });
     }
 
-    private Future<Boolean> use(TlsKeyPair pair) {
-        if (pair.equals(used)) {
+    private Future<Boolean> install(TlsKeyPair pair) {
+        if (pair.equals(current)) {
             lastFailure = "";
             return Future.succeededFuture(false);
         }
@@ -72,11 +72,9 @@ public final class CertificateReloader {
                 .updateSSLOptions(
                         new ServerSSLOptions().setKeyCertOptions(pair.keyCert()).setUseAlpn(false), true)
                 .map(done -> {
-                    used = pair;
+                    current = pair;
                     lastFailure = "";
-                    LOGGER.log(
-                            System.Logger.Level.INFO,
-                            "the TLS certificate was replaced by what is in " + certificatePath);
+                    LOGGER.log(System.Logger.Level.INFO, "Reloaded the TLS certificate from " + certificatePath);
                     return true;
                 });
     }
@@ -86,15 +84,15 @@ public final class CertificateReloader {
     }
 
     private Future<TlsKeyPair> read(String certificate, String key) {
-        TlsKeyPair former = used;
-        return vertx.executeBlocking(() -> TlsKeyPair.read(vertx, certificate, key, former));
+        TlsKeyPair previous = current;
+        return vertx.executeBlocking(() -> TlsKeyPair.read(vertx, certificate, key, previous));
     }
 
-    private void tell(Throwable failure) {
+    private void logFailure(Throwable failure) {
         String reason = String.valueOf(failure.getMessage());
         if (!reason.equals(lastFailure)) {
             lastFailure = reason;
-            LOGGER.log(System.Logger.Level.WARNING, "the TLS certificate stays as it is: " + reason);
+            LOGGER.log(System.Logger.Level.WARNING, "TLS reload failed, keeping the current certificate: " + reason);
         }
     }
 }

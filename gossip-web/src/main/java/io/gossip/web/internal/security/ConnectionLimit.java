@@ -8,57 +8,57 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Closes connections beyond a limit as soon as they are made. Where there are too few file descriptors for so many, those are
- * closed that wait for no answer, the one that has done so longest first: nobody is let in any more once there are none left,
- * not even who asks for the health of the node.
+ * Closes new connections that exceed a limit. If the file descriptors run short before that, it closes the longest idle
+ * connection instead, because without descriptors even health checks could not connect.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class ConnectionLimit {
     private static final System.Logger LOGGER = Loggers.of(ConnectionLimit.class);
 
-    private final int affordable;
-    private final Map<HttpConnection, Boolean> open = new LinkedHashMap<>(); // whether it waits for no answer
-    private int most;
-    private boolean told;
+    private final int descriptorLimit;
+    private final Map<HttpConnection, Boolean> open = new LinkedHashMap<>(); // true while the connection is idle
+    private int max;
+    private boolean warned;
 
-    /** A limit, and how many connections there are descriptors for. */
-    public ConnectionLimit(int most, int affordable) {
-        this.most = most;
-        this.affordable = affordable;
+    /** Creates a limit from the configured maximum and the number of connections that the file descriptors allow. */
+    public ConnectionLimit(int max, int descriptorLimit) {
+        this.max = max;
+        this.descriptorLimit = descriptorLimit;
     }
 
-    /** Lets in so many from now on; connections beyond a lower limit stay open. */
-    public void limit(int newMost) {
-        most = newMost;
+    /** Sets the maximum number of connections. Lowering it does not close existing ones. */
+    public void limit(int newMax) {
+        max = newMax;
     }
 
     public void opened(HttpConnection connection) {
         open.put(connection, true);
         connection.closeHandler(closed -> open.remove(connection));
-        if (open.size() > most) {
-            tell("as many HTTP connections are open as may be, " + most + ": closing more of them (maxConnections)");
+        if (open.size() > max) {
+            warnOnce("The limit of " + max + " HTTP connections is reached, so new connections are closed;"
+                    + " raise maxConnections to allow more");
             connection.close();
-        } else if (open.size() > affordable) {
-            tell("there are file descriptors for " + affordable + " HTTP connections: closing idle ones for new ones"
-                    + " (ulimit -n)");
-            closeOne();
+        } else if (open.size() > descriptorLimit) {
+            warnOnce("The file descriptor limit allows only " + descriptorLimit
+                    + " HTTP connections, so idle ones are closed; raise it with ulimit -n");
+            closeLongestIdle();
         }
     }
 
-    /** Lets a request go on, and its connection stay until there is an answer. */
+    /** Marks the connection as busy until the response ends, and calls the next handler. */
     public void handle(RoutingContext context) {
         HttpConnection connection = context.request().connection();
         open.replace(connection, false);
         context.addEndHandler(ended -> {
             if (open.remove(connection) != null) {
-                open.put(connection, true); // behind those that wait longer
+                open.put(connection, true); // moves it behind connections that have been idle longer
             }
         });
         context.next();
     }
 
-    private void closeOne() {
+    private void closeLongestIdle() {
         open.entrySet().stream()
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
@@ -69,10 +69,10 @@ public final class ConnectionLimit {
                 });
     }
 
-    // Once: who floods us must not flood the log as well.
-    private void tell(String message) {
-        if (!told) {
-            told = true;
+    // Logs only once, so that a connection flood cannot flood the log.
+    private void warnOnce(String message) {
+        if (!warned) {
+            warned = true;
             LOGGER.log(System.Logger.Level.WARNING, message);
         }
     }

@@ -10,9 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lets pages of configured origins use this node (CORS). Requests of other origins go on as if it were not there.
+ * Allows cross-origin requests (CORS) from the configured origins. Requests from other origins pass through without
+ * CORS headers.
  *
- * <p>The handler of Vert.x knows no names with an underscore.
+ * <p>The {@code CorsHandler} of Vert.x does not support host names with underscores.
  */
 public final class CorsPolicy {
     private final Set<WebOrigin> origins;
@@ -37,9 +38,9 @@ public final class CorsPolicy {
             return;
         }
         response.putHeader("Access-Control-Allow-Origin", origin);
-        boolean asksFirst = context.request().method().equals(HttpMethod.OPTIONS)
+        boolean isPreflight = context.request().method().equals(HttpMethod.OPTIONS)
                 && context.request().headers().contains("Access-Control-Request-Method");
-        if (asksFirst) {
+        if (isPreflight) {
             response.putHeader("Access-Control-Allow-Methods", "GET, HEAD, POST, PUT, DELETE")
                     .putHeader(
                             "Access-Control-Allow-Headers",
@@ -53,7 +54,7 @@ public final class CorsPolicy {
         }
     }
 
-    // Caches must not hand one origin what was answered to another.
+    // Caches must not serve the response for one origin to another.
     private static void vary(HttpServerResponse response) {
         List<String> vary = response.headers().getAll("Vary");
         if (vary.stream().noneMatch(value -> value.toLowerCase(Locale.ROOT).contains("origin"))) {

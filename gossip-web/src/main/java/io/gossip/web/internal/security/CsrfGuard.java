@@ -11,79 +11,83 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Refuses writes that a page of another origin makes a browser send. Browsers say where a request comes from in
- * {@code Sec-Fetch-Site} and {@code WebOrigin}; other programs send neither and are let through. A page of the same site
- * but another origin is foreign too: on one machine that is any other port.
+ * Rejects cross-site request forgery: writes that a page of another origin makes a browser send. Browsers identify the
+ * source in {@code Sec-Fetch-Site} and {@code Origin}. Other clients send neither header and are accepted. A same-site
+ * page of another origin is also rejected, because on one machine that includes every other port.
  *
- * <p>To a browser, a page of a foreign name is of our origin once that name resolves to this machine (DNS rebinding). So
- * what a browser sends must name us by an IP address, as {@code localhost}, or by the name we are configured with.
+ * <p>With DNS rebinding, a foreign name resolves to this machine and the browser considers its pages same-origin. A
+ * browser must therefore address this node by an IP address, as {@code localhost}, or by a configured name.
  *
- * <p>A proxy in front may end TLS and give {@code Host} another value: then it tells which one the browser sent.
+ * <p>A reverse proxy may terminate TLS and rewrite {@code Host}. The forwarding headers then give the original value.
  */
 public final class CsrfGuard {
-    private static final Set<String> OWN = Set.of("same-origin", "none"); // none: typed by the user
+    private static final Set<String> SAME_ORIGIN_SITES =
+            Set.of("same-origin", "none"); // "none" means typed by the user
 
     private final AllowedHosts hosts;
     private final Set<WebOrigin> allowedOrigins;
 
-    /** {@code allowedOrigins} are those whose pages may write. */
+    /** Creates a guard that also accepts writes from pages of {@code allowedOrigins}. */
     public CsrfGuard(AllowedHosts hosts, Set<WebOrigin> allowedOrigins) {
         this.hosts = hosts;
         this.allowedOrigins = allowedOrigins;
     }
 
-    public void check(RoutingContext context, AccessLevel needed) {
-        if (needed == AccessLevel.WRITE) {
+    public void check(RoutingContext context, AccessLevel requiredAccess) {
+        if (requiredAccess == AccessLevel.WRITE) {
             checkWrite(context);
         }
     }
 
     private void checkWrite(RoutingContext context) {
         HttpServerRequest request = context.request();
-        List<WebOrigin> pages = new ArrayList<>();
+        List<WebOrigin> origins = new ArrayList<>();
         for (String origin : request.headers().getAll("Origin")) {
-            // "null", the origin of sandboxed pages, is none, among others
-            pages.add(WebOrigin.parse(origin).orElseThrow(() -> refusal("Origin names no page")));
+            // This also rejects "null", the origin of sandboxed pages.
+            origins.add(
+                    WebOrigin.parse(origin).orElseThrow(() -> forbidden("the Origin header is not a valid origin")));
         }
-        if (!pages.isEmpty() && allowedOrigins.containsAll(pages)) {
+        if (!origins.isEmpty() && allowedOrigins.containsAll(origins)) {
             return;
         }
         List<String> sites = request.headers().getAll("Sec-Fetch-Site");
         for (String site : sites) {
-            if (!OWN.contains(site.trim().toLowerCase(Locale.ROOT))) {
-                throw refusal("Sec-Fetch-Site is " + site);
+            if (!SAME_ORIGIN_SITES.contains(site.trim().toLowerCase(Locale.ROOT))) {
+                throw forbidden("Sec-Fetch-Site is " + site);
             }
         }
-        ProxiedRequest sent = new ProxiedRequest(request);
-        if (!pages.stream().allMatch(page -> isOwn(page, sent) || (!sites.isEmpty() && isRenamed(page, sent)))) {
-            throw refusal(
-                    "Origin is another than Host, or than the host that a proxy tells in X-Forwarded-Host; if it is"
-                            + " this node's own, allow its name with --allowed-host NAME (allowedHosts)");
+        ProxiedRequest original = new ProxiedRequest(request);
+        if (!origins.stream()
+                .allMatch(page ->
+                        isSameOrigin(page, original) || (!sites.isEmpty() && isHostRewritten(page, original)))) {
+            throw forbidden(
+                    "Origin matches neither Host nor X-Forwarded-Host; if it is a name of this node, allow it with"
+                            + " --allowed-host NAME (allowedHosts)");
         }
-        if (!(sites.isEmpty() && pages.isEmpty())
-                && !(hosts.areNamedBy(request) && pages.stream().allMatch(page -> hosts.contains(page.host())))) {
+        if (!(sites.isEmpty() && origins.isEmpty())
+                && !(hosts.allowsHostOf(request) && origins.stream().allMatch(page -> hosts.contains(page.host())))) {
             throw new ProblemException(
                     403,
-                    "a browser may write only under an IP address, localhost or a name that this node knows: allow the name"
-                            + " in its address bar, or in Host, with --allowed-host NAME (allowedHosts)");
+                    "writes from a browser must use an IP address, localhost or an allowed name: allow the name in the"
+                            + " URL or in Host with --allowed-host NAME (allowedHosts)");
         }
     }
 
-    private static boolean isOwn(WebOrigin page, ProxiedRequest sent) {
-        return !(sent.isSecure() && page.scheme().equals("http"))
-                && sent.authorities().stream().anyMatch(page::isAt);
+    private static boolean isSameOrigin(WebOrigin page, ProxiedRequest original) {
+        return !(original.isSecure() && page.scheme().equals("http"))
+                && original.authorities().stream().anyMatch(page::hasAuthority);
     }
 
     /**
-     * Whether a proxy has put its own name for us into Host and tells no other. Then only the browser knows that the page is
-     * of our origin, and has said so in {@code Sec-Fetch-Site}, which no page can write.
+     * Returns whether a proxy has rewritten {@code Host} without forwarding the original. In that case the only
+     * evidence of a same-origin request is {@code Sec-Fetch-Site}, which pages cannot set.
      */
-    private boolean isRenamed(WebOrigin page, ProxiedRequest sent) {
-        List<String> told = sent.authorities();
-        return told.size() == 1 && !page.isOnHostOf(told.get(0)) && hosts.contains(page.host());
+    private boolean isHostRewritten(WebOrigin page, ProxiedRequest original) {
+        List<String> authorities = original.authorities();
+        return authorities.size() == 1 && !page.hasHostOf(authorities.get(0)) && hosts.contains(page.host());
     }
 
-    private static ProblemException refusal(String reason) {
-        return new ProblemException(403, "a page of a foreign origin must not write: " + reason);
+    private static ProblemException forbidden(String reason) {
+        return new ProblemException(403, "cross-origin write rejected: " + reason);
     }
 }

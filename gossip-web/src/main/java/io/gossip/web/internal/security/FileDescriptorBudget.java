@@ -4,22 +4,25 @@ package io.gossip.web.internal.security;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/** How many connections the file descriptors of this process are enough for; a quarter of them is for everything else. */
+/**
+ * Derives connection limits from the file descriptor limit of the process. A quarter of the descriptors is reserved for
+ * other uses.
+ */
 public final class FileDescriptorBudget {
-    private static final long CONNECTIONS =
+    private static final long MAX_CONNECTIONS =
             ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                     ? Math.max(system.getMaxFileDescriptorCount(), 4) / 4 * 3
                     : Integer.MAX_VALUE;
 
     private FileDescriptorBudget() {}
 
-    /** All connections. */
+    /** Returns the maximum number of connections. */
     public static int connections() {
-        return (int) Math.min(CONNECTIONS, Integer.MAX_VALUE);
+        return (int) Math.min(MAX_CONNECTIONS, Integer.MAX_VALUE);
     }
 
-    /** Those that are kept for long, at most so many: others must get in beside them. */
-    public static int longConnections(int most) {
-        return Math.min(most, connections() / 3);
+    /** Caps a limit on long-lived connections, so that capacity remains for other requests. */
+    public static int longConnections(int limit) {
+        return Math.min(limit, connections() / 3);
     }
 }

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A request as the browser made it, as far as proxies tell: in {@code Forwarded} (RFC 7239), {@code X-Forwarded-Host},
- * {@code X-Forwarded-Port} and {@code X-Forwarded-Proto}. A foreign page cannot make a browser send these.
+ * The original request behind reverse proxies, according to {@code Forwarded} (RFC 7239), {@code X-Forwarded-Host},
+ * {@code X-Forwarded-Port} and {@code X-Forwarded-Proto}. A cross-origin page cannot make a browser send these headers.
  */
 final class ProxiedRequest {
     private static final Pattern PARAMETER = Pattern.compile("([\\w-]+)=(?:\"([^\"]*)\"|([^\",;\\s]*))");
@@ -22,7 +22,7 @@ final class ProxiedRequest {
         this.request = request;
     }
 
-    /** What may be {@code HOST} or {@code HOST:PORT} in the address that the browser shows, Host among them. */
+    /** Returns the candidates for {@code HOST} or {@code HOST:PORT} in the browser's URL, including the Host header. */
     List<String> authorities() {
         List<String> hosts = new ArrayList<>(request.headers().getAll("Host"));
         Stream.of(first("X-Forwarded-Host"), forwarded("host"))
@@ -32,7 +32,7 @@ final class ProxiedRequest {
         return hosts;
     }
 
-    /** Whether the browser is known to speak TLS. */
+    /** Returns whether the browser is known to use TLS. */
     boolean isSecure() {
         return request.isSSL()
                 || Stream.of(first("X-Forwarded-Proto"), forwarded("proto"))
@@ -40,7 +40,7 @@ final class ProxiedRequest {
                         .anyMatch("https"::equalsIgnoreCase);
     }
 
-    // The first of several proxies stands first.
+    // The first value comes from the proxy that is closest to the client.
     private Optional<String> first(String header) {
         return Optional.ofNullable(request.getHeader(header)).map(value -> value.split(",", 2)[0].strip());
     }

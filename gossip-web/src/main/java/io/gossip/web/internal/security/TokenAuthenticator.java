@@ -12,54 +12,58 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets in who bears a token (RFC 6750). Digests are compared, all of them and in constant time, so that the time of an
- * answer tells nothing about the tokens, not even their lengths.
+ * Authenticates requests by bearer token (RFC 6750). It compares the digests of all tokens in constant time, so the
+ * response time reveals nothing about them, not even their lengths.
  */
 public final class TokenAuthenticator {
     private static final String SCHEME = "Bearer ";
     private static final String CHALLENGE = "Bearer realm=\"gossip\"";
 
-    private final List<Known> known;
+    private final List<TokenDigest> digests;
 
     /**
-     * Lets in whose token is known.
+     * Creates an authenticator.
      *
-     * @param tokens what each may do
+     * @param tokens the access level of each accepted token
      */
     public TokenAuthenticator(Map<String, AccessLevel> tokens) {
-        known = tokens.entrySet().stream()
-                .map(token -> new Known(digest(token.getKey()), token.getValue()))
+        digests = tokens.entrySet().stream()
+                .map(token -> new TokenDigest(digest(token.getKey()), token.getValue()))
                 .toList();
     }
 
-    public void check(RoutingContext context, AccessLevel needed) {
-        if (needed == AccessLevel.ANYONE) {
+    public void check(RoutingContext context, AccessLevel requiredAccess) {
+        if (requiredAccess == AccessLevel.ANYONE) {
             return;
         }
         List<String> given = context.request().headers().getAll("Authorization");
         if (given.isEmpty()) {
-            throw refuse(context, 401, CHALLENGE, "this needs a bearer token");
+            throw reject(context, 401, CHALLENGE, "a bearer token is required; send it in the Authorization header");
         }
-        AccessLevel allowed = given.size() == 1 ? allowedBy(given.get(0)) : null;
+        AccessLevel allowed = given.size() == 1 ? accessLevelOf(given.get(0)) : null;
         if (allowed == null) {
-            throw refuse(context, 401, CHALLENGE + ", error=\"invalid_token\"", "the token is not one of this node");
+            throw reject(
+                    context,
+                    401,
+                    CHALLENGE + ", error=\"invalid_token\"",
+                    "the bearer token is not valid for this node");
         }
-        if (needed == AccessLevel.WRITE && allowed != AccessLevel.WRITE) {
-            throw refuse(
+        if (requiredAccess == AccessLevel.WRITE && allowed != AccessLevel.WRITE) {
+            throw reject(
                     context,
                     403,
                     CHALLENGE + ", error=\"insufficient_scope\", scope=\"write\"",
-                    "the token allows reading only");
+                    "the token allows reading only; use a token with the role 'write'");
         }
     }
 
-    private @Nullable AccessLevel allowedBy(String header) {
+    private @Nullable AccessLevel accessLevelOf(String header) {
         if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             return null;
         }
         byte[] digest = digest(header.substring(SCHEME.length()).trim());
         AccessLevel allowed = null;
-        for (Known token : known) {
+        for (TokenDigest token : digests) {
             if (MessageDigest.isEqual(token.digest, digest)) {
                 allowed = token.allowed;
             }
@@ -67,7 +71,7 @@ public final class TokenAuthenticator {
         return allowed;
     }
 
-    private static ProblemException refuse(RoutingContext context, int status, String challenge, String detail) {
+    private static ProblemException reject(RoutingContext context, int status, String challenge, String detail) {
         context.response().putHeader("WWW-Authenticate", challenge);
         return new ProblemException(status, detail);
     }
@@ -80,11 +84,11 @@ public final class TokenAuthenticator {
         }
     }
 
-    private static final class Known {
+    private static final class TokenDigest {
         private final byte[] digest;
         private final AccessLevel allowed;
 
-        Known(byte[] digest, AccessLevel allowed) {
+        TokenDigest(byte[] digest, AccessLevel allowed) {
             this.digest = digest;
             this.allowed = allowed;
         }

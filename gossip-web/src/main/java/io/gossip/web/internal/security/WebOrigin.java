@@ -8,19 +8,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a page comes from (RFC 6454), in the one spelling in which two can be compared.
+ * A web origin (RFC 6454) in canonical form, so that origins can be compared.
  *
  * @param scheme {@code http} or {@code https}
- * @param host as {@link HostPort#canonicalHost} writes it
- * @param port that of the scheme if none is named
+ * @param host the host, in the form of {@link HostPort#canonicalHost}
+ * @param port the port, which defaults to that of the scheme
  */
 public record WebOrigin(String scheme, String host, int port) {
     private static final Pattern FORM =
             Pattern.compile("(https?)://(\\[[^]]*]|[^]\\[:/?#@]+)(?::([0-9]{0,5}))?/?", Pattern.CASE_INSENSITIVE);
 
     /**
-     * Reads {@code https://ui.example:8443}, also with the slash that browsers show behind it; empty for whatever else it is,
-     * with a path, a user or another scheme.
+     * Parses an origin such as {@code https://ui.example:8443}, with an optional trailing slash. Returns empty for
+     * anything else, including a URL with a path, a user or another scheme.
      */
     public static Optional<WebOrigin> parse(String text) {
         Matcher parts = FORM.matcher(text.strip());
@@ -35,15 +35,17 @@ public record WebOrigin(String scheme, String host, int port) {
                 : HostPort.canonicalHost(parts.group(2)).map(host -> new WebOrigin(scheme, host, number));
     }
 
-    /** Whether {@code HOST} or {@code HOST:PORT} names the host of this page, whatever the port. */
-    boolean isOnHostOf(String authority) {
+    /** Returns whether {@code HOST} or {@code HOST:PORT} has the host of this origin, ignoring the port. */
+    boolean hasHostOf(String authority) {
         return parse(scheme + "://" + authority)
                 .filter(other -> other.host.equals(host))
                 .isPresent();
     }
 
-    /** Whether {@code HOST} or {@code HOST:PORT}, as {@code Host} has it, is where this page comes from. */
-    boolean isAt(String authority) {
+    /**
+     * Returns whether {@code HOST} or {@code HOST:PORT}, as in a {@code Host} header, has this origin's host and port.
+     */
+    boolean hasAuthority(String authority) {
         return parse(scheme + "://" + authority).equals(Optional.of(this));
     }
 }

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Who is let in: tokens, origins, names of hosts, connections; and certificates that may change while it listens.
- *
- * <p>Internal: not part of the API, whatever is public in it.
+ * Protection of the HTTP interface: bearer tokens, CORS, CSRF and host checks, connection limits and TLS certificate
+ * reloading.
  */
 @NullMarked
 package io.gossip.web.internal.security;

@@ -10,11 +10,11 @@ import io.gossip.web.internal.rendering.JsonEncoder;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
-/** Writes events in the form of Server-Sent Events; the data is one line of JSON, which has no line ends of its own. */
+/** Encodes Server-Sent Events. The data of an event is always a single line of JSON. */
 final class EventEncoder {
     private EventEncoder() {}
 
-    /** The event of a publication: its body, and when the node published it, in milliseconds since 1970. */
+    /** Encodes a publication with its time, in milliseconds since the epoch. */
     static ChunkedBody of(long generation, ClusterPublication publication, long timeMillis) {
         return event(
                 publication instanceof MembersPublication ? "members" : "keys",
@@ -22,7 +22,7 @@ final class EventEncoder {
                 publication.toJson().put("time_ms", timeMillis));
     }
 
-    /** Tells that events may be missing. */
+    /** Encodes the notification that events may be missing. */
     static ChunkedBody reset(long generation, long sequence, String reason) {
         return event(
                 "reset",
@@ -30,13 +30,13 @@ final class EventEncoder {
                 new JsonObject().put("sequence", JsonFields.unsigned(sequence)).put("reason", reason));
     }
 
-    /** The last event of a stream. It has no id, so the reader may come back with that of the event before. */
+    /** Encodes the last event of a stream. It has no id, so the client can resume from the event before it. */
     static ChunkedBody end(String reason) {
         return event("end", "", new JsonObject().put("reason", reason));
     }
 
-    /** What a stream begins with: no event, but from now on the reader knows where it is. */
-    static String opening(long generation, long sequence) {
+    /** Returns the preamble of a stream. It is not an event, but it gives the client an id to resume from. */
+    static String preamble(long generation, long sequence) {
         return "retry: 1000\n" + id(generation, sequence) + "\n";
     }
 

@@ -4,20 +4,20 @@ package io.gossip.web.internal.sse;
 import java.util.Optional;
 
 /**
- * Names an event: {@code 1700000000000-42}.
+ * The id of an event, such as {@code 1700000000000-42}.
  *
- * @param generation of the node that published it, unsigned
- * @param sequence of the publication, unsigned
+ * @param generation the unsigned generation of the publishing node
+ * @param sequence the unsigned sequence number of the publication
  */
 record EventId(long generation, long sequence) {
-    /** What names no event of any node. */
+    /** An id that matches no event. */
     static final EventId UNKNOWN = new EventId(0, -1);
 
     /**
-     * Reads an id.
+     * Parses an id.
      *
-     * @param text as the client sent it; empty if it sent none
-     * @return the id, {@link #UNKNOWN} if the text is not one
+     * @param text the id that the client sent, if any
+     * @return the id, {@link #UNKNOWN} if it is malformed, or empty if it is absent or blank
      */
     static Optional<EventId> parse(Optional<String> text) {
         return text.map(String::trim).filter(given -> !given.isEmpty()).map(EventId::parse);

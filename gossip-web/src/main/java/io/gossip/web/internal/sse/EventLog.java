@@ -10,14 +10,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest events of one generation, the only buffer that all streams share: a stream is a place in it. What exceeds the
- * bounds goes, the oldest first, whoever still wants it.
+ * A ring buffer with the latest events of one generation. All streams share it, and each holds only a position. The
+ * oldest events are evicted when a limit is exceeded, even if a stream still needs them.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 final class EventLog {
     static final int MAX_EVENTS = 8_192;
-    private static final int ENTRY_BYTES = 256; // an event, or a part of one, without its texts
+    private static final int ENTRY_BYTES = 256; // the estimated overhead of an event or change, without its strings
 
     private final long maxBytes;
     private final @Nullable Entry[] ring = new @Nullable Entry[MAX_EVENTS];
@@ -30,7 +30,7 @@ final class EventLog {
         this.maxBytes = maxBytes;
     }
 
-    /** Forgets everything and begins behind a sequence. */
+    /** Clears the log, which continues after the given sequence number. */
     void restart(long newGeneration, long sequence) {
         Arrays.fill(ring, null);
         bytes = 0;
@@ -39,19 +39,19 @@ final class EventLog {
         lastSequence = sequence;
     }
 
-    /** Adds the publication behind the last one. */
+    /** Appends the next publication. */
     void add(ClusterPublication publication) {
         if (lastSequence - firstSequence + 1 == MAX_EVENTS) {
             removeFirst();
         }
         Entry entry = new Entry(publication);
         lastSequence = publication.sequence();
-        ring[place(lastSequence)] = entry;
+        ring[index(lastSequence)] = entry;
         bytes += entry.bytes;
         trim();
     }
 
-    /** Keeps the bytes of an event, if it is still there, instead of the event. */
+    /** Replaces the publication of an entry with its encoded frame, unless the entry was evicted. */
     void setFrame(Entry entry, ChunkedBody frame) {
         long sequence = entry.sequence;
         if (at(sequence) == entry) {
@@ -63,33 +63,35 @@ final class EventLog {
         }
     }
 
-    /** The event with a sequence; null if it is gone, or not there yet. */
+    /** Returns the event with a sequence number, or null if it was evicted or has not happened yet. */
     @Nullable
     Entry at(long sequence) {
-        return sequence < firstSequence || sequence > lastSequence ? null : ring[place(sequence)];
+        return sequence < firstSequence || sequence > lastSequence ? null : ring[index(sequence)];
     }
 
-    /** Generation of the node whose events these are, unsigned. */
+    /** Returns the unsigned generation of the node that published these events. */
     long generation() {
         return generation;
     }
 
-    /** Sequence of the latest event, there or gone. */
+    /** Returns the sequence number of the latest event, even if the log does not contain it. */
     long lastSequence() {
         return lastSequence;
     }
 
-    /** The sequence behind which so many events are there, or as many as are left. */
+    /**
+     * Returns the sequence number that precedes the latest {@code events} events, or all of them if there are fewer.
+     */
     long sequenceBefore(int events) {
         return Math.max(firstSequence - 1, lastSequence - events);
     }
 
-    /** Whether all events behind a sequence are still there. */
+    /** Returns whether the log contains all events after a sequence number. */
     boolean holdsAllAfter(long sequence) {
         return sequence >= firstSequence - 1 && sequence <= lastSequence;
     }
 
-    /** About the memory that the events take. */
+    /** Returns the estimated memory use of the events, in bytes. */
     long bytes() {
         return bytes;
     }
@@ -101,17 +103,17 @@ final class EventLog {
     }
 
     private void removeFirst() {
-        Entry first = ring[place(firstSequence)];
+        Entry first = ring[index(firstSequence)];
         bytes -= first == null ? 0 : first.bytes;
-        ring[place(firstSequence)] = null;
+        ring[index(firstSequence)] = null;
         firstSequence++;
     }
 
-    private static int place(long sequence) {
+    private static int index(long sequence) {
         return (int) Long.remainderUnsigned(sequence, MAX_EVENTS);
     }
 
-    /** One event: first as it was published, then, once somebody wanted it, its bytes. */
+    /** An event. It holds the publication until a stream needs it, and then the encoded frame. */
     static final class Entry {
         private final long sequence;
         private final long timeMillis = System.currentTimeMillis();
@@ -130,7 +132,7 @@ final class EventLog {
             return publication;
         }
 
-        /** When the log heard of it, in milliseconds since 1970. */
+        /** Returns when the event was added, in milliseconds since the epoch. */
         long timeMillis() {
             return timeMillis;
         }

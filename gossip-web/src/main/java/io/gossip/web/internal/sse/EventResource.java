@@ -13,7 +13,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * {@code GET /api/v1/events}: Server-Sent Events.
+ * Serves {@code GET /api/v1/events} as Server-Sent Events.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -30,13 +30,13 @@ public final class EventResource {
     }
 
     public void addTo(ResourceRouter resources) {
-        resources.add(HttpResource.at("/api/v1/events").read(this::answer));
+        resources.add(HttpResource.at("/api/v1/events").read(this::respond));
     }
 
-    private void answer(RoutingContext context) {
+    private void respond(RoutingContext context) {
         ContentNegotiation.require(context, ContentNegotiation.EVENTS);
         RequestParameters parameters = RequestParameters.of(context, LAST_EVENT_ID, PAST);
-        // The header is what a browser sends when it comes back: later than what it was told to begin with.
+        // A reconnecting browser sends the header, which is newer than the parameter in its original URL.
         Optional<String> lastEventId = Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
                 .or(() -> parameters.get(LAST_EVENT_ID));
         int past = parameters.get(PAST).map(EventResource::number).orElse(0);
@@ -55,8 +55,8 @@ public final class EventResource {
         if (response.closed()) {
             return;
         }
-        cluster.current(); // there must be a node
-        streams.checkRoom();
+        cluster.current(); // throws if no node is running
+        streams.checkCapacity();
         if (context.request().method().equals(HttpMethod.HEAD)) {
             describe(response).end();
         } else {
@@ -68,6 +68,6 @@ public final class EventResource {
         return response.putHeader("Content-Type", ContentNegotiation.EVENTS)
                 .putHeader("Cache-Control", "no-store")
                 .putHeader("X-Content-Type-Options", "nosniff")
-                .putHeader("X-Accel-Buffering", "no"); // a proxy must pass events on at once
+                .putHeader("X-Accel-Buffering", "no"); // proxies must not buffer events
     }
 }

@@ -13,95 +13,96 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reader of events: a place in the log, and the rest of the event that is being written. What waits for a slow reader
- * is the log that all share, and at most one event more; once the log has dropped what it should read next, it is cut.
+ * One client's event stream: a position in the shared log and the rest of the event being written. A slow client
+ * therefore retains at most one event beyond the log. The stream ends when the log has evicted the next event that it
+ * needs.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 final class EventStream {
-    private static final Buffer HEARTBEAT = Buffer.buffer(":\n\n");
-    static final String TOO_SLOW = "the reader is too slow, events are no longer there";
+    private static final Buffer KEEP_ALIVE = Buffer.buffer(":\n\n");
+    static final String TOO_SLOW = "the client is too slow: its next event is no longer buffered";
 
     private final HttpServerResponse response;
     private final ResponseWriteQueue queue;
     private final EventLog log;
-    private final LongConsumer frameWanted;
-    private final Consumer<EventStream> whenEnded;
-    private Iterator<Buffer> rest = Collections.emptyIterator();
-    private long next; // sequence of the event to be written next
+    private final LongConsumer requestFrames;
+    private final Consumer<EventStream> onEnd;
+    private Iterator<Buffer> remaining = Collections.emptyIterator();
+    private long next; // the sequence number of the next event to write
     private @Nullable String resetReason;
     private boolean ended;
 
     /**
-     * A stream that continues behind a sequence.
+     * Creates a stream that continues after a sequence number.
      *
-     * @param vertx has the timers
-     * @param response its head was written
-     * @param log what to write
-     * @param after sequence of the last event that the reader knows
-     * @param frameWanted is told from which sequence on bytes are missing
-     * @param whenEnded is told when the stream has ended by itself
+     * @param vertx provides the timers
+     * @param response the response, whose headers are already set
+     * @param log the source of the events
+     * @param after the sequence number of the last event that the client has
+     * @param requestFrames requests the encoding of events, starting at a sequence number
+     * @param onEnd called when the server ends the stream
      */
     EventStream(
             Vertx vertx,
             HttpServerResponse response,
             EventLog log,
             long after,
-            LongConsumer frameWanted,
-            Consumer<EventStream> whenEnded) {
+            LongConsumer requestFrames,
+            Consumer<EventStream> onEnd) {
         this.response = response;
         queue = new ResponseWriteQueue(vertx, response, this::write);
         this.log = log;
         this.next = after + 1;
-        this.frameWanted = frameWanted;
-        this.whenEnded = whenEnded;
+        this.requestFrames = requestFrames;
+        this.onEnd = onEnd;
     }
 
-    /** Tells the reader that events may be missing, and goes on behind the latest. */
+    /** Notifies the client that events may be missing, and continues after the latest event. */
     void reset(String reason) {
         resetReason = reason;
         next = log.lastSequence() + 1;
     }
 
-    /** Ends the stream with an event that says why, unless the reader is in the middle of another that it will not get whole. */
+    /** Ends the stream. A final event gives the reason, unless another event is only partly written. */
     void end(String reason) {
-        boolean whole = !rest.hasNext();
+        boolean atEventBoundary = !remaining.hasNext();
         ended = true;
-        if (whole) {
+        if (atEventBoundary) {
             EventEncoder.end(reason).buffers().forEach(response::write);
         }
         response.end();
-        whenEnded.accept(this);
+        onEnd.accept(this);
     }
 
-    /** Writes what there is, as long as the reader has room. */
+    /** Writes the available events until the queue is full. */
     void write() {
-        while (!ended && queue.hasRoom() && (rest.hasNext() || hasNext())) {
-            queue.write(rest.next());
+        while (!ended && queue.isWritable() && (remaining.hasNext() || hasNext())) {
+            queue.write(remaining.next());
         }
     }
 
-    /** Keeps the connection alive. */
-    void beat() {
-        if (!ended && !rest.hasNext() && queue.hasRoom()) {
-            queue.write(HEARTBEAT);
+    /** Writes a comment to keep the connection alive. */
+    void sendKeepAlive() {
+        if (!ended && !remaining.hasNext() && queue.isWritable()) {
+            queue.write(KEEP_ALIVE);
         }
     }
 
-    /** The reader is gone. */
-    void forget() {
+    /** Releases the stream after the client has disconnected. */
+    void release() {
         ended = true;
-        rest = Collections.emptyIterator();
+        remaining = Collections.emptyIterator();
     }
 
-    /** Whether there is another event; its bytes are the rest then. */
+    /** Advances to the next event, and returns whether there is one. */
     private boolean hasNext() {
         if (resetReason == null && !log.holdsAllAfter(next - 1)) {
             end(TOO_SLOW);
             return false;
         }
         if (resetReason != null) {
-            rest = EventEncoder.reset(log.generation(), next - 1, resetReason)
+            remaining = EventEncoder.reset(log.generation(), next - 1, resetReason)
                     .buffers()
                     .iterator();
             resetReason = null;
@@ -113,14 +114,14 @@ final class EventStream {
     private boolean startEvent() {
         EventLog.Entry entry = log.at(next);
         if (entry == null) {
-            return false; // all is written
+            return false; // the stream is up to date
         }
         ChunkedBody frame = entry.frame();
         if (frame == null) {
-            frameWanted.accept(next);
+            requestFrames.accept(next);
             return false;
         }
-        rest = frame.buffers().iterator();
+        remaining = frame.buffers().iterator();
         next++;
         return true;
     }

@@ -17,20 +17,20 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * All readers of events, and the log they read from. The bytes of an event are made in a worker thread, once for all, and
- * only while somebody reads.
+ * Manages all event streams and their shared log. Each event is encoded once, on a worker thread, and only if a stream
+ * needs it.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class EventStreams implements SnapshotListener {
     private static final System.Logger LOGGER = Loggers.of(EventStreams.class);
-    private static final int MAX_EVENTS_AT_ONCE = 256;
+    private static final int MAX_BATCH_SIZE = 256;
 
     private final Vertx vertx;
     private int limit;
     private final EventLog log;
     private final Set<EventStream> streams = new LinkedHashSet<>();
-    private boolean making;
+    private boolean encoding;
     private boolean closed;
 
     public EventStreams(Vertx vertx, int limit, long maxLogBytes) {
@@ -39,51 +39,52 @@ public final class EventStreams implements SnapshotListener {
         log = new EventLog(maxLogBytes);
     }
 
-    /** Refuses one stream more than there may be, with a problem 503. */
-    void checkRoom() {
+    /** Throws a problem with status 503 if no further stream can be opened. */
+    void checkCapacity() {
         if (closed) {
             throw new ProblemException(503, "the node is stopping");
         }
         if (streams.size() >= limit) {
-            throw new ProblemException(503, "as many event streams are open as may be, " + limit);
+            throw new ProblemException(
+                    503, "the limit of " + limit + " event streams is reached (maxEventStreams); retry later");
         }
     }
 
     /**
-     * Opens a stream on a response of which nothing was written yet.
+     * Opens a stream.
      *
-     * @param response has its headers
-     * @param lastEventId of the last event that the reader knows; empty for none
-     * @param past with how many of the latest events to begin for a reader that knows none
+     * @param response the response, with its headers set and nothing written
+     * @param lastEventId the id of the last event that the client has, if any
+     * @param past the number of past events to replay if there is no such id
      */
     void open(HttpServerResponse response, Optional<EventId> lastEventId, int past) {
         boolean known = lastEventId.isEmpty() || isKnown(lastEventId.get());
         long after = known
                 ? lastEventId.map(EventId::sequence).orElseGet(() -> log.sequenceBefore(past))
                 : log.lastSequence();
-        EventStream stream = new EventStream(vertx, response, log, after, this::makeFrames, streams::remove);
+        EventStream stream = new EventStream(vertx, response, log, after, this::encodeFrames, streams::remove);
         streams.add(stream);
         response.exceptionHandler(broken -> remove(stream)).closeHandler(gone -> remove(stream));
-        response.write(EventEncoder.opening(log.generation(), after));
+        response.write(EventEncoder.preamble(log.generation(), after));
         if (!known) {
-            stream.reset("Last-Event-ID names an event that is no longer known");
+            stream.reset("cannot resume from Last-Event-ID: the event is unknown or no longer buffered");
         }
         stream.write();
     }
 
-    /** Opens at most so many from now on; those beyond a lower limit stay open. */
-    public void limit(int most) {
-        limit = most;
+    /** Sets the maximum number of streams. Lowering it does not end existing ones. */
+    public void limit(int max) {
+        limit = max;
     }
 
-    /** How many streams are open. */
+    /** Returns the number of open streams. */
     public int size() {
         return streams.size();
     }
 
-    /** Writes a comment to all, so that nobody takes the connection for dead. */
+    /** Writes a comment to all streams, so that proxies and clients do not close them as idle. */
     public void keepAlive() {
-        List.copyOf(streams).forEach(EventStream::beat); // who turns out to be gone leaves the streams
+        List.copyOf(streams).forEach(EventStream::sendKeepAlive); // a copy, because a failed write removes its stream
     }
 
     /** Ends all streams. */
@@ -93,22 +94,22 @@ public final class EventStreams implements SnapshotListener {
     }
 
     @Override
-    public void started(ClusterPicture picture) {
+    public void onSnapshot(ClusterPicture picture) {
         log.restart(picture.self().generation(), picture.sequence());
         streams.forEach(stream -> stream.reset("events may have been missed"));
         writeAll();
     }
 
     @Override
-    public void changed(ClusterPublication publication) {
+    public void onPublication(ClusterPublication publication) {
         log.add(publication);
-        if (!making) { // otherwise all are written to when that is done
+        if (!encoding) { // otherwise all streams are written when encoding finishes
             writeAll();
         }
     }
 
     @Override
-    public void lost(String reason) {
+    public void onNodeLost(String reason) {
         endAll(reason);
     }
 
@@ -123,46 +124,46 @@ public final class EventStreams implements SnapshotListener {
     }
 
     private void writeAll() {
-        List.copyOf(streams).forEach(EventStream::write); // which may end one
+        List.copyOf(streams).forEach(EventStream::write); // a copy, because writing may end a stream
     }
 
     private void remove(EventStream stream) {
-        stream.forget();
+        stream.release();
         streams.remove(stream);
     }
 
-    private void makeFrames(long from) {
-        if (making) {
+    private void encodeFrames(long from) {
+        if (encoding) {
             return;
         }
-        List<EventLog.Entry> wanted = new ArrayList<>();
-        List<Supplier<ChunkedBody>> texts = new ArrayList<>();
+        List<EventLog.Entry> batch = new ArrayList<>();
+        List<Supplier<ChunkedBody>> encoders = new ArrayList<>();
         long generation = log.generation();
-        for (long at = from; wanted.size() < MAX_EVENTS_AT_ONCE; at++) {
+        for (long at = from; batch.size() < MAX_BATCH_SIZE; at++) {
             EventLog.Entry entry = log.at(at);
             ClusterPublication publication = entry == null ? null : entry.publication();
             if (entry == null || publication == null) {
                 break;
             }
-            wanted.add(entry);
-            texts.add(() -> EventEncoder.of(generation, publication, entry.timeMillis()));
+            batch.add(entry);
+            encoders.add(() -> EventEncoder.of(generation, publication, entry.timeMillis()));
         }
-        making = true;
-        vertx.executeBlocking(() -> texts.stream().map(Supplier::get).toList(), false)
-                .onComplete(frames -> adopt(wanted, frames), this::cannotMake);
+        encoding = true;
+        vertx.executeBlocking(() -> encoders.stream().map(Supplier::get).toList(), false)
+                .onComplete(frames -> storeFrames(batch, frames), this::onEncodingFailed);
     }
 
-    private void adopt(List<EventLog.Entry> entries, List<ChunkedBody> frames) {
-        making = false;
+    private void storeFrames(List<EventLog.Entry> entries, List<ChunkedBody> frames) {
+        encoding = false;
         for (int i = 0; i < entries.size(); i++) {
             log.setFrame(entries.get(i), frames.get(i));
         }
         writeAll();
     }
 
-    private void cannotMake(Throwable failure) {
-        making = false;
-        LOGGER.log(System.Logger.Level.ERROR, "cannot write an event", failure);
-        endAll("an event could not be written, see the log of the node");
+    private void onEncodingFailed(Throwable failure) {
+        encoding = false;
+        LOGGER.log(System.Logger.Level.ERROR, "Failed to encode an event", failure);
+        endAll("an event could not be encoded; see the log of the node");
     }
 }

@@ -1,9 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * Server-Sent Events: one log that all streams read from, each from its own place.
- *
- * <p>Internal: not part of the API, whatever is public in it.
- */
+/** Server-Sent Events, streamed to all clients from one shared log. */
 @NullMarked
 package io.gossip.web.internal.sse;
 

@@ -34,7 +34,7 @@ class CachedQueryTest {
     }
 
     @Test
-    void reusesAnAnswerForTheInterval() {
+    void reusesAResultUntilItExpires() {
         WebFixture.await(node.serve());
         HeartbeatSnapshot first = WebFixture.await(heartbeats.get());
         nanos.set(9);
@@ -45,26 +45,26 @@ class CachedQueryTest {
     }
 
     @Test
-    void waitsForAnAnswerThatIsOnItsWayUnlessItSeemsLost() {
+    void sharesAQueryInFlightUntilItTimesOut() {
         Queue<Promise<String>> asked = new ArrayDeque<>();
-        CachedQuery<String> answer = new CachedQuery<>(
+        CachedQuery<String> response = new CachedQuery<>(
                 () -> {
                     asked.add(Promise.promise());
                     return asked.element().future();
                 },
                 Duration.ofNanos(10),
                 nanos::get);
-        Future<String> first = answer.get();
-        nanos.set(CachedQuery.PATIENCE_NANOS - 1);
-        assertThat(answer.get()).isSameAs(first);
+        Future<String> first = response.get();
+        nanos.set(CachedQuery.IN_FLIGHT_TIMEOUT_NANOS - 1);
+        assertThat(response.get()).isSameAs(first);
 
-        nanos.set(CachedQuery.PATIENCE_NANOS);
-        assertThat(answer.get()).isNotNull();
+        nanos.set(CachedQuery.IN_FLIGHT_TIMEOUT_NANOS);
+        assertThat(response.get()).isNotNull();
         assertThat(asked).hasSize(2);
     }
 
     @Test
-    void asksAgainAtOnceAfterAFailure() {
+    void doesNotCacheFailures() {
         assertThatThrownBy(() -> WebFixture.await(heartbeats.get())).hasMessageContaining("gossip.service");
         WebFixture.await(node.serve());
 

@@ -46,7 +46,7 @@ class AddressScopeTest {
         "[4000::1]:1, NONE",
         "[ff02::1]:1, NONE"
     })
-    void knowsHowFarAnAddressReaches(String address, AddressScope scope) {
+    void classifiesAddresses(String address, AddressScope scope) {
         assertThat(AddressScope.of(GossipAddress.parse(address))).isEqualTo(scope);
     }
 }

@@ -34,12 +34,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node makes of another member's view, and of members that answer with something else. */
+/** Tests comparisons with a scripted peer, including invalid responses. */
 class DiffResourceTest {
     private static final NodeIdentity OTHER = identity("other", 3, "127.0.0.1:10001");
     private final WebFixture web = new WebFixture();
-    private final Map<String, Consumer<HttpServerRequest>> answers = new ConcurrentHashMap<>();
-    private final Queue<HttpServerRequest> asked = new ConcurrentLinkedQueue<>();
+    private final Map<String, Consumer<HttpServerRequest>> handlers = new ConcurrentHashMap<>();
+    private final Queue<HttpServerRequest> requests = new ConcurrentLinkedQueue<>();
     private HttpServer peer;
 
     @BeforeEach
@@ -47,8 +47,8 @@ class DiffResourceTest {
         peer = WebFixture.await(web.vertx
                 .createHttpServer()
                 .requestHandler(request -> {
-                    asked.add(request);
-                    answers.getOrDefault(
+                    requests.add(request);
+                    handlers.getOrDefault(
                                     request.path(),
                                     unknown -> unknown.response()
                                             .setStatusCode(404)
@@ -56,7 +56,7 @@ class DiffResourceTest {
                             .accept(request);
                 })
                 .listen(0, "127.0.0.1"));
-        answers.put(
+        handlers.put(
                 "/api/v1/cluster",
                 json(new JsonObject().put("cluster_id", "c").put("self", JsonFields.identity(OTHER))));
     }
@@ -67,10 +67,10 @@ class DiffResourceTest {
     }
 
     @Test
-    void tellsWhatTheOtherMemberBelievesOtherwise() {
+    void listsMembersThatDiffer() {
         NodeIdentity silent = identity("silent", 1, "127.0.0.1:10002");
         start(member(silent, MemberState.DEAD, 1, entry("k", "v", 4)));
-        answers.put(
+        handlers.put(
                 "/api/v1/members",
                 json(members(
                         summary(SELF, "live", 0),
@@ -91,10 +91,10 @@ class DiffResourceTest {
     }
 
     @Test
-    void tellsWhichKeysOfAMemberDiffer() {
+    void listsKeysThatDiffer() {
         start(member(
                 identity("third", 1, "127.0.0.1:10002"), MemberState.LIVE, 1, entry("a", "1", 1), entry("b", "2", 2)));
-        answers.put(
+        handlers.put(
                 "/api/v1/keys",
                 json(new JsonObject()
                         .put("node", JsonFields.identity(identity("third", 1, "127.0.0.1:10002")))
@@ -106,13 +106,13 @@ class DiffResourceTest {
         assertThat(diff.getJsonArray("differences"))
                 .isEqualTo(new JsonArray("[{\"key\":\"b\",\"here\":{\"value\":\"2\",\"version\":2,\"status\":\"Set\"},"
                         + "\"there\":{\"value\":\"old\",\"version\":1,\"status\":\"Set\"}}]"));
-        assertThat(asked.stream().map(HttpServerRequest::query)).contains("reserved=true&limit=2000&node_id=third");
+        assertThat(requests.stream().map(HttpServerRequest::query)).contains("reserved=true&limit=2000&node_id=third");
     }
 
     @Test
     void showsNoSecretKeysThatTheOtherMemberShows() {
         start(member(identity("third", 1, "127.0.0.1:10002"), MemberState.LIVE, 1));
-        answers.put(
+        handlers.put(
                 "/api/v1/keys",
                 json(new JsonObject()
                         .put("node", JsonFields.identity(identity("third", 1, "127.0.0.1:10002")))
@@ -128,7 +128,7 @@ class DiffResourceTest {
         String face = "\ud83d\ude00";
         start(member(
                 identity("third", 1, "127.0.0.1:10002"), MemberState.LIVE, 1, entry("a", "x" + face.repeat(600), 1)));
-        answers.put(
+        handlers.put(
                 "/api/v1/keys",
                 json(new JsonObject()
                         .put("node", JsonFields.identity(identity("third", 1, "127.0.0.1:10002")))
@@ -144,62 +144,62 @@ class DiffResourceTest {
     }
 
     @Test
-    void asksWithGetAndWithoutTheCallersCredentials() {
+    void sendsOnlyGetWithoutTheCallersCredentials() {
         start();
-        answers.put("/api/v1/members", json(members()));
+        handlers.put("/api/v1/members", json(members()));
 
         web.get("/api/v1/diff?node_id=other", Map.of("Authorization", "Bearer s3cret", "Cookie", "a=b"));
 
-        assertThat(asked).hasSize(2).allSatisfy(request -> {
+        assertThat(requests).hasSize(2).allSatisfy(request -> {
             assertThat(request.method().name()).isEqualTo("GET");
             assertThat(request.headers().names()).doesNotContain("Authorization", "Cookie", "authorization", "cookie");
         });
     }
 
     @Test
-    void asksOnceForAllWhoAskTheSame() {
+    void cachesAComparison() {
         start();
-        answers.put("/api/v1/members", json(members()));
+        handlers.put("/api/v1/members", json(members()));
 
         compare("node_id=other");
         compare("node_id=other");
 
-        assertThat(asked).hasSize(2); // the summary and the members
+        assertThat(requests).hasSize(2); // the summary and the members
     }
 
     @ParameterizedTest
     @CsvSource({"401,409", "403,409", "404,404", "500,502"})
-    void tellsWhetherTheOtherRefusesOrFails(int answered, int shown) {
+    void mapsTheErrorStatusOfThePeer(int answered, int shown) {
         start();
-        answers.put(
+        handlers.put(
                 "/api/v1/cluster",
                 request -> request.response().setStatusCode(answered).end());
 
-        assertRefused(shown, "answers " + answered);
+        assertProblem(shown, "responded with " + answered);
     }
 
     @Test
     void followsNoRedirect() {
         start();
-        answers.put(
+        handlers.put(
                 "/api/v1/cluster",
                 request -> request.response()
                         .setStatusCode(302)
                         .putHeader("Location", "/api/v1/elsewhere")
                         .end());
 
-        assertRefused(502, "answers 302");
-        assertThat(asked).hasSize(1);
+        assertProblem(502, "responded with 302");
+        assertThat(requests).hasSize(1);
     }
 
     @Test
-    void comparesWithNobodyElseWhoTookThePort() {
+    void rejectsADifferentNodeOnThePort() {
         start();
-        answers.put(
+        handlers.put(
                 "/api/v1/cluster",
                 json(new JsonObject().put("cluster_id", "c").put("self", JsonFields.identity(SELF))));
 
-        assertRefused(502, "another than this member");
+        assertProblem(502, "a different node");
     }
 
     @ParameterizedTest
@@ -214,32 +214,32 @@ class DiffResourceTest {
                 "{\"members\":[{\"id\":{\"node_id\":\"\",\"generation_id\":-1,\"gossip_advertise_addr\":\"x\"}}]}",
                 ""
             })
-    void showsNothingOfAnAnswerThatIsNoView(String body) {
+    void disclosesNothingOfAnInvalidResponse(String body) {
         start();
-        answers.put("/api/v1/members", request -> request.response().end(body));
+        handlers.put("/api/v1/members", request -> request.response().end(body));
 
-        HttpResponse<?> answer = assertRefused(502, "the member");
-        assertThat(answer.bodyAsString()).doesNotContain("root:");
+        HttpResponse<?> response = assertProblem(502, "the member");
+        assertThat(response.bodyAsString()).doesNotContain("root:");
     }
 
     @Test
     void readsNoMoreThanItsLimit() {
         start();
-        answers.put("/api/v1/cluster", request -> request.response().end("{\"a\":\"" + "x".repeat(20_000) + "\"}"));
+        handlers.put("/api/v1/cluster", request -> request.response().end("{\"a\":\"" + "x".repeat(20_000) + "\"}"));
 
-        assertRefused(502, "more than 16384 bytes");
+        assertProblem(502, "more than 16384 bytes");
     }
 
     @Test
-    void tellsThatAMemberCannotBeReached() {
+    void reportsAnUnreachableMember() {
         start();
         WebFixture.await(peer.close());
 
-        assertRefused(502, "cannot be reached");
+        assertProblem(502, "cannot be reached");
     }
 
     @Test
-    void refusesWhatIsNoQuestion() {
+    void rejectsInvalidRequests() {
         start();
 
         assertThat(web.get("/api/v1/diff").statusCode()).isEqualTo(400);
@@ -248,12 +248,12 @@ class DiffResourceTest {
     }
 
     @Test
-    void asksNobodyWhenSwitchedOff() {
+    void sendsNoRequestWhenDisabled() {
         web.options.setCompareMembers(false);
         start();
 
-        assertRefused(403, "compareMembers");
-        assertThat(asked).isEmpty();
+        assertProblem(403, "compareMembers");
+        assertThat(requests).isEmpty();
     }
 
     private void start(MemberSnapshot... more) {
@@ -266,11 +266,11 @@ class DiffResourceTest {
         web.start();
     }
 
-    private HttpResponse<?> assertRefused(int status, String reason) {
-        HttpResponse<?> answer = compare("node_id=other");
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(answer.bodyAsJsonObject().getString("detail")).contains(reason);
-        return answer;
+    private HttpResponse<?> assertProblem(int status, String reason) {
+        HttpResponse<?> response = compare("node_id=other");
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.bodyAsJsonObject().getString("detail")).contains(reason);
+        return response;
     }
 
     private HttpResponse<?> compare(String query) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerHttpAddressTest {
     @ParameterizedTest
     @CsvSource({
-        // ours, theirs, what they say of HTTP
+        // local gossip address, peer's gossip address, peer's HTTP address
         "127.0.0.1:1, 127.0.0.1:2, 127.0.0.1:8080",
         "127.0.0.1:1, 192.168.0.2:2, 192.168.0.2:8080",
         "10.0.0.1:1, 192.168.0.2:2, 192.168.0.2:8080",
@@ -32,22 +32,22 @@ class PeerHttpAddressTest {
         "8.8.4.4:1, 8.8.8.8:2, 8.8.8.8:80",
         "'[fd00::1]:1', '[fd00::2]:2', '[fd00:0::2]:8080'"
     })
-    void asksTheMachineThatTheMemberGossipsFrom(String ours, String theirs, String http) {
-        assertThat(PeerHttpAddress.of(self(ours), live(theirs, http)).toString())
+    void acceptsTheGossipIpAddress(String local, String remote, String http) {
+        assertThat(PeerHttpAddress.of(self(local), live(remote, http)).toString())
                 .endsWith(http.substring(http.lastIndexOf(':')));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "10.0.0.1:1, 127.0.0.1:2, 127.0.0.1:8080", // whoever says so is not on our machine
+        "10.0.0.1:1, 127.0.0.1:2, 127.0.0.1:8080", // a remote peer cannot be on our loopback
         "10.0.0.1:1, 169.254.169.254:2, 169.254.169.254:80",
         "8.8.4.4:1, 10.0.0.2:2, 10.0.0.2:8080",
         "8.8.4.4:1, 169.254.169.254:2, 169.254.169.254:80",
         "'[2001:db8::1]:1', '[::ffff:10.0.0.2]:2', '[::ffff:10.0.0.2]:80'",
         "'[fd00::1]:1', '[::1]:2', '[::1]:80'"
     })
-    void asksNoAddressThatIsNearerThanOurOwn(String ours, String theirs, String http) {
-        refuses(self(ours), live(theirs, http), "nearer than our own");
+    void rejectsAnAddressWithANarrowerScope(String local, String remote, String http) {
+        assertRejected(self(local), live(remote, http), "narrower scope");
     }
 
     @ParameterizedTest
@@ -57,8 +57,8 @@ class PeerHttpAddressTest {
         "10.0.0.2:2, '[::ffff:10.0.0.2]:80'",
         "10.0.0.2:2, 0.0.0.0:80"
     })
-    void asksNoOtherMachine(String theirs, String http) {
-        refuses(self("127.0.0.1:1"), live(theirs, http), "another machine");
+    void rejectsAnotherIpAddress(String remote, String http) {
+        assertRejected(self("127.0.0.1:1"), live(remote, http), "does not have its gossip IP address");
     }
 
     @ParameterizedTest
@@ -77,23 +77,23 @@ class PeerHttpAddressTest {
                 "2130706433:80",
                 "127.0.0.1:80\r\nX: y"
             })
-    void takesOnlyAnIpAddressWithAPort(String http) {
-        refuses(self("127.0.0.1:1"), live("127.0.0.1:2", http), "not an IP address with a port");
+    void requiresAnIpAddressWithAPort(String http) {
+        assertRejected(self("127.0.0.1:1"), live("127.0.0.1:2", http), "not an IP address with a port");
     }
 
     @Test
-    void asksNeitherItselfNorTheDeadNorTheSilent() {
+    void rejectsItselfNonLiveMembersAndMembersWithoutHttp() {
         NodeIdentity self = self("127.0.0.1:1");
         NodeIdentity other = identity("other", 1, "127.0.0.1:2");
         var http = entry(ReservedKeys.HTTP, "127.0.0.1:8080", 1);
 
-        refuses(self, picture(self, MemberState.LIVE, http), "the node itself");
-        refuses(self, picture(other, MemberState.DEAD, http), "not live");
-        refuses(self, picture(other, MemberState.LEFT, http), "not live");
-        refuses(self, picture(other, MemberState.LIVE, entry("color", "red", 1)), "does not tell");
+        assertRejected(self, picture(self, MemberState.LIVE, http), "the node with itself");
+        assertRejected(self, picture(other, MemberState.DEAD, http), "not live");
+        assertRejected(self, picture(other, MemberState.LEFT, http), "not live");
+        assertRejected(self, picture(other, MemberState.LIVE, entry("color", "red", 1)), "does not advertise");
     }
 
-    private static void refuses(NodeIdentity self, MemberPicture other, String reason) {
+    private static void assertRejected(NodeIdentity self, MemberPicture other, String reason) {
         assertThatThrownBy(() -> PeerHttpAddress.of(self, other))
                 .isInstanceOfSatisfying(
                         ProblemException.class,

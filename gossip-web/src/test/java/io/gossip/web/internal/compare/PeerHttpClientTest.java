@@ -26,7 +26,7 @@ class PeerHttpClientTest {
 
     @Test
     @Timeout(60)
-    void letsGoOfAMemberThatAnswersTooSlowly() {
+    void disconnectsAfterTheTimeout() {
         Promise<Void> gone = Promise.promise();
         AtomicBoolean asked = new AtomicBoolean();
         HttpServer slow = WebFixture.await(vertx.createHttpServer()
@@ -38,7 +38,7 @@ class PeerHttpClientTest {
                 .listen(0, "127.0.0.1"));
         PeerHttpAddress address = new PeerHttpAddress(GossipAddress.parse("127.0.0.1:" + slow.actualPort()), false);
 
-        while (!asked.get()) { // on a busy machine the time may be over before the member hears anything
+        while (!asked.get()) { // on a busy machine, the timeout can expire before the request arrives
             assertThatThrownBy(() -> WebFixture.await(client.get(address, "/", 1_000)))
                     .isInstanceOfSatisfying(
                             ProblemException.class,

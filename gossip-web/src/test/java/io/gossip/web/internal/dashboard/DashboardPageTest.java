@@ -35,17 +35,17 @@ class DashboardPageTest {
     }
 
     @Test
-    void showsAPageThatLoadsNothingFromElsewhere() {
+    void loadsNoExternalResources() {
         web.startWebOnly();
 
-        var answer = web.get("/dashboard");
+        var response = web.get("/dashboard");
 
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.getHeader("Content-Type")).isEqualTo("text/html; charset=utf-8");
-        assertThat(answer.getHeader("Content-Security-Policy"))
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.getHeader("Content-Type")).isEqualTo("text/html; charset=utf-8");
+        assertThat(response.getHeader("Content-Security-Policy"))
                 .contains("default-src 'none'", "script-src 'self'", "style-src 'self'", "frame-ancestors 'none'")
                 .doesNotContain("unsafe");
-        assertThat(answer.bodyAsString())
+        assertThat(response.bodyAsString())
                 .doesNotContain("http://", "https://", "<style", "style=")
                 .doesNotContainPattern("<script(?![^>]*src=)")
                 .doesNotContainPattern("\\son[a-z]+=");
@@ -53,15 +53,15 @@ class DashboardPageTest {
 
     @ParameterizedTest
     @FieldSource("FILES")
-    void servesEachFileThatThePageIsMadeOf(String name) {
+    void servesEveryFileOfThePage(String name) {
         web.startWebOnly();
 
-        var answer = web.get("/dashboard/" + name);
+        var response = web.get("/dashboard/" + name);
 
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.getHeader("X-Content-Type-Options")).isEqualTo("nosniff");
-        assertThat(answer.bodyAsString().replace("http://www.w3.org/", "")).doesNotContain("http://", "https://");
-        assertThat(web.get("/dashboard/" + name, Map.of("If-None-Match", answer.getHeader("ETag")))
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.getHeader("X-Content-Type-Options")).isEqualTo("nosniff");
+        assertThat(response.bodyAsString().replace("http://www.w3.org/", "")).doesNotContain("http://", "https://");
+        assertThat(web.get("/dashboard/" + name, Map.of("If-None-Match", response.getHeader("ETag")))
                         .statusCode())
                 .isEqualTo(304);
     }
@@ -89,7 +89,7 @@ class DashboardPageTest {
     }
 
     @Test
-    void leadsThePathWithASlashToTheOneWithout() {
+    void redirectsATrailingSlash() {
         web.startWebOnly();
 
         for (String path : List.of("/dashboard/", "/dashboard//", "/docs/")) {
@@ -105,7 +105,7 @@ class DashboardPageTest {
     }
 
     @Test
-    void leadsBrowsersToItselfBelowThePathThatAProxyTells() {
+    void redirectsUnderTheForwardedPrefix() {
         web.startWebOnly();
 
         assertThat(location("/", "")).isEqualTo("dashboard");
@@ -126,14 +126,14 @@ class DashboardPageTest {
     }
 
     @Test
-    void answersHeadWithTheLengthAndNoBody() {
+    void respondsToHeadWithTheLengthAndNoBody() {
         web.startWebOnly();
 
-        var answer = web.send(HttpMethod.HEAD, "/dashboard");
+        var response = web.send(HttpMethod.HEAD, "/dashboard");
 
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(Integer.parseInt(answer.getHeader("Content-Length"))).isPositive();
-        assertThat(answer.body()).isNull();
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(Integer.parseInt(response.getHeader("Content-Length"))).isPositive();
+        assertThat(response.body()).isNull();
     }
 
     @ParameterizedTest
@@ -146,17 +146,17 @@ class DashboardPageTest {
                 "text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,image/webp,*/*;q=0.8",
                 "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8",
                 "text/html, Application/XHTML+XML;q=0.9",
-                // who takes no JSON
+                // clients that do not accept JSON
                 "text/html",
                 "text/*;q=0.5",
                 "text/html, application/json;q=0, */*"
             })
-    void aBrowserThatAsksForTheClusterIsSentThere(String accept) {
+    void redirectsBrowsersFromTheRoot(String accept) {
         web.startWebOnly();
 
-        var answer = web.get("/", Map.of("Accept", accept));
+        var response = web.get("/", Map.of("Accept", accept));
 
-        assertThat(answer.bodyAsString()).startsWith("<!doctype html>");
+        assertThat(response.bodyAsString()).startsWith("<!doctype html>");
     }
 
     @ParameterizedTest
@@ -170,13 +170,13 @@ class DashboardPageTest {
                 "image/png",
                 ""
             })
-    void aProgramThatAsksForTheClusterGetsIt(String accept) {
+    void servesJsonAtTheRootToOtherClients(String accept) {
         web.node.with(member(SELF, MemberState.LIVE, 1));
         web.start();
 
-        var answer = web.get("/", Map.of("Accept", accept));
+        var response = web.get("/", Map.of("Accept", accept));
 
-        assertThat(answer.getHeader("Content-Type")).isEqualTo("application/json");
+        assertThat(response.getHeader("Content-Type")).isEqualTo("application/json");
     }
 
     @Test

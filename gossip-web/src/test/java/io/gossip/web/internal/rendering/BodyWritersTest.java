@@ -33,15 +33,15 @@ import org.junit.jupiter.api.Test;
 class BodyWritersTest {
     private static final int CHUNKS = 4_000; // 62.5 MiB, more than any socket buffer
 
-    /** A reader has room for two of these at a time. */
-    private static final int HALF = ResponseWriteQueue.MOST_BYTES / 2;
+    /** Two chunks of this size fill a write queue. */
+    private static final int HALF = ResponseWriteQueue.MAX_QUEUED_BYTES / 2;
 
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
-    private final Deque<Runnable> breaks = new ArrayDeque<>();
+    private final Deque<Runnable> pauses = new ArrayDeque<>();
     private final BodyWriters writers = writers(12L * HALF);
 
-    private BodyWriters writers(long mostBytes) {
-        return new BodyWriters(mostBytes, nanos::get, breaks::add);
+    private BodyWriters writers(long maxBytes) {
+        return new BodyWriters(maxBytes, nanos::get, pauses::add);
     }
 
     private static ChunkedBody body(int chunks, int length) {
@@ -50,15 +50,15 @@ class BodyWritersTest {
                 .toList());
     }
 
-    private void pass(long seconds) {
+    private void advanceSeconds(long seconds) {
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
         writers.check();
     }
 
     @Test
-    void handsOutChunksOnlyWhileTheReaderHasRoom() {
+    void writesChunksOnlyWhileTheQueueIsWritable() {
         ChunkedBody body = body(5, HALF);
-        PickyReader reader = new PickyReader();
+        ManualClient reader = new ManualClient();
 
         writers.write(reader.request(), body);
 
@@ -71,40 +71,40 @@ class BodyWritersTest {
         assertThat(reader.ended).isTrue();
         writers.check();
         assertThat(writers.size()).isZero();
-        assertThat(writers.cut()).isZero();
+        assertThat(writers.abortedCount()).isZero();
     }
 
     @Test
     void countsBytesAndNotChunks() {
-        PickyReader reader = new PickyReader();
+        ManualClient reader = new ManualClient();
         ChunkedBody body = body(10, 10 * HALF);
 
         writers(Long.MAX_VALUE).write(reader.request(), body);
 
         assertThat(reader.written).hasSize(1);
-        PickyReader ofLittle = new PickyReader();
+        ManualClient ofLittle = new ManualClient();
         writers.write(ofLittle.request(), body(100, 1));
         assertThat(ofLittle.ended).isTrue();
     }
 
     @Test
-    void aReaderWhoTakesAllAtOnceHasBreaks() {
-        PickyReader reader = new PickyReader();
+    void pausesWhileWritingToAFastClient() {
+        ManualClient reader = new ManualClient();
         reader.isFast = true;
 
         writers.write(reader.request(), body(20, HALF));
 
         assertThat(reader.written).hasSize(8);
-        breaks.remove().run();
+        pauses.remove().run();
         assertThat(reader.written).hasSize(16);
-        breaks.remove().run();
+        pauses.remove().run();
         assertThat(reader.ended).isTrue();
-        assertThat(breaks).isEmpty();
+        assertThat(pauses).isEmpty();
     }
 
     @Test
-    void stopsWhenTheReaderIsGone() {
-        PickyReader reader = new PickyReader();
+    void stopsWhenTheClientHasDisconnected() {
+        ManualClient reader = new ManualClient();
         reader.closed = true;
 
         writers.write(reader.request(), body(1, HALF));
@@ -116,39 +116,39 @@ class BodyWritersTest {
     }
 
     @Test
-    void cutsAReaderThatTakesNothing() {
-        PickyReader reader = new PickyReader();
+    void disconnectsAStalledClient() {
+        ManualClient reader = new ManualClient();
         writers.write(reader.request(), body(5, HALF));
 
-        pass(BodyWriters.STANDSTILL_SECONDS);
+        advanceSeconds(BodyWriters.STALL_SECONDS);
         assertThat(reader.closed).isFalse();
-        pass(1);
+        advanceSeconds(1);
         assertThat(reader.closed).isTrue();
-        assertThat(writers.cut()).isEqualTo(1);
+        assertThat(writers.abortedCount()).isEqualTo(1);
         assertThat(writers.size()).isZero();
     }
 
     @Test
-    void cutsAReaderThatTakesALittleForTooLong() {
-        PickyReader reader = new PickyReader();
-        ChunkedBody body = body(100, BodyWriters.SLOWEST_BYTES / 10 + 1);
+    void disconnectsAClientThatReadsTooSlowly() {
+        ManualClient reader = new ManualClient();
+        ChunkedBody body = body(100, BodyWriters.MIN_BYTES_PER_SECOND / 10 + 1);
         writers.write(reader.request(), body);
 
         for (int i = 0; i < 3; i++) {
-            pass(20);
+            advanceSeconds(20);
             reader.drain();
         }
-        pass(10);
+        advanceSeconds(10);
         assertThat(reader.closed).as("60 s, and 10 s for its length").isFalse();
-        pass(1);
+        advanceSeconds(1);
         assertThat(reader.closed).isTrue();
     }
 
     @Test
-    void cutsWhoTookNothingForLongestWhenAllTogetherTakeTooMuch() {
-        PickyReader first = new PickyReader();
-        PickyReader second = new PickyReader();
-        PickyReader third = new PickyReader();
+    void disconnectsTheLongestStalledClientAtTheMemoryLimit() {
+        ManualClient first = new ManualClient();
+        ManualClient second = new ManualClient();
+        ManualClient third = new ManualClient();
         writers.write(first.request(), body(5, HALF));
         nanos.incrementAndGet();
         writers.write(second.request(), body(5, HALF));
@@ -161,25 +161,25 @@ class BodyWritersTest {
     }
 
     @Test
-    void whatDocumentsShareCountsOnceAndTheNewestIsLetBe() {
+    void countsSharedChunksOnceAndSparesTheNewestDocument() {
         ChunkedBody large = body(5, 4 * HALF);
         List<Buffer> more = new ArrayList<>(large.buffers());
         more.add(Buffer.buffer("changed"));
-        PickyReader first = new PickyReader();
-        PickyReader second = new PickyReader();
-        BodyWriters roomy = writers(21L * HALF);
-        roomy.write(first.request(), large);
-        roomy.write(second.request(), new ChunkedBody(more));
-        assertThat(roomy.cut()).isZero();
+        ManualClient first = new ManualClient();
+        ManualClient second = new ManualClient();
+        BodyWriters generous = writers(21L * HALF);
+        generous.write(first.request(), large);
+        generous.write(second.request(), new ChunkedBody(more));
+        assertThat(generous.abortedCount()).isZero();
 
         writers.write(first.request(), large);
-        assertThat(writers.cut()).as("more than all may take together").isZero();
+        assertThat(writers.abortedCount()).as("more than all may take together").isZero();
         writers.write(second.request(), large);
-        assertThat(writers.cut()).isZero();
+        assertThat(writers.abortedCount()).isZero();
     }
 
     @Test
-    void whoIsCutGetsNoMoreThanWasUnderWay() throws IOException {
+    void sendsOnlyQueuedBytesToADisconnectedClient() throws IOException {
         Vertx vertx = Vertx.vertx();
         try (Socket slow = new Socket()) {
             Promise<Void> gone = Promise.promise();
@@ -189,7 +189,7 @@ class BodyWritersTest {
             int port = WebFixture.await(vertx.createHttpServer()
                             .requestHandler(request -> {
                                 request.connection().closeHandler(gone::tryComplete);
-                                ChunkedBody body = body(CHUNKS, ChunkedBodyBuilder.CHUNK);
+                                ChunkedBody body = body(CHUNKS, ChunkedBodyBuilder.CHUNK_BYTES);
                                 request.response().putHeader("Content-Length", Long.toString(body.length()));
                                 real.write(request, body);
                                 Context context = vertx.getOrCreateContext();
@@ -208,17 +208,17 @@ class BodyWritersTest {
             });
             WebFixture.await(cut.future());
 
-            slow.setSoTimeout(1_000 * WebFixture.BOUND_SECONDS);
+            slow.setSoTimeout(1_000 * WebFixture.TIMEOUT_SECONDS);
             assertThat(slow.getInputStream().transferTo(OutputStream.nullOutputStream()))
                     .as("what was under way, and then the end")
-                    .isLessThan((long) CHUNKS * ChunkedBodyBuilder.CHUNK);
+                    .isLessThan((long) CHUNKS * ChunkedBodyBuilder.CHUNK_BYTES);
             WebFixture.await(gone.future());
         } finally {
             WebFixture.await(vertx.close());
         }
     }
 
-    /** Once nothing was written for 30 looks, 10 ms apart. */
+    /** Runs a task once nothing was written for 30 consecutive checks, 10 ms apart. */
     private static void whenStuck(Vertx vertx, HttpServerResponse response, Runnable then) {
         AtomicLong written = new AtomicLong(-1);
         AtomicLong same = new AtomicLong();
@@ -232,8 +232,8 @@ class BodyWritersTest {
         });
     }
 
-    /** A reader that takes what was written only when it is told to. */
-    private static final class PickyReader {
+    /** A client that consumes written data only when the test drains it. */
+    private static final class ManualClient {
         final List<Buffer> written = new ArrayList<>();
         boolean closed;
         boolean ended;
@@ -241,13 +241,13 @@ class BodyWritersTest {
         private List<Promise<Void>> waiting = new ArrayList<>();
 
         HttpServerRequest request() {
-            HttpServerResponse response = played(HttpServerResponse.class, this::response);
-            HttpConnection connection = played(HttpConnection.class, (method, argument) -> {
+            HttpServerResponse response = proxyOf(HttpServerResponse.class, this::response);
+            HttpConnection connection = proxyOf(HttpConnection.class, (method, argument) -> {
                 assertThat(method).isEqualTo("close");
                 closed = true;
                 return Future.succeededFuture();
             });
-            return played(
+            return proxyOf(
                     HttpServerRequest.class, (method, argument) -> method.equals("response") ? response : connection);
         }
 
@@ -271,7 +271,7 @@ class BodyWritersTest {
             return null;
         }
 
-        private static <T> T played(Class<T> type, BiFunction<String, @Nullable Object, @Nullable Object> answers) {
+        private static <T> T proxyOf(Class<T> type, BiFunction<String, @Nullable Object, @Nullable Object> answers) {
             return type.cast(Proxy.newProxyInstance(
                     type.getClassLoader(),
                     new Class<?>[] {type},

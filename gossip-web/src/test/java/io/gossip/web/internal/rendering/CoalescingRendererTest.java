@@ -31,7 +31,7 @@ class CoalescingRendererTest {
 
     private String make(String key) {
         try {
-            assertThat(gate.await(WebFixture.BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(gate.await(WebFixture.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException stopped) {
             throw new AssertionError(stopped);
         }
@@ -42,7 +42,7 @@ class CoalescingRendererTest {
         return "document " + key;
     }
 
-    /** Asks for all of them before any can be made. */
+    /** Requests all keys before the first rendering can finish. */
     private Future<List<String>> ask(String... keys) {
         Promise<List<String>> answers = Promise.promise();
         context.runOnContext(nothing -> {
@@ -54,7 +54,7 @@ class CoalescingRendererTest {
     }
 
     @Test
-    void whoAsksForWhatIsBeingMadeWaitsAndWhoAsksForMoreSharesTheNext() {
+    void sharesTheCurrentRenderingAndCoalescesLaterOnes() {
         Future<List<String>> asked = ask("1", "1", "2", "2", "3", "1");
 
         assertThat(WebFixture.await(asked))
@@ -65,7 +65,7 @@ class CoalescingRendererTest {
     }
 
     @Test
-    void aFailureIsNotKept() {
+    void doesNotCacheFailures() {
         assertThat(WebFixture.await(ask("broken").otherwise(List.of()))).isEmpty();
         assertThat(WebFixture.await(ask("broken").otherwise(List.of()))).isEmpty();
         assertThat(WebFixture.await(ask("1"))).containsExactly("document 1");

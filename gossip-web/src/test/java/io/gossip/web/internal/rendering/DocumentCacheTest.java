@@ -20,7 +20,7 @@ class DocumentCacheTest {
     private final DocumentCache<Integer, State> renderings =
             new DocumentCache<>(vertx, State::version, question -> state -> document(question));
 
-    /** Equal to no other, as pictures of a cluster are. */
+    /** A state that is compared by identity, like a cluster snapshot. */
     private static final class State {
         private final int version;
 
@@ -47,21 +47,21 @@ class DocumentCacheTest {
     }
 
     private void ask(int question, State state) {
-        Promise<JsonDocument> answer = Promise.promise();
+        Promise<JsonDocument> response = Promise.promise();
         vertx.getOrCreateContext()
-                .runOnContext(nothing -> renderings.of(question, state).onComplete(answer));
-        WebFixture.await(answer.future().transform(done -> Future.succeededFuture()));
+                .runOnContext(nothing -> renderings.of(question, state).onComplete(response));
+        WebFixture.await(response.future().transform(done -> Future.succeededFuture()));
     }
 
     @Test
-    void questionsThatFailAreForgottenToo() {
+    void evictsFailedQueries() {
         IntStream.rangeClosed(1, 100).forEach(i -> ask(-i, new State(1)));
 
         assertThat(renderings.size()).isEqualTo(64);
     }
 
     @Test
-    void knowsAStateByItsIdentityAlone() {
+    void comparesStatesByTheirIdentityFunction() {
         ask(1, new State(1));
         ask(1, new State(1));
         assertThat(made).hasValue(1);

@@ -13,7 +13,7 @@ class PathPatternTest {
     private final PathPattern key = new PathPattern("/members/{id}/keys/{key*}");
 
     @Test
-    void takesEachSegmentAsItWasSent() {
+    void splitsBeforeDecoding() {
         assertThat(keys.match("/members/a/keys")).isEqualTo(Optional.of(Map.of("id", "a")));
         assertThat(keys.match("/members/../keys")).isEqualTo(Optional.of(Map.of("id", "..")));
         assertThat(keys.match("/members/%2e%2F%2b+/keys")).isEqualTo(Optional.of(Map.of("id", "./++")));
@@ -23,7 +23,7 @@ class PathPatternTest {
     }
 
     @Test
-    void takesTheRestWithItsSlashes() {
+    void capturesTheRestWithItsSlashes() {
         assertThat(key.match("/members/a/keys/b/c//")).isEqualTo(Optional.of(Map.of("id", "a", "key", "b/c//")));
         assertThat(key.match("/members/a/keys//")).isEqualTo(Optional.of(Map.of("id", "a", "key", "/")));
         assertThat(key.match("/members/a/keys/")).isEmpty();
@@ -39,7 +39,7 @@ class PathPatternTest {
     }
 
     @Test
-    void refusesMalformedEscapesOnlyWhereItIsMeant() {
+    void rejectsMalformedEscapesOnlyInAMatchingPath() {
         assertThatThrownBy(() -> keys.match("/members/%f/keys")).isInstanceOf(ProblemException.class);
         assertThat(keys.match("/others/%f/keys")).isEmpty();
     }

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ConnectionLimitTest {
-    private static final int AFFORDABLE = 3;
+    private static final int DESCRIPTOR_LIMIT = 3;
 
     private final Vertx vertx = Vertx.vertx();
     private final NetClient client = vertx.createNetClient();
     private final Queue<HttpServerResponse> unanswered = new ConcurrentLinkedQueue<>();
     private final Queue<NetSocket> closed = new ConcurrentLinkedQueue<>();
-    private final HttpServer server = start(new ConnectionLimit(1_000, AFFORDABLE));
+    private final HttpServer server = start(new ConnectionLimit(1_000, DESCRIPTOR_LIMIT));
 
     private HttpServer start(ConnectionLimit limit) {
         Router router = Router.router(vertx);
@@ -43,53 +43,53 @@ class ConnectionLimitTest {
         WebFixture.await(vertx.close());
     }
 
-    private record Caller(NetSocket socket, Buffer heard) {
+    private record Caller(NetSocket socket, Buffer received) {
         void ask(String path) {
             socket.write("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
         }
 
-        boolean hasHeard(String text) {
-            return heard.toString().contains(text);
+        boolean hasReceived(String text) {
+            return received.toString().contains(text);
         }
     }
 
     private Caller connect() {
         return WebFixture.await(client.connect(server.actualPort(), "127.0.0.1").map(socket -> {
-            Buffer heard = Buffer.buffer();
-            socket.handler(heard::appendBuffer).closeHandler(end -> closed.add(socket));
-            return new Caller(socket, heard);
+            Buffer received = Buffer.buffer();
+            socket.handler(received::appendBuffer).closeHandler(end -> closed.add(socket));
+            return new Caller(socket, received);
         }));
     }
 
     @Test
-    void whoComesIsLetInAtTheCostOfWhoWaitsForNothing() {
+    void closesIdleConnectionsToAdmitNewOnes() {
         List<Caller> idle = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             Caller caller = connect();
             idle.add(caller);
             caller.ask("/");
-            WebFixture.await("caller " + i + " is answered", () -> caller.hasHeard("here"));
+            WebFixture.await("caller " + i + " is answered", () -> caller.hasReceived("here"));
         }
 
-        WebFixture.await("the others are closed", () -> closed.size() == idle.size() - AFFORDABLE);
+        WebFixture.await("the others are closed", () -> closed.size() == idle.size() - DESCRIPTOR_LIMIT);
         assertThat(closed)
                 .containsExactlyInAnyOrderElementsOf(
                         idle.subList(0, 7).stream().map(Caller::socket).toList());
     }
 
     @Test
-    void whoWaitsForAnAnswerStays() {
+    void keepsConnectionsWithPendingRequests() {
         Caller waiting = connect();
         waiting.ask("/slow");
         WebFixture.await("the request is there", () -> !unanswered.isEmpty());
         for (int i = 0; i < 10; i++) {
             Caller caller = connect();
             caller.ask("/");
-            WebFixture.await("caller " + i + " is answered", () -> caller.hasHeard("here"));
+            WebFixture.await("caller " + i + " is answered", () -> caller.hasReceived("here"));
         }
 
         unanswered.element().end("at last");
 
-        WebFixture.await("it is answered", () -> waiting.hasHeard("at last"));
+        WebFixture.await("it is answered", () -> waiting.hasReceived("at last"));
     }
 }

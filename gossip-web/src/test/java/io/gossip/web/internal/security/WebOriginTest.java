@@ -18,7 +18,7 @@ class WebOriginTest {
         "http://127.0.0.1:8080, http://127.0.0.1:08080",
         "http://b\u00fccher.example, http://xn--bcher-kva.example"
     })
-    void isTheSameHoweverItIsSpelt(String one, String other) {
+    void equivalentSpellingsAreEqual(String one, String other) {
         assertThat(WebOrigin.parse(one)).isPresent().isEqualTo(WebOrigin.parse(other));
     }
 
@@ -29,7 +29,7 @@ class WebOriginTest {
         "https://ui.example, https://ui.example.evil.example",
         "http://[::1], http://[::2]"
     })
-    void isAnotherWithAnotherSchemeHostOrPort(String one, String other) {
+    void differsBySchemeHostOrPort(String one, String other) {
         assertThat(WebOrigin.parse(one)).isPresent().isNotEqualTo(WebOrigin.parse(other));
     }
 
@@ -53,7 +53,7 @@ class WebOriginTest {
                 "https://::1",
                 "https://300.1.1.1"
             })
-    void isNothingElse(String text) {
+    void rejectsInvalidOrigins(String text) {
         assertThat(WebOrigin.parse(text)).isEmpty();
     }
 }

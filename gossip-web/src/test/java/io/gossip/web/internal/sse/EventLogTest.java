@@ -56,7 +56,7 @@ class EventLogTest {
     }
 
     @Test
-    void countsTheBytesInsteadOfTheEventOnceTheyAreMade() {
+    void countsTheFrameSizeAfterEncoding() {
         EventLog log = new EventLog(10_000);
         log.restart(7, 0);
         log.add(publication(1, 1_000));
