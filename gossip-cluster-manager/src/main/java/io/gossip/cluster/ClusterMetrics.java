@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.cluster.internal.vertx.VertxInternals;
 import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.ClusterManagerMonitor;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,14 +28,14 @@ import java.util.concurrent.TimeUnit;
 public final class ClusterMetrics implements AutoCloseable {
     private final GossipNode node;
     private final ClusterManagerMeters meters;
-    private final ContextInternal context;
+    private final Context context;
     private volatile boolean closed;
 
     private ClusterMetrics(Vertx vertx, GossipNode node, MeterRegistry registry) {
         this.node = node;
         meters = new ClusterManagerMeters(registry, node.clusterId());
         // Not the caller's context: the meters must outlive the verticle that happened to register them.
-        context = ((VertxInternal) vertx).createEventLoopContext();
+        context = VertxInternals.newEventLoopContext(vertx);
     }
 
     /**
@@ -59,7 +59,7 @@ public final class ClusterMetrics implements AutoCloseable {
 
     private void sample() {
         if (!closed) {
-            context.timer(1, TimeUnit.SECONDS).onSuccess(elapsed -> sample());
+            VertxInternals.timer(context, 1, TimeUnit.SECONDS).onSuccess(elapsed -> sample());
             NodeInternals.of(node)
                     .extension(ClusterManagerMonitor.class)
                     .ifPresent(monitor -> meters.update(monitor.status()));

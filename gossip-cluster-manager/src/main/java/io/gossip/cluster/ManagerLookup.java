@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.cluster.internal.vertx.VertxInternals;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.ClusterManager;
 
 /** Finds the cluster manager of a Vert.x instance, which the public API of Vert.x does not expose. */
@@ -18,7 +18,7 @@ final class ManagerLookup {
      * @throws IllegalStateException if Vert.x is not clustered, or uses another cluster manager
      */
     static GossipClusterManager of(Vertx vertx, Class<?> user) {
-        ClusterManager manager = ((VertxInternal) vertx).clusterManager();
+        ClusterManager manager = VertxInternals.clusterManager(vertx);
         if (manager instanceof GossipClusterManager gossip) {
             return gossip;
         }

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.serialization;
 
+import io.gossip.common.internal.vertx.CallerContext;
 import io.gossip.transport.internal.logging.Loggers;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.shareddata.AsyncMap;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -149,8 +148,7 @@ public abstract class EncodedMap<K, V, E> implements AsyncMap<K, V> {
         try {
             return operation.get();
         } catch (IllegalArgumentException rejected) {
-            ContextInternal caller = ContextInternal.current();
-            return caller == null ? Future.failedFuture(rejected) : caller.failedFuture(rejected);
+            return CallerContext.failedFuture(rejected);
         }
     }
 
@@ -209,10 +207,9 @@ public abstract class EncodedMap<K, V, E> implements AsyncMap<K, V> {
     }
 
     private static <T extends @Nullable Object> Future<T> run(boolean isLarge, Supplier<T> decoding) {
-        ContextInternal context = isLarge && Context.isOnEventLoopThread() ? ContextInternal.current() : null;
-        if (context != null) {
+        if (isLarge && CallerContext.isEventLoop()) {
             // The internal pool, because the application's workers may all be waiting for this result.
-            return context.executeBlockingInternal(decoding::get);
+            return CallerContext.executeOnInternalPool(decoding);
         }
         try {
             return Future.succeededFuture(decoding.get());

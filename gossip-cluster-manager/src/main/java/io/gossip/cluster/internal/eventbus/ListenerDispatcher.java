@@ -2,12 +2,11 @@
 package io.gossip.cluster.internal.eventbus;
 
 import io.gossip.cluster.internal.logging.ManagerLog;
+import io.gossip.cluster.internal.vertx.VertxInternals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
@@ -61,7 +60,7 @@ public final class ListenerDispatcher implements NodeListener, RegistrationListe
 
     /** Prepares for a join. */
     public void init(Vertx vertx) {
-        worker = ((VertxInternal) vertx).createWorkerContext();
+        worker = VertxInternals.newWorkerContext(vertx);
         routing.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -71,16 +70,13 @@ public final class ListenerDispatcher implements NodeListener, RegistrationListe
     }
 
     public void nodeListener(@Nullable NodeListener listener) {
-        nodes = listener == null ? null : new Bound<>(listener, caller());
+        nodes = listener == null ? null : new Bound<>(listener, VertxInternals.currentRootContext());
     }
 
     public void registrationListener(@Nullable RegistrationListener listener) {
-        registrations = listener == null ? null : new Bound<>(listener, worker == null ? null : caller());
-    }
-
-    private static @Nullable Context caller() {
-        ContextInternal caller = ContextInternal.current();
-        return caller == null ? null : caller.unwrap();
+        registrations = listener == null
+                ? null
+                : new Bound<>(listener, worker == null ? null : VertxInternals.currentRootContext());
     }
 
     /**

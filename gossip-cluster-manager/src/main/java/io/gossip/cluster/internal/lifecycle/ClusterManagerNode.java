@@ -14,6 +14,7 @@ import io.gossip.cluster.internal.propagation.AcknowledgementTracker;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
 import io.gossip.cluster.internal.vertx.EventBusAddress;
 import io.gossip.cluster.internal.vertx.EventBusConnections;
+import io.gossip.cluster.internal.vertx.VertxInternals;
 import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.common.internal.status.ClusterManagerMonitor;
 import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
@@ -27,10 +28,9 @@ import io.gossip.transport.internal.address.HostEnvironment;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.vertx.core.Closeable;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class ClusterManagerNode {
 
     private final Vertx vertx;
     private final DedicatedEventLoop loop;
-    private final ContextInternal context = Objects.requireNonNull(ContextInternal.current());
+    private final Context context = Objects.requireNonNull(Vertx.currentContext());
     private final GossipNode node;
     private final EventBusRegistry members;
     private final LocalConsumers consumers = new LocalConsumers();
@@ -141,7 +141,7 @@ public final class ClusterManagerNode {
 
     // Called on the loop, so the observer is called within each step of the node.
     private Future<ClusterManagerNode> observeCluster() {
-        ((VertxInternal) vertx).closeFuture().add(closeHook);
+        VertxInternals.addCloseHook(vertx, closeHook);
         NodeInternals.of(node).attach(ClusterManagerMonitor.class, monitor);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()

@@ -10,13 +10,16 @@ import io.gossip.cluster.internal.maps.store.EntryStore;
 import io.gossip.cluster.internal.maps.store.MapEntry;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.cluster.internal.propagation.AcknowledgementTracker;
+import io.gossip.cluster.internal.vertx.VertxInternals;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.vertx.CallbackDispatcher;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,7 +45,8 @@ public final class MapOperations {
     static final int MAX_KEY_CHARS = 64 << 10;
 
     private final GossipNode node;
-    private final ContextInternal context;
+    private final CallbackDispatcher callbacks;
+    private final Context context;
     private final ReplicatedMaps maps;
     private final AcknowledgementTracker fallbackWrites;
     private final HealthMonitor monitor;
@@ -56,11 +60,12 @@ public final class MapOperations {
 
     public MapOperations(
             GossipNode node,
-            ContextInternal context,
+            Context context,
             ReplicatedMaps maps,
             AcknowledgementTracker fallbackWrites,
             HealthMonitor monitor) {
         this.node = node;
+        this.callbacks = NodeInternals.of(node).callbacks();
         this.context = context;
         this.maps = maps;
         this.fallbackWrites = fallbackWrites;
@@ -72,8 +77,8 @@ public final class MapOperations {
             return onNode(() -> valueOf(key));
         }
         byte[] value = valueOf(key);
-        Promise<byte @Nullable []> result = NodeInternals.of(node).callbacks().promise();
-        ContextInternal caller = ContextInternal.current();
+        Promise<byte @Nullable []> result = callbacks.promise();
+        Context caller = Vertx.currentContext();
         if (caller == null) {
             result.complete(value);
         } else {
@@ -93,8 +98,11 @@ public final class MapOperations {
 
     /** {@return the values of a map by key, collected on a worker thread after the writes that were called before} */
     Future<Map<String, byte[]>> entries(String map) {
-        Promise<Map<String, byte[]>> result = NodeInternals.of(node).callbacks().promise();
-        submit(access -> context.executeBlockingInternal(() -> collect(map)).onComplete(result), result);
+        Promise<Map<String, byte[]>> result = callbacks.promise();
+        submit(
+                access -> VertxInternals.executeOnInternalPool(context, () -> collect(map))
+                        .onComplete(result),
+                result);
         return result.future();
     }
 
@@ -120,7 +128,7 @@ public final class MapOperations {
      * @return the previous value, when the other members have the write
      */
     public Future<byte @Nullable []> write(MapKey key, byte @Nullable [] value, long ttlMillis) {
-        Promise<byte @Nullable []> result = NodeInternals.of(node).callbacks().promise();
+        Promise<byte @Nullable []> result = callbacks.promise();
         int keyChars = key.map().length() + key.key().length();
         if (keyChars > MAX_KEY_CHARS) {
             if (value == null) {
@@ -218,7 +226,7 @@ public final class MapOperations {
     }
 
     private <T extends @Nullable Object> Future<T> onNode(Supplier<T> task) {
-        Promise<T> result = NodeInternals.of(node).callbacks().promise();
+        Promise<T> result = callbacks.promise();
         submit(access -> complete(result, task.get(), null), result);
         return result.future();
     }
