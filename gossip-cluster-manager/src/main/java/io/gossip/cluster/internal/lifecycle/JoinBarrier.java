@@ -136,7 +136,8 @@ final class JoinBarrier {
         if (present == 1) {
             return mayStartAlone(now);
         }
-        long stalledMillis = now - Math.max(lastProgressMillis, maps.replica().lastTransferMillis());
+        long stalledMillis =
+                now - Math.max(lastProgressMillis, maps.replica().status().lastTransferMillis());
         if (stalledMillis > DISCOVERY_TIMEOUT_MILLIS && isIgnoredAsUnsigned(access)) {
             return true;
         }
@@ -217,7 +218,7 @@ final class JoinBarrier {
                     + maps.store().limitBytes() + " bytes. Raise max-map-bytes, or the heap, of this member");
         }
         boolean hasFullCopy = maps.replica().hasFullCopy();
-        List<MapMember> peers = maps.replica().unsynchronizedPeers().stream()
+        List<MapMember> peers = maps.replica().status().unsynchronizedPeers().stream()
                 .map(maps::member)
                 .filter(Objects::nonNull)
                 .toList();
@@ -286,7 +287,7 @@ final class JoinBarrier {
         }
         if (!ignoredBy.isEmpty()) {
             ignoredBy.retainAll(members.onBus(ignoredBy));
-            maps.replica().synchronizedPeers().forEach(ignoredBy::remove);
+            maps.replica().status().synchronizedPeers().forEach(ignoredBy::remove);
             return Optional.of(new Problem(
                     Kind.CONTROL_KEYS_REJECTED,
                     "Members that sign their state ignore this member, so it has neither reachable consumers nor their"

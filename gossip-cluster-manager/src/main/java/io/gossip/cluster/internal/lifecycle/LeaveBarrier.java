@@ -68,7 +68,7 @@ final class LeaveBarrier {
         boolean hasHeldWrites = !maps.isUpToDate() && maps.isReady();
         if (maps.isClosed() || others.isEmpty() || (!hasHeldWrites && (hasNothingToLose || replica.handOver()))) {
             passed.complete();
-        } else if (now - Math.max(startMillis, replica.lastTransferMillis()) > STALL_TIMEOUT_MILLIS
+        } else if (now - Math.max(startMillis, replica.status().lastTransferMillis()) > STALL_TIMEOUT_MILLIS
                 || now - startMillis > TIMEOUT_MILLIS) {
             fail(MemberNames.of(others) + " did not confirm them in time");
         } else if (maps.fallback().isActive() && !maps.fallback().hasWork()) {

@@ -43,7 +43,7 @@ record StatusCollector(
         List<Problem> problems = new ArrayList<>(MapProblems.of(maps, monitor.rejectedGrowth()));
         checks.forEach(check -> check.get().ifPresent(problems::add));
 
-        Set<NodeIdentity> lagging = new HashSet<>(maps.replica().laggingPeers());
+        Set<NodeIdentity> lagging = new HashSet<>(maps.replica().status().laggingPeers());
         lagging.removeAll(maps.fallback().readers());
         lagging.addAll(fallbackWrites.unconfirmed());
         if (!lagging.isEmpty()) {

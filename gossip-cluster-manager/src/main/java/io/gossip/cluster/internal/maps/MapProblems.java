@@ -22,7 +22,7 @@ public final class MapProblems {
     public static List<Problem> of(ReplicatedMaps maps, long rejectedGrowth) {
         Replica replica = maps.replica();
         List<Problem> problems = new ArrayList<>();
-        List<NodeIdentity> ahead = replica.peersAhead();
+        List<NodeIdentity> ahead = replica.status().peersAhead();
         if (!ahead.isEmpty()) {
             problems.add(new Problem(
                     Kind.MISSING_DATA,
@@ -46,7 +46,7 @@ public final class MapProblems {
                             + (omitted == 0 ? "" : "; " + omitted + " entries of this member do not fit") + ". "
                             + fallbackReason(maps)));
         }
-        replica.clockSkewMillis().forEach((peer, skew) -> {
+        replica.status().clockSkewMillis().forEach((peer, skew) -> {
             if (Math.abs(skew) > MAX_CLOCK_SKEW_MILLIS) {
                 problems.add(new Problem(
                         Kind.CLOCK_SKEW,

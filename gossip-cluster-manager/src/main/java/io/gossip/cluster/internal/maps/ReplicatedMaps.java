@@ -10,6 +10,7 @@ import io.gossip.cluster.internal.maps.replication.ReplicaEnvironment;
 import io.gossip.cluster.internal.maps.store.EntryStore;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
 import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
@@ -20,6 +21,7 @@ import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.VertxTimers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.lang.System.Logger.Level;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.util.Collection;
@@ -119,7 +121,7 @@ public final class ReplicatedMaps implements ReplicaEnvironment {
     }
 
     private void announce() {
-        List<NodeIdentity> peers = replica.unreachablePeers();
+        List<NodeIdentity> peers = replica.status().unreachablePeers();
         Optional<String> unreachable =
                 peers.isEmpty() ? Optional.empty() : Optional.of(MapMember.unreachableValue(peers));
         if (!unreachable.equals(announcedUnreachable)) {
@@ -141,20 +143,40 @@ public final class ReplicatedMaps implements ReplicaEnvironment {
     }
 
     private void step() {
-        boolean isComplete = isReady && replica.peersAhead().isEmpty() && !replica.isOverCapacity();
+        boolean isComplete = isReady
+                && replica.status().peersAhead().isEmpty()
+                && !replica.status().isOverCapacity();
         node.withState(access -> {
-                    fallback.step(
-                            (key, value) ->
-                                    published(access.setReserved(key, value).version()),
-                            isComplete);
+                    try {
+                        fallback.step(
+                                (key, value) ->
+                                        published(access.setReserved(key, value).version()),
+                                isComplete);
+                    } catch (RuntimeException failure) {
+                        logFailedStep(failure);
+                    }
                     return null;
                 })
                 .onComplete(done -> {
                     isStepScheduled = false;
                     if (!isClosed) {
+
                         scheduleStep();
                     }
                 });
+    }
+
+    private void logFailedStep(RuntimeException failure) {
+        // The message of a rejection may quote the key, and that of a web session is a secret.
+        String cause = failure instanceof RefusedWriteException rejection
+                ? rejection.reason().name()
+                : failure.getClass().getName();
+        monitor.log().log(
+                Level.WARNING,
+                GossipFallback.class,
+                () -> "Failed to update the map entries of the gossip fallback (" + cause + "), and will retry."
+                        + " Until that succeeds, the members that depend on the fallback may miss entries",
+                failure instanceof RefusedWriteException ? null : failure);
     }
 
     /** Records the version of the gossip state that has the latest map entry, and returns it. */
@@ -207,7 +229,7 @@ public final class ReplicatedMaps implements ReplicaEnvironment {
 
     /** {@return whether entries of other members were dropped for lack of capacity} */
     public boolean isOverCapacity() {
-        return replica.isOverCapacity() || fallback.hasRejectedImport();
+        return replica.status().isOverCapacity() || fallback.hasRejectedImport();
     }
 
     long fallbackBudgetBytes() {

@@ -106,7 +106,7 @@ public final class GossipFallback {
 
     /** Determines which members need the fallback, and starts a scan if the members have changed. */
     public void review() {
-        List<NodeIdentity> unreachable = replica.unreachablePeers();
+        List<NodeIdentity> unreachable = replica.status().unreachablePeers();
         Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
         Set<NodeIdentity> nowReaders = new HashSet<>();
         for (MapMember member : others) {
@@ -230,7 +230,7 @@ public final class GossipFallback {
         Set<MapMember> served = others.stream()
                 .filter(member -> readers.contains(member.identity()))
                 .collect(Collectors.toSet());
-        return replica.synchronizedPeers().stream()
+        return replica.status().synchronizedPeers().stream()
                 .filter(peer -> served.stream().anyMatch(reader -> !reader.replicates() || reader.cannotReach(peer)))
                 .toList();
     }

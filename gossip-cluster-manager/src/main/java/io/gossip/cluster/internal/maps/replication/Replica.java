@@ -5,13 +5,11 @@ import io.gossip.cluster.internal.maps.store.EntryStore;
 import io.gossip.cluster.internal.maps.store.MapEntry;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.core.identity.NodeIdentity;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,17 +28,11 @@ public final class Replica {
     /** The interval at which the owner calls {@link #tick}. */
     public static final long TICK_MILLIS = 100;
 
-    /** The time without a connection after which a live peer counts as unreachable. */
-    public static final long UNREACHABLE_MILLIS = 5_000;
-
     /** After this time without a tick, peers may have stopped waiting for this member. */
     public static final long PAUSE_MILLIS = PendingWrites.STALL_MILLIS - 2 * TICK_MILLIS;
 
     /** The time without progress after which a member that has paused serves what it has. */
     private static final long RESYNC_TIMEOUT_MILLIS = 5_000;
-
-    /** The time after which a peer that neither connects nor sends what it offered counts as lagging. */
-    private static final long SILENT_PEER_MILLIS = 2_000;
 
     private static final long HEARTBEAT_MILLIS = 1_000;
     private static final long MAX_TICK_GAP_MILLIS = 250;
@@ -58,6 +50,7 @@ public final class Replica {
     private final ReplicaEnvironment environment;
     private final Map<NodeIdentity, ReplicaPeer> peers = new LinkedHashMap<>();
     private final PendingWrites pending = new PendingWrites(peers.values());
+    private final ReplicationStatus status = new ReplicationStatus(peers.values(), pending, this::runningMillis);
     private final SyncScheduler scheduler;
     private final long writeOrigin;
     /** Imports are not forwarded, so they need an origin of their own to keep the forwarded writes free of gaps. */
@@ -177,7 +170,7 @@ public final class Replica {
         } else if (peer.link() == null) {
             peers.remove(peer.identity());
             // Its last writes may have reached only some of the others.
-            links().forEach(ReplicationLink::requestSync);
+            status.links().forEach(ReplicationLink::requestSync);
         }
     }
 
@@ -265,7 +258,7 @@ public final class Replica {
             hasHeardOfEntries |=
                     message instanceof ReplicationMessage.Hello hello && hello.isReady() && hello.hasHistory();
             hasFullCopy |= link.hasFullCopy();
-            scheduler.startDue(links(), now);
+            scheduler.startDue(status.links(), now);
         }
         scheduleFlush();
     }
@@ -295,7 +288,7 @@ public final class Replica {
         if (isReady && environment.nowMillis() - lastTickMillis > PAUSE_MILLIS) {
             isResyncing = true;
             resumedAtMillis = now;
-            links().forEach(ReplicationLink::requestSync);
+            status.links().forEach(ReplicationLink::requestSync);
         }
         runningAtTickMillis = now;
         lastTickMillis = environment.nowMillis();
@@ -312,15 +305,15 @@ public final class Replica {
         if (now >= nextHeartbeatMillis) {
             sendHeartbeats();
         }
-        scheduler.startDue(links(), now);
+        scheduler.startDue(status.links(), now);
         flush();
     }
 
     private void checkResync(long now) {
-        List<NodeIdentity> remaining = isResyncing ? unsynchronizedPeers() : List.of();
-        if (remaining.isEmpty() || isOverCapacity()) {
+        List<NodeIdentity> remaining = isResyncing ? status.unsynchronizedPeers() : List.of();
+        if (remaining.isEmpty() || status.isOverCapacity()) {
             isResyncing = false;
-        } else if (now - Math.max(resumedAtMillis, lastTransferMillis()) > RESYNC_TIMEOUT_MILLIS) {
+        } else if (now - Math.max(resumedAtMillis, status.lastTransferMillis()) > RESYNC_TIMEOUT_MILLIS) {
             isResyncing = false;
             environment.resyncTimedOut(remaining);
         }
@@ -341,7 +334,7 @@ public final class Replica {
 
     private void sendHeartbeats() {
         nextHeartbeatMillis = runningMillis() + HEARTBEAT_MILLIS;
-        links().forEach(link -> link.sendHeartbeat(isReady, environment.wallMillis()));
+        status.links().forEach(link -> link.sendHeartbeat(isReady, environment.wallMillis()));
     }
 
     /** Announces that this member has completed its join. */
@@ -357,27 +350,9 @@ public final class Replica {
         pending.timeOutAll();
     }
 
-    private List<ReplicationLink> links() {
-        List<ReplicationLink> links = new ArrayList<>(peers.size());
-        for (ReplicaPeer peer : peers.values()) {
-            ReplicationLink link = peer.link();
-            if (link != null) {
-                links.add(link);
-            }
-        }
-        return links;
-    }
-
-    private List<NodeIdentity> select(Predicate<ReplicaPeer> condition) {
-        return peers.values().stream()
-                .filter(condition)
-                .map(ReplicaPeer::identity)
-                .toList();
-    }
-
-    private static boolean linkIs(ReplicaPeer peer, Predicate<ReplicationLink> condition) {
-        ReplicationLink link = peer.link();
-        return link != null && condition.test(link);
+    /** {@return a live view of the progress of replication with each peer} */
+    public ReplicationStatus status() {
+        return status;
     }
 
     /** {@return the smallest limit of this member and its ready peers} */
@@ -399,57 +374,6 @@ public final class Replica {
         return limit;
     }
 
-    /** {@return the live peers that a joining member still has to synchronize with} */
-    public List<NodeIdentity> unsynchronizedPeers() {
-        return select(peer -> peer.isLive() && !linkIs(peer, ReplicationLink::isComplete));
-    }
-
-    /** {@return the peers that have this member's data and whose data this member has} */
-    public List<NodeIdentity> synchronizedPeers() {
-        return select(peer -> peer.isLive() && linkIs(peer, ReplicationLink::isInSync));
-    }
-
-    /** {@return the live peers without a connection for {@link #UNREACHABLE_MILLIS}} */
-    public List<NodeIdentity> unreachablePeers() {
-        long now = runningMillis();
-        return select(peer -> peer.isLive() && peer.disconnectedForMillis(now) >= UNREACHABLE_MILLIS);
-    }
-
-    /** {@return the peers that may lack completed writes of this member, except those that are known to be joining} */
-    public List<NodeIdentity> laggingPeers() {
-        long now = runningMillis();
-        return select(peer -> {
-            if (!peer.wasAwaited()) {
-                return linkIs(peer, ReplicationLink::isPeerReady)
-                        || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
-            }
-            boolean isJoining = linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
-            return !peer.isAwaited() || (!isJoining && peer.confirmedSequence() < pending.completedSequence());
-        });
-    }
-
-    /** {@return the peers that have completed writes which this member is still catching up with} */
-    public List<NodeIdentity> peersAhead() {
-        // Taking this member out of service does not help while the peer sends nothing; the peer then counts as
-        // lagging.
-        long since = runningMillis() - SILENT_PEER_MILLIS;
-        return select(peer -> linkIs(
-                peer,
-                link -> link.lacksPeerWrites() && Math.max(link.openedAtMillis(), link.transferMillis()) > since));
-    }
-
-    /** {@return how far each connected peer's wall clock is ahead of this member's; negative if it is behind} */
-    public Map<NodeIdentity, Long> clockSkewMillis() {
-        Map<NodeIdentity, Long> skews = new LinkedHashMap<>();
-        for (ReplicaPeer peer : peers.values()) {
-            ReplicationLink link = peer.link();
-            if (link != null) {
-                skews.put(peer.identity(), link.clockSkewMillis());
-            }
-        }
-        return skews;
-    }
-
     /** {@return whether a ready member has offered entries, and no such member has delivered all of them} */
     public boolean lacksOfferedEntries() {
         return hasHeardOfEntries && !hasFullCopy;
@@ -458,16 +382,6 @@ public final class Replica {
     /** {@return whether this member has received all entries of a member that was ready and had some} */
     public boolean hasFullCopy() {
         return hasFullCopy;
-    }
-
-    /** {@return whether this member has dropped entries of its peers for lack of capacity} */
-    public boolean isOverCapacity() {
-        return links().stream().anyMatch(ReplicationLink::isOverCapacity);
-    }
-
-    /** {@return the {@linkplain #runningMillis running time} at which a synchronization last made progress} */
-    public long lastTransferMillis() {
-        return links().stream().mapToLong(ReplicationLink::transferMillis).max().orElse(0);
     }
 
     /**
@@ -479,7 +393,7 @@ public final class Replica {
         if (!pending.isEmpty()) {
             return false;
         }
-        List<ReplicationLink> links = links();
+        List<ReplicationLink> links = status.links();
         links.forEach(ReplicationLink::requestHandover);
         return links.stream().anyMatch(ReplicationLink::isHandedOver);
     }

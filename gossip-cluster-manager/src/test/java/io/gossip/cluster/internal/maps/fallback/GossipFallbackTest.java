@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.gossip.cluster.internal.maps.replication.MapMember;
 import io.gossip.cluster.internal.maps.replication.Replica;
 import io.gossip.cluster.internal.maps.replication.ReplicaEnvironment;
+import io.gossip.cluster.internal.maps.replication.ReplicationStatus;
 import io.gossip.cluster.internal.maps.store.EntryStore;
 import io.gossip.cluster.internal.maps.store.MapEntry;
 import io.gossip.cluster.internal.maps.store.MapKey;
@@ -151,7 +152,7 @@ class GossipFallbackTest implements ReplicaEnvironment, GossipKeyWriter {
         MapMember a = old("a");
         a.keyChanged(MapMember.ENDPOINT_KEY, MapMember.endpointValue(7_280, null));
         replica.setLivePeers(Set.of(a.identity()));
-        run(2 * Replica.UNREACHABLE_MILLIS);
+        run(2 * ReplicationStatus.UNREACHABLE_MILLIS);
         assertThat(published).isEmpty();
 
         a.keyChanged(MapMember.UNREACHABLE_KEY, MapMember.unreachableValue(List.of(SELF)));

@@ -112,8 +112,8 @@ class ReplicaSimulationTest {
             write.isCompleted = true;
             for (Member reader : cluster.running()) {
                 if (reader.isReady()
-                        && writer.replica.synchronizedPeers().contains(reader.identity)
-                        && !writer.replica.laggingPeers().contains(reader.identity)) {
+                        && writer.replica.status().synchronizedPeers().contains(reader.identity)
+                        && !writer.replica.status().laggingPeers().contains(reader.identity)) {
                     assertThat(has(reader, write))
                             .as("a member that is not reported as lagging has the completed write")
                             .isTrue();
@@ -127,8 +127,8 @@ class ReplicaSimulationTest {
             assertThat(writes)
                     .as("a member that becomes ready has the completed writes of its peers")
                     .filteredOn(write -> write.isCompleted
-                            && member.replica.synchronizedPeers().contains(write.writer.identity)
-                            && !write.writer.replica.laggingPeers().contains(member.identity))
+                            && member.replica.status().synchronizedPeers().contains(write.writer.identity)
+                            && !write.writer.replica.status().laggingPeers().contains(member.identity))
                     .allMatch(write -> has(member, write));
         }
     }
@@ -149,8 +149,8 @@ class ReplicaSimulationTest {
                     .isEqualTo(write.finalValue));
             assertThat(member.size()).isEqualTo(values);
             assertThat(member.isReady()).isTrue();
-            assertThat(member.replica.laggingPeers()).isEmpty();
-            assertThat(member.replica.peersAhead()).isEmpty();
+            assertThat(member.replica.status().laggingPeers()).isEmpty();
+            assertThat(member.replica.status().peersAhead()).isEmpty();
         }
     }
 

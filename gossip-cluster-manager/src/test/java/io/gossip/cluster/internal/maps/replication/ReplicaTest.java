@@ -46,7 +46,7 @@ class ReplicaTest {
         Member c = cluster.start();
         cluster.runUntil(() -> c.size() > 0);
         assertThat(c.size()).isLessThan(20_000);
-        cluster.partition(c, a.replica.lastTransferMillis() > 0 ? a : b);
+        cluster.partition(c, a.replica.status().lastTransferMillis() > 0 ? a : b);
 
         cluster.run(3_000);
 
@@ -65,8 +65,8 @@ class ReplicaTest {
 
         assertThat(cluster.now() - before).isLessThan(Replica.TICK_MILLIS);
         assertThat(a.timedOutPeers).containsExactly(c.identity);
-        assertThat(a.replica.laggingPeers()).containsExactly(c.identity);
-        cluster.runUntil(() -> a.replica.laggingPeers().isEmpty());
+        assertThat(a.replica.status().laggingPeers()).containsExactly(c.identity);
+        cluster.runUntil(() -> a.replica.status().laggingPeers().isEmpty());
         assertThat(c.get("second")).isEqualTo("2");
     }
 
@@ -102,13 +102,13 @@ class ReplicaTest {
         cluster.run(20_000);
         fill(b, "", 5_000);
         cluster.heal();
-        cluster.runUntil(() -> !a.replica.peersAhead().isEmpty());
+        cluster.runUntil(() -> !a.replica.status().peersAhead().isEmpty());
 
         b.freeze(60_000);
         cluster.run(3_000);
 
-        assertThat(a.replica.peersAhead()).isEmpty();
-        assertThat(a.replica.laggingPeers()).containsExactly(b.identity);
+        assertThat(a.replica.status().peersAhead()).isEmpty();
+        assertThat(a.replica.status().laggingPeers()).containsExactly(b.identity);
     }
 
     @Test
@@ -129,7 +129,7 @@ class ReplicaTest {
         cluster.runUntil(() -> c.size() > 0 && d.size() > 0);
 
         a.kill();
-        cluster.runUntil(() -> c.replica.unsynchronizedPeers().isEmpty());
+        cluster.runUntil(() -> c.replica.status().unsynchronizedPeers().isEmpty());
 
         assertThat(c.size()).isLessThan(20_000);
         assertThat(c.replica.lacksOfferedEntries()).isTrue();
@@ -163,8 +163,8 @@ class ReplicaTest {
         fill(a, "", 5_000);
         cluster.heal();
 
-        cluster.runUntil(() -> b.replica.peersAhead().contains(a.identity));
-        cluster.runUntil(() -> b.replica.peersAhead().isEmpty());
+        cluster.runUntil(() -> b.replica.status().peersAhead().contains(a.identity));
+        cluster.runUntil(() -> b.replica.status().peersAhead().isEmpty());
 
         assertThat(b.size()).isEqualTo(5_000);
     }
@@ -178,8 +178,8 @@ class ReplicaTest {
         cluster.heal();
 
         cluster.runUntil(() -> {
-            assertThat(a.replica.peersAhead()).isEmpty();
-            return a.replica.synchronizedPeers().contains(b.identity);
+            assertThat(a.replica.status().peersAhead()).isEmpty();
+            return a.replica.status().synchronizedPeers().contains(b.identity);
         });
     }
 
@@ -189,8 +189,8 @@ class ReplicaTest {
         Member c = cluster.start();
 
         cluster.runUntil(() -> {
-            assertThat(a.replica.peersAhead()).isEmpty();
-            assertThat(a.replica.laggingPeers()).isEmpty();
+            assertThat(a.replica.status().peersAhead()).isEmpty();
+            assertThat(a.replica.status().laggingPeers()).isEmpty();
             return c.isReady();
         });
     }
@@ -229,8 +229,8 @@ class ReplicaTest {
         cluster.run(1_700_000);
 
         assertThat(b.get("session")).isEqualTo("value");
-        assertThat(a.replica.clockSkewMillis().get(b.identity)).isBetween(3_599_000L, 3_600_000L);
-        assertThat(b.replica.clockSkewMillis().get(a.identity)).isBetween(-3_600_000L, -3_599_000L);
+        assertThat(a.replica.status().clockSkewMillis().get(b.identity)).isBetween(3_599_000L, 3_600_000L);
+        assertThat(b.replica.status().clockSkewMillis().get(a.identity)).isBetween(-3_600_000L, -3_599_000L);
 
         b.write("key", "from the future");
         a.write("key", "later");
@@ -265,7 +265,7 @@ class ReplicaTest {
         cluster.run(100_000);
 
         assertThat(small.isReady()).isFalse();
-        assertThat(small.replica.isOverCapacity()).isTrue();
+        assertThat(small.replica.status().isOverCapacity()).isTrue();
         assertThat(small.store.bytes()).isLessThanOrEqualTo(3 << 19);
         assertThat(a.size()).isEqualTo(3_000);
         assertThat(a.replica.limitBytes()).isEqualTo(a.store.limitBytes());

@@ -225,7 +225,7 @@ final class SimulatedCluster {
             }
             List.copyOf(ends).forEach(End::poll);
             replica.tick();
-            if (!isReady && replica.unsynchronizedPeers().isEmpty()) {
+            if (!isReady && replica.status().unsynchronizedPeers().isEmpty()) {
                 isReady = true;
                 replica.markReady();
             }
