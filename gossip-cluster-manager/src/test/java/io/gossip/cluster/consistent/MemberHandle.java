@@ -4,13 +4,8 @@ package io.gossip.cluster.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.sessions.Await;
-import io.vertx.core.json.DecodeException;
+import io.gossip.testkit.JsonLineProcess;
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,8 +56,7 @@ final class MemberHandle {
     private final String name;
     private final int host;
     private final Path log;
-    private final Process process;
-    private final PrintStream commands;
+    private final JsonLineProcess process;
     private final AtomicInteger lastId = new AtomicInteger(MemberProcess.PROCESS);
     private final Map<Integer, Pending> pending = new ConcurrentHashMap<>();
     private final CompletableFuture<Response> ready = new CompletableFuture<>();
@@ -71,7 +65,7 @@ final class MemberHandle {
     private volatile @Nullable Long frozenSinceNanos;
     private volatile CompletableFuture<Boolean> nextProgress = new CompletableFuture<>();
     private volatile boolean stopped;
-    private volatile boolean outputEnded;
+
     private volatile Duration cpuTime = Duration.ZERO;
 
     /** Starts the process, and does not wait for it. */
@@ -79,17 +73,9 @@ final class MemberHandle {
         this.name = name;
         this.host = host;
         this.log = log;
-        try {
-            process =
-                    new ProcessBuilder(commandLine).redirectError(log.toFile()).start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        commands = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
+        process = new JsonLineProcess(name, commandLine, log);
         pending.put(MemberProcess.PROCESS, new Pending(ready, progress -> {}));
-        Thread reader = new Thread(this::readOutput, name);
-        reader.setDaemon(true);
-        reader.start();
+        process.listen(this::dispatch, this::outputEnded);
     }
 
     String name() {
@@ -137,7 +123,7 @@ final class MemberHandle {
 
     /** Returns the CPU time of the process, or the last known value if it has ended. */
     Duration cpuTime() {
-        process.info().totalCpuDuration().ifPresent(reading -> cpuTime = reading);
+        process.handle().info().totalCpuDuration().ifPresent(reading -> cpuTime = reading);
         return cpuTime;
     }
 
@@ -274,7 +260,7 @@ final class MemberHandle {
     void leave() {
         stopped = true;
         cpuTime();
-        process.toHandle().destroy(); // Process.destroy would also close the standard input, which halts the member.
+        process.terminate();
     }
 
     /** Sends SIGKILL, and waits until the process has ended. */
@@ -282,7 +268,7 @@ final class MemberHandle {
         stopped = true;
         cpuTime();
         endNanos.complete(System.nanoTime());
-        process.toHandle().destroyForcibly();
+        process.kill();
         endFreeze();
         Await.result(name + " ends after SIGKILL", process.onExit());
     }
@@ -301,7 +287,8 @@ final class MemberHandle {
     }
 
     private void signal(String signal) {
-        Subprocess.runSuccessfully(List.of("sh", "-c", "kill -" + signal + " " + process.pid()));
+        Subprocess.runSuccessfully(
+                List.of("sh", "-c", "kill -" + signal + " " + process.handle().pid()));
     }
 
     private JsonObject query(String command) {
@@ -327,31 +314,15 @@ final class MemberHandle {
         int id = lastId.incrementAndGet();
         CompletableFuture<Response> response = new CompletableFuture<>();
         pending.put(id, new Pending(response, progress));
-        commands.println(arguments.put("id", id).put("command", command).encode());
-        if (outputEnded) {
+        if (!process.send(arguments.put("id", id).put("command", command))) {
             failPending();
         }
         return response;
     }
 
-    private void readOutput() {
-        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = output.readLine(); line != null; line = output.readLine()) {
-                if (line.startsWith("{")) {
-                    dispatch(new JsonObject(line));
-                } else {
-                    System.out.println(name + ": " + line); // The JVM reports an OutOfMemoryError here.
-                }
-            }
-        } catch (IOException | DecodeException e) {
-            System.out.println(
-                    name + " ended in the middle of a response: " + e.getClass().getSimpleName());
-        } finally {
-            endNanos.complete(System.nanoTime());
-            outputEnded = true;
-            commands.close();
-            failPending();
-        }
+    private void outputEnded() {
+        endNanos.complete(System.nanoTime());
+        failPending();
     }
 
     private void dispatch(JsonObject message) {

@@ -1,14 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.sessions;
 
-import io.vertx.core.json.DecodeException;
+import io.gossip.testkit.JsonLineProcess;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,31 +32,21 @@ final class MemberHandle {
 
     private final String name;
     private final Path log;
-    private final Process process;
-    private final PrintStream commands;
+    private final JsonLineProcess process;
     private final AtomicInteger lastId = new AtomicInteger(SessionProcess.READY);
     private final Map<Integer, CompletableFuture<JsonObject>> pending = new ConcurrentHashMap<>();
     private final CompletableFuture<JsonObject> ready = new CompletableFuture<>();
     private final long startNanos = System.nanoTime();
     private final CompletableFuture<Duration> timeToReady =
             ready.thenApply(now -> Duration.ofNanos(System.nanoTime() - startNanos));
-    private volatile boolean ended;
 
     /** Starts the process, and does not wait for it. */
     MemberHandle(String name, List<String> commandLine, Path log) {
         this.name = name;
         this.log = log;
-        try {
-            process =
-                    new ProcessBuilder(commandLine).redirectError(log.toFile()).start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        commands = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
+        process = new JsonLineProcess(name, commandLine, log);
         pending.put(SessionProcess.READY, ready);
-        Thread reader = new Thread(this::readResponses, name);
-        reader.setDaemon(true);
-        reader.start();
+        process.listen(this::complete, this::failPending);
     }
 
     /** Returns the node id, which is also the event bus address of a consumer that the member registers before it is ready. */
@@ -149,13 +134,13 @@ final class MemberHandle {
 
     /** Sends SIGTERM, and waits until the process has ended. */
     void terminate() {
-        process.toHandle().destroy(); // Process.destroy would also close the standard input, which halts the member.
+        process.terminate();
         Await.result(name + " ends after SIGTERM", process.onExit());
     }
 
     /** Sends SIGKILL, and waits until the process has ended. */
     void kill() {
-        process.toHandle().destroyForcibly();
+        process.kill();
         Await.result(name + " ends after SIGKILL", process.onExit());
     }
 
@@ -176,30 +161,10 @@ final class MemberHandle {
         int id = lastId.incrementAndGet();
         CompletableFuture<JsonObject> response = new CompletableFuture<>();
         pending.put(id, response);
-        commands.println(arguments.put("id", id).put("command", command).encode());
-        if (ended) {
+        if (!process.send(arguments.put("id", id).put("command", command))) {
             failPending();
         }
         return response;
-    }
-
-    private void readResponses() {
-        try (BufferedReader responses = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = responses.readLine(); line != null; line = responses.readLine()) {
-                if (line.startsWith("{")) {
-                    complete(new JsonObject(line));
-                } else {
-                    System.out.println(name + ": " + line); // The JVM reports an OutOfMemoryError here.
-                }
-            }
-        } catch (IOException | DecodeException e) {
-            System.out.println(
-                    name + " ended in the middle of a response: " + e.getClass().getSimpleName());
-        } finally {
-            ended = true;
-            commands.close();
-            failPending();
-        }
     }
 
     private void complete(JsonObject response) {
