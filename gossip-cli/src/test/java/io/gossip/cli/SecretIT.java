@@ -167,7 +167,7 @@ final class SecretIT {
                 .satisfies(run -> assertThat(run.status()).isEqualTo(2))
                 .extracting(Run::err)
                 .asString()
-                .startsWith("gossip: --secret-file: everybody may write " + open)
+                .startsWith("gossip: --secret-file: any user can write " + open)
                 .contains("chmod 600");
         assertThat(Run.of("node", "--secret-file", none.toString()))
                 .isEqualTo(new Run(1, "", "gossip: --secret-file: cannot read " + none + ": no such file\n"));

@@ -125,7 +125,7 @@ class TlsIT {
             Files.writeString(file, whole);
         }
         Files.writeString(certificate, alone);
-        assertThat(Waiting.failure(b.update(again))).hasMessageContaining("was it cut");
+        assertThat(Waiting.failure(b.update(again))).hasMessageContaining("looks truncated");
         Files.writeString(certificate, chain);
         Files.writeString(
                 Path.of(files.keyPath()),

@@ -8,7 +8,10 @@ import io.vertx.core.Promise;
 import java.nio.channels.ClosedChannelException;
 import org.jspecify.annotations.Nullable;
 
-/** What all sockets have in common: whom they tell, and that a closed or broken one does nothing more. Confined. */
+/**
+ * The base class of the sockets. It holds the handlers, and ensures that a closed or broken socket neither sends nor
+ * receives. Confined to the socket's context.
+ */
 abstract class AbstractGossipSocket implements GossipSocket {
     private final Promise<Void> closed = Promise.promise();
     private @Nullable Handler<Datagram> datagramHandler;
@@ -16,10 +19,10 @@ abstract class AbstractGossipSocket implements GossipSocket {
     private boolean closing;
     private boolean broken;
 
-    /** Hands a datagram over that is short enough. */
-    abstract Future<Void> handOver(byte[] datagram, GossipAddress target);
+    /** Sends a datagram whose size has been checked. */
+    abstract Future<Void> doSend(byte[] datagram, GossipAddress target);
 
-    /** Stops receiving; called once. Completes when the address is free. */
+    /** Stops receiving. Called once; completes when the address is free. */
     abstract Future<Void> release();
 
     @Override
@@ -30,7 +33,7 @@ abstract class AbstractGossipSocket implements GossipSocket {
         return datagram.length > UdpTransport.MAX_DATAGRAM_BYTES
                 ? Future.failedFuture(new IllegalArgumentException("a datagram must be at most "
                         + UdpTransport.MAX_DATAGRAM_BYTES + " bytes, was " + datagram.length))
-                : handOver(datagram, target);
+                : doSend(datagram, target);
     }
 
     @Override
@@ -61,14 +64,14 @@ abstract class AbstractGossipSocket implements GossipSocket {
         }
     }
 
-    /** Who sends may learn that a channel is gone before the channel tells, or be the only one who does. */
+    /** Handles a failed send, which may be the first or the only sign that the channel has closed. */
     final void sendFailed(Throwable failure) {
         if (failure instanceof ClosedChannelException) {
-            broke(failure);
+            markBroken(failure);
         }
     }
 
-    final void broke(Throwable failure) {
+    final void markBroken(Throwable failure) {
         Handler<Throwable> handler = brokenHandler;
         if (handler != null && !closing && !broken) {
             broken = true;

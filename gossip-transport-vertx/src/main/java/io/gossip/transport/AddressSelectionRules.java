@@ -28,7 +28,7 @@ final class AddressSelectionRules {
     private static final String ADVICE =
             "; set listenAddress (GOSSIP_GOSSIP_ADDR) to an address that the other members can reach";
 
-    /** A seed and its addresses; none if its name did not resolve. */
+    /** A seed and its addresses, which are empty if its name did not resolve. */
     record Seed(String name, int port, List<GossipAddress> addresses) {}
 
     /**

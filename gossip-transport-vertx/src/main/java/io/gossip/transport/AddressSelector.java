@@ -23,8 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the socket of a starting node and finds its advertised address. It looks up what {@link AddressSelectionRules} need, and only
- * when the options leave something to choose or to check. Confined to the context of the node.
+ * Opens the socket of a starting node and finds its advertised address. It looks up the input of
+ * {@link AddressSelectionRules}, but only if the options leave something to choose or to check. Confined to the node's
+ * context.
  */
 final class AddressSelector {
     private static final GossipAddress DEFAULT = GossipAddress.parse(GossipNodeOptions.DEFAULT_LISTEN_ADDRESS);
@@ -43,9 +44,9 @@ final class AddressSelector {
 
     private final NodeContext context;
     private final GossipNodeOptions options;
-    private final HostEnvironment embedding;
+    private final HostEnvironment environment;
     private final Network network;
-    private final @Nullable SeedSourcePoller supplied;
+    private final @Nullable SeedSourcePoller seedPoller;
     private @Nullable String reason;
     private boolean isAutomatic;
     private List<GossipAddress> localRange = List.of();
@@ -54,17 +55,17 @@ final class AddressSelector {
     AddressSelector(
             NodeContext context,
             GossipNodeOptions options,
-            HostEnvironment embedding,
+            HostEnvironment environment,
             Network network,
-            @Nullable SeedSourcePoller supplied) {
+            @Nullable SeedSourcePoller seedPoller) {
         this.context = context;
         this.options = options;
-        this.embedding = embedding;
+        this.environment = environment;
         this.network = network;
-        this.supplied = supplied;
+        this.seedPoller = seedPoller;
     }
 
-    /** Rejects options that can never work, whatever the network looks like. */
+    /** Rejects options that cannot work on any network. */
     static void check(GossipNodeOptions options) {
         HostPort advertise = advertised(options);
         OptionException.unless(
@@ -100,7 +101,10 @@ final class AddressSelector {
         return warnings;
     }
 
-    /** Opens the socket. The routes of the machine count only for a transport that {@linkplain Transport#hasTcp uses its network}. */
+    /**
+     * Opens the socket. The routes of the machine apply only to a transport that {@linkplain Transport#hasTcp uses its
+     * network}.
+     */
     Future<GossipSocket> open(Transport transport) {
         if (options.values.isSet(NodeOptionTable.LISTEN_ADDRESS) || !transport.hasTcp()) {
             return resolve(
@@ -118,7 +122,7 @@ final class AddressSelector {
     }
 
     private Future<Choice> choose() {
-        if (options.getSeedNodes().isEmpty() && supplied == null) {
+        if (options.getSeedNodes().isEmpty() && seedPoller == null) {
             return Future.succeededFuture(loopback(false));
         }
         HostPort advertise = advertised(options);
@@ -133,7 +137,7 @@ final class AddressSelector {
     }
 
     private boolean mayUseLocalRange() {
-        return embedding.isClusterManager() && options.isLocalDiscovery() && options.advertiseAddressAsSet() == null;
+        return environment.isClusterManager() && options.isLocalDiscovery() && options.advertiseAddressAsSet() == null;
     }
 
     /** A member that takes a port of the range also probes it, because its seeds may name none of those ports. */
@@ -165,7 +169,7 @@ final class AddressSelector {
 
     private Future<GossipAddress> checked(GossipAddress listen) {
         List<HostPort> seeds = configuredSeeds();
-        if (seeds.isEmpty() || supplied != null) {
+        if (seeds.isEmpty() || seedPoller != null) {
             return Future.succeededFuture(listen);
         }
         boolean needsNames = AddressSelectionRules.ip(listen).isLoopbackAddress();
@@ -203,11 +207,11 @@ final class AddressSelector {
     }
 
     private Future<AddressSelectionRules> rules() {
-        Future<List<HostPort>> more = supplied == null ? Future.succeededFuture(List.of()) : supplied.refresh();
+        Future<List<HostPort>> more = seedPoller == null ? Future.succeededFuture(List.of()) : seedPoller.refresh();
         return more.map(found -> Stream.concat(configuredSeeds().stream(), found.stream())
                         .toList())
                 .compose(all -> lookUp(all, CHOICE_TIMEOUT_MILLIS))
-                .map(seeds -> seeds.isEmpty() && supplied != null
+                .map(seeds -> seeds.isEmpty() && seedPoller != null
                         ? List.of(new Seed("the seed source", DEFAULT.port(), List.of()))
                         : seeds)
                 .compose(seeds -> clusterHost()
@@ -215,7 +219,7 @@ final class AddressSelector {
     }
 
     private Future<Optional<InetAddress>> clusterHost() {
-        String text = embedding.clusterHost();
+        String text = environment.clusterHost();
         if (text == null) {
             return Future.succeededFuture(Optional.empty());
         }
@@ -256,12 +260,12 @@ final class AddressSelector {
                                 .toList()));
     }
 
-    private static Future<GossipAddress> resolve(String what, HostPort address, HostResolver resolver) {
+    private static Future<GossipAddress> resolve(String setting, HostPort address, HostResolver resolver) {
         return address.literal()
                 .map(Future::succeededFuture)
                 .orElseGet(() -> resolver.resolve(address.host())
                         .map(ips -> GossipAddress.of(ips.get(0), address.port()))
-                        .recover(failure -> Future.failedFuture(new UnknownHostException(what + " " + address
-                                + ": unknown host '" + address.host() + "'; set another " + what))));
+                        .recover(failure -> Future.failedFuture(new UnknownHostException(setting + " " + address
+                                + ": unknown host '" + address.host() + "'; set another " + setting))));
     }
 }

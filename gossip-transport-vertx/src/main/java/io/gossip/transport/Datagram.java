@@ -4,10 +4,10 @@ package io.gossip.transport;
 import io.gossip.core.identity.GossipAddress;
 
 /**
- * One datagram as it arrived. Not compared by content: the bytes are an array.
+ * A received datagram. The bytes are an array, so {@code equals} does not compare their content.
  *
- * @param bytes its bytes, not copied; the receiver must not change them
- * @param source where it came from
+ * @param bytes the payload, which is not copied; the receiver must not change it
+ * @param source the address of the sender
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Datagram(byte[] bytes, GossipAddress source) {}

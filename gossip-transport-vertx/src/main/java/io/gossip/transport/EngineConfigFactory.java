@@ -11,16 +11,16 @@ import io.gossip.transport.option.OptionException;
 import java.time.Duration;
 
 /**
- * The options of a node as its engine takes them. Limits that nobody set follow from the heap: everybody who can send us a
- * datagram can use a limit up to the full, so together they must leave room for the rest.
+ * Converts the options of a node into the configuration of its engine. Unset limits are derived from the heap size: any
+ * sender of datagrams can exhaust them, so together they must leave memory for the application.
  */
 final class EngineConfigFactory {
-    /** Objects made of the most wasteful stream take about nine times its bytes, besides two copies of these. */
-    private static final int STREAM_SHARE = 32;
+    /** In the worst case, a decoded stream takes about nine times its size, in addition to two copies of its bytes. */
+    private static final int STREAM_HEAP_DIVISOR = 32;
 
-    private static final int STATE_SHARE = 4;
+    private static final int STATE_HEAP_DIVISOR = 4;
 
-    /** Members in one process mostly know the same others, with the same keys. */
+    /** Nodes in one process usually know the same members and keys, so they share those objects. */
     private static final SharedInstances SHARED = new SharedInstances(2_048);
 
     private EngineConfigFactory() {}
@@ -49,7 +49,7 @@ final class EngineConfigFactory {
                 .maxStreamBytes(maxStreamBytes(options, heapBytes))
                 .maxStateBytes(maxStateBytes(options, heapBytes))
                 .maxDatagramBytes(payloadBytes(options.getMaxDatagramBytes(), transport))
-                .authenticated(isClosed(options))
+                .authenticated(requiresAuthentication(options))
                 .replyLimitBytes(options.getReplyLimitBytes())
                 .deadNodeMemory(options.getDeadNodeMemory())
                 .solicitedAnswersOnly(options.isSolicitedAnswersOnly())
@@ -62,18 +62,20 @@ final class EngineConfigFactory {
                 .build();
     }
 
-    /** Whether no stranger is answered at all: whoever is has shown that he knows the secret, and is where he says he is. */
-    private static boolean isClosed(GossipNodeOptions options) {
+    /**
+     * Returns whether only authenticated senders get responses. Those have proven both the secret and their address.
+     */
+    private static boolean requiresAuthentication(GossipNodeOptions options) {
         return options.getSecretFile() != null && options.getPlain() == PlainDatagrams.REFUSE;
     }
 
     private static int payloadBytes(int datagramBytes, Transport transport) {
         int payloadBytes = transport.payloadBytes(datagramBytes);
-        int least = NodeOptionTable.MIN_DATAGRAM_BYTES + datagramBytes - payloadBytes;
+        int min = NodeOptionTable.MIN_DATAGRAM_BYTES + datagramBytes - payloadBytes;
         OptionException.unless(
-                datagramBytes >= least,
+                datagramBytes >= min,
                 "maxDatagramBytes",
-                "must be at least " + least + ", for the transport adds " + (datagramBytes - payloadBytes) + ", was "
+                "must be at least " + min + ", because the transport adds " + (datagramBytes - payloadBytes) + ", was "
                         + datagramBytes);
         return payloadBytes;
     }
@@ -91,12 +93,12 @@ final class EngineConfigFactory {
     static int maxStreamBytes(long heapBytes) {
         return (int) Math.max(
                 NodeOptionTable.MIN_STREAM_BYTES,
-                Math.min(GossipNodeOptions.DEFAULT_MAX_STREAM_BYTES, heapBytes / STREAM_SHARE));
+                Math.min(GossipNodeOptions.DEFAULT_MAX_STREAM_BYTES, heapBytes / STREAM_HEAP_DIVISOR));
     }
 
     static long maxStateBytes(long heapBytes) {
         return Math.max(
                 NodeOptionTable.MIN_STATE_BYTES,
-                Math.min(GossipNodeOptions.DEFAULT_MAX_STATE_BYTES, heapBytes / STATE_SHARE));
+                Math.min(GossipNodeOptions.DEFAULT_MAX_STATE_BYTES, heapBytes / STATE_HEAP_DIVISOR));
     }
 }

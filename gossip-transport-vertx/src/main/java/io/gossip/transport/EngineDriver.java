@@ -40,16 +40,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member does from its first round to its end: a datagram, a round or a command goes into the engine, effects come
- * out and are carried out. One step after another, and without a decision of its own. Confined, except {@link #options}
- * and {@link #ended}.
+ * Drives the engine of a running node. It passes datagrams, timer events and commands to the engine one at a time, and
+ * carries out the resulting effects. It makes no protocol decisions. Confined to the node's context, except for
+ * {@link #options} and {@link #ended}.
  */
 final class EngineDriver {
-    /** The first round waits no longer than this for the seed nodes' names; a slow name server must not keep us out. */
+    /** The first round waits at most this long for the seed names, so that a slow name server cannot delay joining. */
     private static final long FIRST_LOOKUP_MILLIS = 5_000;
 
-    private static final long LONELY_MILLIS = 3_000;
-    private static final long GOODBYE_MILLIS = 2_000;
+    private static final long ALONE_WARNING_MILLIS = 3_000;
+    private static final long LEAVE_TIMEOUT_MILLIS = 2_000;
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final Future<Void> DONE = Future.succeededFuture();
 
@@ -64,23 +64,26 @@ final class EngineDriver {
     private final SocketSupervisor socket;
     private final SeedResolver seeds;
     private final RoundScheduler rounds;
-    private final ActivePeers others;
+    private final ActivePeers peers;
     private final NodeListeners listeners;
-    private final @Nullable NodePersistence memory;
-    private final @Nullable LivenessMonitor lifeLine;
+    private final @Nullable NodePersistence persistence;
+    private final @Nullable LivenessMonitor liveness;
     private final Logger logger;
-    private final RateLimitedLog limited;
+    private final RateLimitedLog rateLimitedLog;
     private final ClusterLog log;
     private final Promise<Void> ended = Promise.promise();
-    private volatile GossipNodeOptions options; // never changed once it is here
+    private volatile GossipNodeOptions options; // the object is never modified once assigned
     private Phase phase = Phase.RUNNING;
-    private final LeaveAcknowledgements goodbye;
+    private final LeaveAcknowledgements leaveAcks;
     private Future<Void> lastSent = DONE;
     private final PendingTimers timers;
-    private final Map<Long, Promise<Set<NodeIdentity>>> awaited = new HashMap<>();
+    private final Map<Long, Promise<Set<NodeIdentity>>> pendingAcks = new HashMap<>();
     private long nextId;
 
-    /** {@code memory} is null for a node that forgets, {@code lifePort} for one without a life line. */
+    /**
+     * Creates a driver. {@code persistence} is null without a store, and {@code livenessPort} without liveness
+     * connections.
+     */
     EngineDriver(
             NodeContext context,
             GossipNodeOptions options,
@@ -88,8 +91,8 @@ final class EngineDriver {
             SocketSupervisor socket,
             SeedResolver seeds,
             RandomGenerator jitter,
-            @Nullable NodePersistence memory,
-            @Nullable PeerPort lifePort,
+            @Nullable NodePersistence persistence,
+            @Nullable PeerPort livenessPort,
             Logger logger) {
         this.context = context;
         this.options = options;
@@ -97,73 +100,74 @@ final class EngineDriver {
         this.socket = socket;
         this.seeds = seeds;
         this.rounds = new RoundScheduler(context, jitter, this::round, options.getGossipIntervalMillis());
-        this.others = new ActivePeers(engine.config().self());
-        this.goodbye = new LeaveAcknowledgements(engine.config().self(), others);
+        this.peers = new ActivePeers(engine.config().self());
+        this.leaveAcks = new LeaveAcknowledgements(engine.config().self(), peers);
         this.timers = new PendingTimers(context);
-        this.memory = memory;
-        this.lifeLine = lifePort == null
+        this.persistence = persistence;
+        this.liveness = livenessPort == null
                 ? null
                 : new LivenessMonitor(
-                        engine.config().self(), lifePort, context, System::nanoTime, jitter, new Bystander());
+                        engine.config().self(), livenessPort, context, System::nanoTime, jitter, new LivenessActions());
         this.logger = logger;
-        this.limited = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
-        this.listeners = new NodeListeners(limited);
+        this.rateLimitedLog = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.listeners = new NodeListeners(rateLimitedLog);
         this.log = new ClusterLog(Loggers.of(ClusterLog.class), engine.config().self(), System::nanoTime);
     }
 
     void begin() {
         log.started(options.getClusterId());
-        tell(ReservedKeys.CAN, engine.config().abilities());
-        tell(ReservedKeys.PROTOCOL, ProtocolVersion.codes());
+        announce(ReservedKeys.CAN, engine.config().abilities());
+        announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes());
         String zone = options.getZone();
         if (zone != null) {
-            tell(ReservedKeys.ZONE, zone);
+            announce(ReservedKeys.ZONE, zone);
         }
-        if (lifeLine != null) {
-            lifeLine.begin();
+        if (liveness != null) {
+            liveness.begin();
         }
-        socket.begin(this::received, this::tell);
-        rounds.beginWithin(FIRST_LOOKUP_MILLIS);
-        timers.set(LONELY_MILLIS, this::tellIfAlone);
-        seeds.start(addresses -> handle(new Input.SeedNodesResolved(addresses))).onComplete(lookedUp -> rounds.begin());
+        socket.begin(this::received, this::announce);
+        rounds.startWithin(FIRST_LOOKUP_MILLIS);
+        timers.set(ALONE_WARNING_MILLIS, this::warnIfAlone);
+        seeds.start(addresses -> handle(new Input.SeedNodesResolved(addresses))).onComplete(lookedUp -> rounds.start());
     }
 
     List<String> retryUnresolvedSeeds() {
         return seeds.retryUnresolved();
     }
 
-    /** Who mistyped a seed node would look for the reason elsewhere. */
-    private void tellIfAlone() {
+    /** Warns that no seed responds, because a mistyped seed address has no other symptom. */
+    private void warnIfAlone() {
         List<String> asked = new ArrayList<>(options.otherSeedNodes());
         if (options.getSeedSource() != null) {
             asked.add("those of the seed source");
         }
-        if (phase == Phase.RUNNING && others.noneIsLive() && !asked.isEmpty()) {
+        if (phase == Phase.RUNNING && peers.noneIsLive() && !asked.isEmpty()) {
             logger.log(
                     Level.WARNING,
-                    "no seed node has answered within " + LONELY_MILLIS / 1_000 + " s (" + String.join(", ", asked)
-                            + "): this member is alone for now, and goes on asking");
+                    "no seed node has responded within " + ALONE_WARNING_MILLIS / 1_000 + " s ("
+                            + String.join(", ", asked)
+                            + "): this member is alone and keeps trying. Check the seed addresses, the cluster id and that UDP is not blocked");
         }
     }
 
-    // ---- in
+    // ---- inputs
 
     private void received(Datagram datagram) {
         if (phase == Phase.LEAVING) {
-            goodbye.received(datagram.bytes(), datagram.source());
+            leaveAcks.received(datagram.bytes(), datagram.source());
         }
         handle(new Input.Received(datagram.bytes(), datagram.source()));
-        if (lifeLine != null) {
-            lifeLine.heard(datagram.source());
+        if (liveness != null) {
+            liveness.datagramReceived(datagram.source());
         }
     }
 
-    /** {@return the members that did not confirm in time} */
-    Future<Set<NodeIdentity>> awaitKnown(long version, Set<NodeIdentity> members, long patienceNanos) {
+    /** {@return the members that did not acknowledge in time} */
+    Future<Set<NodeIdentity>> awaitKnown(long version, Set<NodeIdentity> members, long timeoutNanos) {
         Promise<Set<NodeIdentity>> settled = Promise.promise();
         long id = nextId++;
-        awaited.put(id, settled);
-        handle(new Input.KnowledgeAwaited(id, version, members, patienceNanos));
+        pendingAcks.put(id, settled);
+        handle(new Input.KnowledgeAwaited(id, version, members, timeoutNanos));
         return settled.future();
     }
 
@@ -171,15 +175,15 @@ final class EngineDriver {
         long startNanos = System.nanoTime();
         handle(new Input.RoundDue());
         rounds.next(engine.nextRoundNanos());
-        if (memory != null) {
-            memory.roundDone().forEach(peer -> handle(new Input.GossipRequested(peer)));
+        if (persistence != null) {
+            persistence.roundDone().forEach(peer -> handle(new Input.GossipRequested(peer)));
         }
         listeners.roundDone(System.nanoTime() - startNanos);
     }
 
     /**
-     * Runs a command, which may write what is configured now: a node that remembers takes note of that with it. After the
-     * end it can only read.
+     * Runs a command, and persists the changed configuration together with its writes. After the node has stopped, the
+     * command can only read.
      */
     <T> Future<T> withState(
             Map<String, @Nullable String> configured, Function<? super ClusterAccess, ? extends T> command) {
@@ -191,15 +195,15 @@ final class EngineDriver {
         if (step.failure() != null) {
             return Future.failedFuture(step.failure());
         }
-        return memory == null
+        return persistence == null
                 ? Future.succeededFuture(step.value())
-                : memory.stored(step.wroteKeys(), configured).map(step.value());
+                : persistence.stored(step.wroteKeys(), configured).map(step.value());
     }
 
-    /** Does what the life line asks for. */
-    private final class Bystander implements LivenessMonitor.Node {
+    /** Carries out the requests of the liveness monitor. */
+    private final class LivenessActions implements LivenessMonitor.Node {
         @Override
-        public void ask(GossipAddress member) {
+        public void sendSyn(GossipAddress member) {
             handle(new Input.GossipRequested(member));
         }
 
@@ -210,55 +214,59 @@ final class EngineDriver {
 
         @Override
         public void write(String key, String value) {
-            tell(key, value);
+            announce(key, value);
         }
     }
 
-    /** Tells others something of ourselves by a reserved key. */
-    void tell(String key, String value) {
+    /** Writes a reserved key of this node. */
+    void announce(String key, String value) {
         Step<?> step = engine.withState(access -> access.setReserved(key, Optional.of(value)), System.nanoTime());
         Throwable failure = step.failure();
         if (failure != null) {
-            limited.log(Level.WARNING, key, () -> "Cannot announce " + key + ": " + failure.getMessage());
+            rateLimitedLog.log(Level.WARNING, key, () -> "Cannot announce " + key + ": " + failure.getMessage());
         }
         perform(step.effects());
     }
 
-    /** {@return completes when all datagrams are sent that went out because of the input} */
+    /** {@return a future that completes when all datagrams that the input caused have been sent} */
     Future<Void> handle(Input input) {
         List<Effect> effects;
         try {
             effects = engine.handle(input, System.nanoTime());
         } catch (RuntimeException | AssertionError | StackOverflowError bug) {
             socket.engineFailed();
-            limited.log(Level.ERROR, "engine", () -> "the engine failed, please report this; going on", bug);
+            rateLimitedLog.log(
+                    Level.ERROR,
+                    "engine",
+                    () -> "the gossip engine threw an exception and the node keeps running; please report this bug",
+                    bug);
             return DONE;
         }
         return perform(effects);
     }
 
-    // ---- out
+    // ---- effects
 
-    // All datagrams first, then the application: its handlers must not delay an answer. Each group keeps its order.
+    // Datagrams go first, so that the application's handlers cannot delay a response. Each group keeps its order.
     private Future<Void> perform(List<Effect> effects) {
         Future<Void> sent = DONE;
         int sends = 0;
         for (Effect effect : effects) {
             if (effect instanceof Effect.Send send) {
                 if (phase == Phase.LEAVING) {
-                    goodbye.sent(send);
+                    leaveAcks.sent(send);
                 }
                 sent = both(sent, socket.send(send.datagram(), send.target(), send.purpose()));
                 sends++;
             }
         }
-        log.stepped(effects);
+        log.logStep(effects);
         if (sends < effects.size()) {
             report(effects);
         }
         if (phase == Phase.LEAVING) {
             lastSent = both(lastSent, sent);
-            if (goodbye.isAnswered()) {
+            if (leaveAcks.isComplete()) {
                 lastSent.onComplete(ignored -> stop());
             }
         }
@@ -275,38 +283,38 @@ final class EngineDriver {
         if (!changes.isEmpty()) {
             changed(List.copyOf(changes));
         }
-        effects.forEach(this::tell);
+        effects.forEach(this::dispatch);
     }
 
     private void changed(List<ClusterEvent> changes) {
-        others.changed(changes);
-        seeds.alone(others.noneIsLive());
-        if (memory != null) {
-            memory.changed(changes);
+        peers.changed(changes);
+        seeds.alone(peers.noneIsLive());
+        if (persistence != null) {
+            persistence.changed(changes);
         }
-        if (lifeLine != null) {
-            lifeLine.changed(changes);
+        if (liveness != null) {
+            liveness.changed(changes);
         }
         listeners.changed(changes);
     }
 
-    private void tell(Effect effect) {
+    private void dispatch(Effect effect) {
         if (effect instanceof Effect.Send || effect instanceof Effect.Changed) {
-            return; // done above
+            return; // already handled
         }
         if (effect instanceof Effect.LiveNodesChanged changed) {
             listeners.liveNodesChanged(changed.liveNodes());
         } else if (effect instanceof Effect.WakeLater later) {
             timers.set(1 + TimeUnit.NANOSECONDS.toMillis(later.delayNanos()), () -> handle(new Input.Woken()));
         } else if (effect instanceof Effect.KnowledgeSettled settled) {
-            Promise<Set<NodeIdentity>> waiting = awaited.remove(settled.id());
+            Promise<Set<NodeIdentity>> waiting = pendingAcks.remove(settled.id());
             if (waiting != null) {
                 waiting.complete(settled.missing());
             }
         } else if (effect instanceof Effect.CatchUpSuggested) {
             listeners.catchUpSuggested();
         } else if (effect instanceof Effect.Refused refused) {
-            limited.log(Level.WARNING, refused.malformed().error(), () -> ClusterLog.text(refused));
+            rateLimitedLog.log(Level.WARNING, refused.malformed().error(), () -> ClusterLog.text(refused));
         } else if (effect instanceof Effect.Notice notice) {
             logger.log(Level.WARNING, ErrorText.oneLine(notice.text()));
             listeners.noticed(notice);
@@ -315,25 +323,25 @@ final class EngineDriver {
         }
     }
 
-    // ---- the end
+    // ---- shutdown
 
     boolean isRunning() {
         return phase == Phase.RUNNING;
     }
 
-    /** Says goodbye, and stops when those who were told have answered. */
+    /** Announces a graceful leave, and stops when the notified members have responded or the timeout expires. */
     Future<Void> close() {
         if (phase == Phase.RUNNING) {
             phase = Phase.LEAVING;
             rounds.stop();
             seeds.stop();
-            timers.set(GOODBYE_MILLIS, this::stop);
+            timers.set(LEAVE_TIMEOUT_MILLIS, this::stop);
             handle(new Input.LeaveRequested());
         }
         return ended();
     }
 
-    /** Stops without a goodbye. */
+    /** Stops without a graceful leave. */
     Future<Void> abort() {
         stop();
         return ended();
@@ -341,17 +349,17 @@ final class EngineDriver {
 
     private void stop() {
         if (phase != Phase.STOPPED) {
-            if (lifeLine != null) {
-                lifeLine.stop(phase == Phase.LEAVING);
+            if (liveness != null) {
+                liveness.stop(phase == Phase.LEAVING);
             }
             phase = Phase.STOPPED;
             timers.cancelAll();
-            awaited.values().forEach(waiting -> waiting.fail(new IllegalStateException("the node is closed")));
-            awaited.clear();
+            pendingAcks.values().forEach(waiting -> waiting.fail(new IllegalStateException("the node is closed")));
+            pendingAcks.clear();
             rounds.stop();
             seeds.stop();
             socket.close()
-                    .eventually(() -> memory == null ? DONE : memory.close())
+                    .eventually(() -> persistence == null ? DONE : persistence.close())
                     .onComplete(closed -> {
                         context.forgetOwner();
                         log.stopped();
@@ -360,19 +368,19 @@ final class EngineDriver {
         }
     }
 
-    /** Completes when the socket is closed, and the store or the wait for it; from any thread. */
+    /** Completes when the socket is closed, and the store is closed or has timed out. May be called from any thread. */
     Future<Void> ended() {
         return ended.future();
     }
 
     // ---- options and listeners
 
-    /** The options in force, not to be changed; from any thread. */
+    /** Returns the current options, which must not be modified. May be called from any thread. */
     GossipNodeOptions options() {
         return options;
     }
 
-    /** Goes over to other options; throws, and changes nothing, if they can never work. */
+    /** Applies new options. Throws without changing anything if they are invalid. */
     Reconfiguration reconfigure(GossipNodeOptions wanted) {
         ReconfigurationPlan change =
                 ReconfigurationPlan.of(options, wanted, engine.config().self(), socket.transport());
@@ -382,8 +390,8 @@ final class EngineDriver {
             options = change.options();
             socket.reconfigured(options);
             rounds.interval(options.getGossipIntervalMillis());
-            if (memory != null) {
-                memory.lookFor(options.getFanout(), roundsOfGrace(options));
+            if (persistence != null) {
+                persistence.configureRejoin(options.getFanout(), gracePeriodRounds(options));
             }
             if (applied.contains("seedNodes") || applied.contains("seedRefreshMillis")) {
                 seeds.change(options.getSeedNodes(), options.getSeedRefreshMillis());
@@ -392,8 +400,8 @@ final class EngineDriver {
         return change.outcome();
     }
 
-    /** {@return for how many rounds a member that is gone is not given up} */
-    static long roundsOfGrace(GossipNodeOptions options) {
+    /** {@return the dead node grace period as a number of rounds} */
+    static long gracePeriodRounds(GossipNodeOptions options) {
         return options.getDeadNodeGraceMillis() / options.getGossipIntervalMillis();
     }
 

@@ -15,9 +15,9 @@ import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
 import io.gossip.transport.internal.address.HostEnvironment;
-import io.gossip.transport.internal.node.MailFactory;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.PeerChannel;
+import io.gossip.transport.internal.peer.PeerChannelFacade;
 import io.gossip.transport.internal.peer.PeerPort;
 import io.gossip.transport.internal.peer.PeerStreams;
 import io.gossip.transport.internal.persistence.NodePersistence;
@@ -46,15 +46,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One running member: an engine, its socket and its timer on one Vert.x event loop.
+ * A running cluster member: the gossip engine, its socket and its timers on one Vert.x event loop.
  *
- * <p>Handlers are called on the context of the node, one after another; an exception in one is logged and contained.
+ * <p>Handlers run one at a time on the node's context. An exception in a handler is logged and does not affect the
+ * node.
  *
- * <p>The node of a cluster manager is different, because its event loop is reserved for it. Its handlers run in order on the context
- * that set them, and its futures complete on the caller's context. A caller without a context gets a shared one of Vert.x. Only the
- * functions passed to {@link #withState} and {@link #configure}, and the liveness predicate, run on that loop.
+ * <p>The node of a cluster manager differs, because it has a dedicated event loop. Its handlers run in order on the
+ * context that set them, and its futures complete on the caller's context. A caller without a context gets a shared
+ * Vert.x context. Only the liveness predicate and the functions passed to {@link #withState} and {@link #configure} run
+ * on the dedicated loop.
  *
- * <p><b>Threads:</b> thread-safe; what touches the state is run on the context of the node.
+ * <p><b>Threads:</b> thread-safe. Every access to the state runs on the node's context.
  */
 @SuppressWarnings("deprecation") // Handover is deprecated only for applications
 public final class GossipNode {
@@ -65,10 +67,10 @@ public final class GossipNode {
     private final NodeContext context;
     private final NodeIdentity self;
     private final SocketSupervisor socket;
-    private final @Nullable NodePersistence memory;
-    private final EngineDriver loop;
+    private final @Nullable NodePersistence persistence;
+    private final EngineDriver driver;
     private final @Nullable PeerPort port;
-    private final NodeInvoker calls;
+    private final NodeInvoker invoker;
     private final Handover handover;
     private final NodeInternals internals = new Internals();
 
@@ -76,29 +78,30 @@ public final class GossipNode {
             NodeContext context,
             NodeIdentity self,
             SocketSupervisor socket,
-            @Nullable NodePersistence memory,
-            EngineDriver loop,
+            @Nullable NodePersistence persistence,
+            EngineDriver driver,
             @Nullable PeerPort port) {
         this.context = context;
         this.self = self;
         this.socket = socket;
-        this.memory = memory;
-        this.loop = loop;
+        this.persistence = persistence;
+        this.driver = driver;
         this.port = port;
-        calls = new NodeInvoker(context, loop::isRunning, loop.ended());
-        handover = new Handover(loop.ended());
+        invoker = new NodeInvoker(context, driver::isRunning, driver.ended());
+        handover = new Handover(driver.ended());
     }
 
     /**
-     * Starts a member on the current context if that is one of an event loop, else on a new one.
+     * Starts a node. It runs on the caller's event loop if there is one, and otherwise on the next event loop of
+     * Vert.x.
      *
-     * @param vertx the instance to run on
-     * @param options how it takes part; copied
-     * @param initialKeyValues its first keys, versions 1, 2, 3 … in iteration order
-     * @param transport carries its datagrams
-     * @return the running node. Fails with one line that says what to change: {@link IllegalArgumentException} for
-     *     options or keys that can never work, any other exception for what the environment refuses (address in use,
-     *     unknown host)
+     * @param vertx the Vert.x instance to run on
+     * @param options the options, which are copied
+     * @param initialKeyValues the initial keys, which get the versions 1, 2, 3 and so on in iteration order
+     * @param transport the transport for datagrams
+     * @return the running node. Fails with {@link IllegalArgumentException} for invalid options or keys, and with
+     *     another exception for a problem of the environment, such as an address in use or an unknown host. The message
+     *     is one line that says what to change
      */
     public static Future<GossipNode> start(
             Vertx vertx, GossipNodeOptions options, Map<String, String> initialKeyValues, Transport transport) {
@@ -107,21 +110,21 @@ public final class GossipNode {
     }
 
     /**
-     * Starts a member that remembers: its keys, its node id, the members it met, and which generations it has used.
+     * Starts a node that persists its keys, its node id, its peers and the generations that it has used.
      *
-     * <p>A function that writes one of the node's own keys ({@link #withState}) has its result handed out when the store
-     * has the change; if that fails, the change stays in effect and the future fails with a
+     * <p>If a function passed to {@link #withState} writes a key, its future completes once the store has the change.
+     * If storing fails, the change stays in effect and the future fails with a
      * {@link io.gossip.transport.store.NotStoredException}.
      *
-     * @param vertx the instance to run on
-     * @param options how it takes part; copied. Without a node id it takes the remembered one, without a generation one
-     *     that is greater than any it ever used
-     * @param initialKeyValues what keys are configured for the identity that the node will have. A key whose configured
-     *     value has not changed since the last start is as it was when the node stopped
-     * @param transport carries its datagrams
-     * @param store what it remembers by; opened now, closed when the node has stopped; null for a node that forgets
-     * @return the running node, or why there is none, as for {@link #start(Vertx, GossipNodeOptions, Map, Transport)};
-     *     also if the store cannot be opened or belongs to another node
+     * @param vertx the Vert.x instance to run on
+     * @param options the options, which are copied. Without a node id, the node uses the persisted one. Without a
+     *     generation, it uses one that is greater than all earlier ones
+     * @param initialKeyValues returns the configured keys for the identity that the node will have. A key whose
+     *     configured value has not changed since the last start keeps the state that it had when the node stopped
+     * @param transport the transport for datagrams
+     * @param store the store, which is opened now and closed when the node stops; null for no persistence
+     * @return the running node. Fails like {@link #start(Vertx, GossipNodeOptions, Map, Transport)}, and also if the
+     *     store cannot be opened or belongs to another node
      */
     public static Future<GossipNode> start(
             Vertx vertx,
@@ -134,14 +137,14 @@ public final class GossipNode {
                 vertx, new GossipNodeOptions(options), initialKeyValues, transport, store, HostEnvironment.NONE);
     }
 
-    /** Starts a member over UDP without keys; else as {@link #start(Vertx, GossipNodeOptions, Map, Transport)}. */
+    /** Starts a node over UDP without initial keys. See {@link #start(Vertx, GossipNodeOptions, Map, Transport)}. */
     public static Future<GossipNode> start(Vertx vertx, GossipNodeOptions options) {
         return start(vertx, options, Map.of());
     }
 
     /**
-     * Starts a member over UDP, with the receive buffer that its options ask for; else as {@link #start(Vertx,
-     * GossipNodeOptions, Map, Transport)}.
+     * Starts a node over UDP, with the receive buffer and the kind of socket that the options specify. See
+     * {@link #start(Vertx, GossipNodeOptions, Map, Transport)}.
      */
     public static Future<GossipNode> start(
             Vertx vertx, GossipNodeOptions options, Map<String, String> initialKeyValues) {
@@ -153,114 +156,121 @@ public final class GossipNode {
         return self;
     }
 
-    /** {@return the cluster this node belongs to} */
+    /** {@return the id of the cluster that this node belongs to} */
     public String clusterId() {
-        return loop.options().getClusterId();
+        return driver.options().getClusterId();
     }
 
-    /** {@return where the socket listens, with the port that was really bound} */
+    /** {@return the address of the socket, with the port that was actually bound} */
     public GossipAddress listenAddress() {
         return socket.address();
     }
 
-    /** {@return a copy of the options in force, with node id and generation filled in} */
+    /** {@return a copy of the current options, with the node id and the generation filled in} */
     public GossipNodeOptions options() {
-        return new GossipNodeOptions(loop.options());
+        return new GossipNodeOptions(driver.options());
     }
 
     /**
-     * Has the node take part in another way, without stopping it. Everything is checked before anything is changed. What
-     * changes live is changed; what does not is named in the result and left as it was. Nobody is found dead, and nothing
-     * that is held beyond a lower limit is dropped, because of the change.
+     * Changes the options of the running node. All options are validated before any is changed. Options that need a
+     * restart keep their values and are listed in the result. The change itself causes no member to be declared dead,
+     * and data that exceeds a lowered limit is not dropped.
      *
-     * <p>New seed nodes are gossiped with at once, host names among them looked up at once; whether a name resolves decides
-     * nothing here. A node id or generation of null stands for those in use. The liveness predicate and the seed source stay.
+     * <p>New seed nodes are resolved and contacted immediately; a name that does not resolve does not fail this call. A
+     * null node id or generation stands for the current one. The liveness predicate and the seed source never change.
      *
-     * @param wanted all options, also those that stay as they are; copied
-     * @return what was changed and what needs a restart. Fails, and changes nothing, with {@link
-     *     IllegalArgumentException} for options that can never work, {@link IllegalStateException} if the node is closed
+     * @param wanted the complete options, including unchanged ones; they are copied
+     * @return the options that were applied and those that need a restart. Fails without any change with
+     *     {@link IllegalArgumentException} for invalid options, or with {@link IllegalStateException} if the node is
+     *     closed
      */
     public Future<Reconfiguration> reconfigure(GossipNodeOptions wanted) {
         GossipNodeOptions copy = new GossipNodeOptions(wanted);
-        return calls.whileRunning(() -> Future.succeededFuture(loop.reconfigure(copy)));
+        return invoker.whileRunning(() -> Future.succeededFuture(driver.reconfigure(copy)));
     }
 
     /**
-     * Tells what {@link #reconfigure} would do, and does nothing.
+     * Validates a change of options without applying it: a dry run of {@link #reconfigure}.
      *
-     * @param keyValues keys that are to be set afterwards
-     * @return what would be changed and what needs a restart
-     * @throws IllegalArgumentException for options that can never work
-     * @throws io.gossip.core.engine.RefusedWriteException if one of the keys could not be set then
+     * @param wanted the complete options, including unchanged ones
+     * @param keyValues keys that the caller intends to set after the change
+     * @return the options that would be applied and those that need a restart
+     * @throws IllegalArgumentException if the options are invalid
+     * @throws io.gossip.core.engine.RefusedWriteException if one of the keys could not be set after the change
      */
     public Reconfiguration preview(GossipNodeOptions wanted, Map<String, String> keyValues) {
-        return ReconfigurationPlan.of(loop.options(), wanted, self, socket.transport())
+        return ReconfigurationPlan.of(driver.options(), wanted, self, socket.transport())
                 .outcomeWith(keyValues);
     }
 
     /**
-     * Runs a function with the state, on the node's context. That holds for the node of a cluster manager too: a function that blocks
-     * stops its heartbeats, and callbacks that the function registers also run on the node's event loop.
+     * Runs a function with access to the cluster state, on the node's context. This also applies to the node of a
+     * cluster manager: a function that blocks stops its heartbeats, and callbacks that the function registers also run
+     * on the node's event loop.
      *
-     * @param function gets access for the time of the call; must not block
-     * @param <T> what it returns
-     * @return what it returned or threw. After the node was closed the state can still be read, as long as Vert.x is
-     *     running; writes then throw {@link IllegalStateException}
+     * @param function the function, which must not block or keep the access object after it returns
+     * @param <T> the type of the result
+     * @return the function's result or exception. After the node is closed, the state can still be read while Vert.x is
+     *     running, but writes throw {@link IllegalStateException}
      */
     public <T> Future<T> withState(Function<? super ClusterAccess, ? extends T> function) {
-        return context.call(() -> loop.withState(Map.of(), function));
+        return context.call(() -> driver.withState(Map.of(), function));
     }
 
     /**
-     * Runs a function that writes what is configured now, as {@link #withState} does; and has a node that remembers take
-     * note of the configuration together with what is written. At the next start, a key whose configured value is still
-     * this one is as it was when the node stopped.
+     * Runs a function that writes changed configuration keys, like {@link #withState}. A node with a store persists the
+     * new configuration together with the writes. At the next start, a key whose configured value is still the same
+     * keeps the state that it had when the node stopped.
      *
-     * @param configured the keys whose configuration has changed; null for one that is no longer configured. Copied. A reserved
-     *     name among them is no key, but a note for the next start
-     * @param function gets access for the time of the call; must not block
-     * @param <T> what it returns
-     * @return what it returned or threw; if it threw, the former configuration is remembered. Fails with
-     *     {@link IllegalStateException} if the node is closed
+     * @param configured the keys whose configuration has changed, with null for a key that is no longer configured; the
+     *     map is copied. An entry with a reserved name is not a key, but is only persisted for
+     *     {@link #formerConfiguration}
+     * @param function the function, which must not block or keep the access object after it returns
+     * @param <T> the type of the result
+     * @return the function's result or exception; after an exception, the previous configuration stays persisted. Fails
+     *     with {@link IllegalStateException} if the node is closed
      */
     public <T> Future<T> configure(
             Map<String, @Nullable String> configured, Function<? super ClusterAccess, ? extends T> function) {
         Map<String, @Nullable String> copy = new LinkedHashMap<>(configured);
-        return calls.whileRunning(() -> loop.withState(copy, function));
-    }
-
-    /** {@return what was {@linkplain #configure configured} when the node ran last; empty if it does not remember} */
-    public Map<String, String> formerConfiguration() {
-        return memory == null ? Map.of() : memory.formerlyConfigured();
+        return invoker.whileRunning(() -> driver.withState(copy, function));
     }
 
     /**
-     * Waits until others know this node's own state up to a version, as a {@link WriteResult} has it. Each of them is asked, so
-     * that takes one way there and back as a rule. Members of other programs, and of releases before this was there, are
-     * confirmed by what they tell in their rounds.
+     * {@return the keys that were {@linkplain #configure configured} in the node's previous run; empty without a store}
+     */
+    public Map<String, String> formerConfiguration() {
+        return persistence == null ? Map.of() : persistence.formerlyConfigured();
+    }
+
+    /**
+     * Waits until other members have received this node's state up to a version, such as that of a {@link WriteResult}.
+     * Each member is asked for an acknowledgement, which usually takes one round trip. Members that do not support
+     * acknowledgements, such as chitchat members, are confirmed by the digests of their regular rounds.
      *
      * @param version a version of this node's own state, unsigned
-     * @param members for whom to wait; empty for all that are live now. Who does not live any more is not waited for
-     * @param patience how long to wait at most, above 0
-     * @return the members that did not confirm in time; empty when all did. Fails with {@link IllegalStateException} if the
-     *     node is closed
-     * @throws IllegalArgumentException if there is no patience
+     * @param members the members to wait for, or an empty set for all that are live now. The wait for a member ends
+     *     when it is no longer live
+     * @param timeout the maximum time to wait
+     * @return the members that did not acknowledge in time; empty if all did. Fails with {@link IllegalStateException}
+     *     if the node is closed
+     * @throws IllegalArgumentException if the timeout is zero or negative
      */
-    public Future<Set<NodeIdentity>> awaitKnown(long version, Set<NodeIdentity> members, Duration patience) {
-        if (patience.isNegative() || patience.isZero()) {
-            throw new IllegalArgumentException("patience must be above 0, was " + patience);
+    public Future<Set<NodeIdentity>> awaitKnown(long version, Set<NodeIdentity> members, Duration timeout) {
+        if (timeout.isNegative() || timeout.isZero()) {
+            throw new IllegalArgumentException("timeout must be above 0, was " + timeout);
         }
-        return calls.whileRunning(() -> loop.awaitKnown(version, members, patience.toNanos()));
+        return invoker.whileRunning(() -> driver.awaitKnown(version, members, timeout.toNanos()));
     }
 
     /**
-     * Opens a handshake with an address now.
+     * Starts a handshake with an address immediately.
      *
-     * @param target where to send a SYN
-     * @return completes when it was sent; fails if it could not be or the node is closed
+     * @param target the address to send a SYN to
+     * @return completes when the SYN has been sent; fails if it cannot be sent or the node is closed
      */
     public Future<Void> gossip(GossipAddress target) {
-        return calls.whileRunning(() -> loop.handle(new Input.GossipRequested(target)));
+        return invoker.whileRunning(() -> driver.handle(new Input.GossipRequested(target)));
     }
 
     /** {@return this node and all live members, in identity order} */
@@ -273,41 +283,43 @@ public final class GossipNode {
         return withState(ClusterAccess::deadNodes);
     }
 
-    /** {@return the whole picture} */
+    /** {@return an immutable snapshot of all members and their keys} */
     public Future<ClusterSnapshot> snapshot() {
         return withState(ClusterAccess::snapshot);
     }
 
-    /** {@return counters and gauges of the engine} */
+    /** {@return the counters and gauges of the engine} */
     public Future<EngineStats> stats() {
         return withState(ClusterAccess::stats);
     }
 
     /**
-     * Sets who is told of changes from now on; {@link #observe} for who needs the state before them as well (called
-     * with all changes of one step, in order; null for nobody).
+     * Sets the handler for cluster events. Use {@link #observe} to get an initial snapshot too.
+     *
+     * @param handler receives all events of one step of the engine, in order; null removes the handler
+     * @return this node
      */
     public GossipNode changeHandler(@Nullable Handler<List<ClusterEvent>> handler) {
-        loop.listeners().changeHandler(callbacks().bind(handler));
+        driver.listeners().changeHandler(callbacks().bind(handler));
         return this;
     }
 
     /**
-     * Hands out a snapshot and then, without a gap, every later change.
+     * Delivers a snapshot, and then every later event without a gap.
      *
-     * @param first called once, with the picture that the changes start from
-     * @param changes called with all changes of one step, in order
-     * @return completes after {@code first} returned, or fails with what it threw and then hands out no changes; cancel
-     *     the subscription to hear no more
+     * @param first receives the initial snapshot, once
+     * @param changes receives all events of one step of the engine, in order
+     * @return the subscription, after {@code first} has returned. If {@code first} throws, the future fails with that
+     *     exception and no events are delivered
      */
     public Future<Subscription> observe(Handler<ClusterSnapshot> first, Handler<List<ClusterEvent>> changes) {
         if (!callbacks().isDirect()) {
             return observeOnCaller(first, changes);
         }
-        return context.call(() -> loop.withState(Map.of(), ClusterAccess::snapshot)
+        return context.call(() -> driver.withState(Map.of(), ClusterAccess::snapshot)
                 .map(snapshot -> {
                     first.handle(snapshot);
-                    return until(loop.listeners().observe(changes));
+                    return subscriptionOf(driver.listeners().observe(changes));
                 }));
     }
 
@@ -334,62 +346,78 @@ public final class GossipNode {
     }
 
     /**
-     * Subscribes to keys that are set by any member, this one included.
+     * Subscribes to keys that any member sets, including this one.
      *
-     * @param prefix what the keys start with; empty for all keys
-     * @param listener called like the other handlers, after the change, with the key behind the prefix
-     * @return completes when the listener will hear of every later change; cancel the subscription to hear no more
+     * @param prefix the prefix of the keys; empty for all keys
+     * @param listener runs after the change, like the other handlers, and receives the key without the prefix
+     * @return the subscription, once the listener is registered for all later changes
      */
     public Future<Subscription> subscribe(String prefix, PrefixListeners.KeyListener listener) {
         EventDelivery delivery = new EventDelivery(callbacks());
         return context.call(() -> {
-            PrefixListeners.Registration registration = loop.listeners()
+            PrefixListeners.Registration registration = driver.listeners()
                     .subscribe(
                             prefix,
                             (key, value, owner) -> delivery.execute(() -> listener.onChange(key, value, owner)));
-            return Future.succeededFuture(until(() -> {
+            return Future.succeededFuture(subscriptionOf(() -> {
                 registration.close();
                 delivery.end();
             }));
         });
     }
 
-    private Subscription until(Runnable end) {
-        return () -> calls.run(end);
+    private Subscription subscriptionOf(Runnable end) {
+        return () -> invoker.run(end);
     }
 
-    /** Sets who is told that this node is far behind and may want to catch up by other means (null for nobody). */
+    /**
+     * Sets the handler that runs when this node is far behind, so that the application can fetch the state by other
+     * means.
+     *
+     * @param handler the handler; null removes it
+     * @return this node
+     */
     public GossipNode catchUpHandler(@Nullable Runnable handler) {
         Executor caller = callbacks().executor();
-        loop.listeners().catchUpHandler(handler == null ? null : () -> caller.execute(handler));
+        driver.listeners().catchUpHandler(handler == null ? null : () -> caller.execute(handler));
         return this;
     }
 
     /**
-     * Sets who is told of the live nodes: now, and whenever their set or one of their max versions changed (called with
-     * the states of all live nodes, in identity order; null for nobody).
+     * Sets the handler for the set of live nodes. It runs once at the start, and then whenever the set or the max
+     * version of one of its nodes changes.
+     *
+     * @param handler receives the states of all live nodes, in identity order; null removes the handler
+     * @return this node
      */
     public GossipNode liveNodesHandler(@Nullable Handler<List<NodeSnapshot>> handler) {
-        loop.listeners().liveNodesHandler(callbacks().bind(handler));
+        driver.listeners().liveNodesHandler(callbacks().bind(handler));
         if (handler != null) {
-            context.run(() -> loop.handle(new Input.LiveNodesWatched()));
+            context.run(() -> driver.handle(new Input.LiveNodesWatched()));
         }
         return this;
     }
 
-    /** Sets who is told what an operator should know (null for nobody); it is logged in any case. */
+    /**
+     * Sets the handler for warnings that an operator should see. They are logged in any case.
+     *
+     * @param handler the handler; null removes it
+     * @return this node
+     */
     public GossipNode noticeHandler(@Nullable Handler<Effect.Notice> handler) {
-        loop.listeners().noticeHandler(callbacks().bind(handler));
+        driver.listeners().noticeHandler(callbacks().bind(handler));
         return this;
     }
 
     /**
-     * Sets who is told how long each gossip round took: choosing peers, putting the datagrams together and handing them
-     * to the socket, judging who is alive, and what the handlers of the application did because of it (called
-     * after each round; null for nobody).
+     * Sets the handler for the duration of each gossip round. The duration covers choosing peers, building and sending
+     * the datagrams, failure detection, and the application's handlers that the round triggers.
+     *
+     * @param handler runs after each round; null removes the handler
+     * @return this node
      */
     public GossipNode roundHandler(@Nullable Handler<Duration> handler) {
-        loop.listeners().roundHandler(callbacks().bind(handler));
+        driver.listeners().roundHandler(callbacks().bind(handler));
         return this;
     }
 
@@ -406,14 +434,19 @@ public final class GossipNode {
      */
     public Subscription observeRounds(Handler<Duration> observer) {
         EventDelivery delivery = new EventDelivery(callbacks());
-        Runnable remove = loop.listeners().observeRounds(duration -> delivery.execute(() -> observer.handle(duration)));
-        return until(() -> {
+        Runnable remove =
+                driver.listeners().observeRounds(duration -> delivery.execute(() -> observer.handle(duration)));
+        return subscriptionOf(() -> {
             remove.run();
             delivery.end();
         });
     }
 
-    /** For the modules of gossip: what protects TCP connections between members by the secrets of this node. */
+    /**
+     * {@return the TLS protection that this node's secrets give to TCP connections between members} It is
+     * {@link ConnectionSecurity#NONE} for a node without a secret file. The other modules of this library apply it
+     * themselves.
+     */
     public ConnectionSecurity connectionSecurity() {
         return socket.security();
     }
@@ -428,7 +461,7 @@ public final class GossipNode {
      */
     @Deprecated(since = "0.3.0")
     public Future<Mail> openMail(Mail.Reader reader) {
-        return internals.openChannel(reader::received).map(MailFactory::wrap);
+        return internals.openChannel(reader::received).map(channel -> PeerChannelFacade.wrap(channel, Mail.class));
     }
 
     /**
@@ -442,52 +475,58 @@ public final class GossipNode {
         handover.takePart(part);
     }
 
-    /** {@return its part in consistent data; empty if it takes none} */
+    /** {@return this node's view of the Raft group; empty if it does not use consistent data} */
     public Optional<GroupPart> group() {
         return handover.part();
     }
 
     /**
-     * Tells the others that this node is leaving, without stopping it.
+     * Announces a graceful leave to the other members, without stopping this node.
      *
-     * @return completes when the goodbye was sent
+     * @return completes when the announcement has been sent; fails if the node is closed
      */
     public Future<Void> leave() {
-        return handover.before(() -> calls.whileRunning(() -> loop.handle(new Input.LeaveRequested())));
+        return handover.before(() -> invoker.whileRunning(() -> driver.handle(new Input.LeaveRequested())));
     }
 
     /**
-     * Says goodbye, answers those who ask for at most 2 s, then stops. Idempotent.
+     * Leaves the cluster gracefully and stops. After the announcement, the node keeps responding until its peers have
+     * acknowledged it, for at most 2 s. Idempotent.
      *
-     * @return completes when the address is free again and the store has everything and is given up. For a store that does
-     *     not answer it waits 5 s; what is lost then is logged, and the store stays in use until it answers
+     * @return completes when the address is free and the store has been flushed and closed. If the store does not
+     *     respond within 5 s, the possible loss is logged, the future completes, and the store stays open until it
+     *     responds
      */
     public Future<Void> close() {
-        return handover.before(() -> calls.end(loop::close));
+        return handover.before(() -> invoker.end(driver::close));
     }
 
     /**
-     * Stops without a goodbye. Idempotent.
+     * Stops without a graceful leave, so that other members see a crash. Idempotent.
      *
-     * @return completes when the address is free again and the store is given up, as for {@link #close}
+     * @return completes when the address is free and the store is closed, as for {@link #close}
      */
     public Future<Void> abort() {
-        return calls.end(loop::abort);
+        return invoker.end(driver::abort);
     }
 
-    /** {@return completes when the node has stopped; fails with the reason after an abnormal end} */
+    /**
+     * {@return a future that completes when the node has stopped, and fails with the cause if it stopped abnormally}
+     */
     public Future<Void> termination() {
-        return callbacks().relay(loop.ended());
+        return callbacks().relay(driver.ended());
     }
 
-    /** {@return how the socket is doing, now} */
+    /** {@return the current health of the socket} */
     public TransportHealth health() {
         return socket.health();
     }
 
-    /** {@return how the store is doing, now} */
+    /** {@return the current health of the store} */
     public StoreHealth storeHealth() {
-        return memory == null ? new StoreHealth(StoreHealth.State.NONE, 0, Optional.empty()) : memory.health();
+        return persistence == null
+                ? new StoreHealth(StoreHealth.State.NONE, 0, Optional.empty())
+                : persistence.health();
     }
 
     private final class Internals extends NodeInternals {
@@ -498,20 +537,22 @@ public final class GossipNode {
 
         @Override
         public Future<PeerChannel> openChannel(PeerChannel.Receiver receiver) {
-            return calls.whileRunning(() -> port == null
-                    ? Future.failedFuture(new IllegalStateException("the node has no TCP port"))
+            return invoker.whileRunning(() -> port == null
+                    ? Future.failedFuture(
+                            new IllegalStateException(
+                                    "the node has no peer port; enable lifeLine or set expectedMembers, and use a transport with TCP"))
                     : Future.succeededFuture(port.openChannel(receiver)));
         }
 
         @Override
         public Future<Optional<PeerStreams>> openStreams(PeerStreams.Acceptor acceptor) {
-            return calls.whileRunning(
+            return invoker.whileRunning(
                     () -> Future.succeededFuture(Optional.ofNullable(port).map(open -> open.openStreams(acceptor))));
         }
 
         @Override
         public Future<List<String>> retryUnresolvedSeeds() {
-            return calls.whileRunning(() -> Future.succeededFuture(loop.retryUnresolvedSeeds()));
+            return invoker.whileRunning(() -> Future.succeededFuture(driver.retryUnresolvedSeeds()));
         }
 
         @Override

@@ -25,64 +25,72 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one node takes part in its cluster. In JSON every option has the name of its property; times are milliseconds,
- * addresses {@code host:port}, and an unknown name is refused. Setters refuse what is not as they say with an {@link
- * IllegalArgumentException} that names option, bounds and value.
+ * The options of a {@link GossipNode}. Each setter describes its option.
  *
- * <p><b>Threads:</b> confined; {@link GossipNode#start} takes a copy.
+ * <p>In JSON, an option has the name of its property, times are in milliseconds, and addresses have the form
+ * {@code host:port}. Unknown names are rejected. A setter rejects an invalid value with an
+ * {@link IllegalArgumentException} that names the option, its bounds and the value. {@link GossipNode#reconfigure}
+ * reports which changes need a restart.
+ *
+ * <p><b>Threads:</b> not thread-safe. {@link GossipNode#start} makes a copy.
  */
 public class GossipNodeOptions {
-    /** Where a node without a configured address listens, unless its seeds need the network: {@code 127.0.0.1:10000}. */
+    /**
+     * The listen address of a node that has none configured, unless its seeds need the network:
+     * {@code 127.0.0.1:10000}.
+     */
     public static final String DEFAULT_LISTEN_ADDRESS = "127.0.0.1:10000";
-    /** Version in which handshakes are opened unless told otherwise. */
+    /** The default choice of the protocol version: the best one that each peer supports. */
     public static final ProtocolChoice DEFAULT_PROTOCOL_VERSION = ProtocolChoice.AUTO;
-    /** Which peers the cluster may hold unless told otherwise. */
+    /** The default compatibility mode, which is safe for Rust members. */
     public static final Profile DEFAULT_PROFILE = Profile.INTEROP;
-    /** Default: the cluster to be in; members with another id are refused. */
+    /** The default cluster id. */
     public static final String DEFAULT_CLUSTER_ID = "default-cluster";
-    /** Default: time between two rounds, ms. */
+    /** The default time between two rounds: 1 s. */
     public static final long DEFAULT_GOSSIP_INTERVAL_MILLIS = 1_000;
-    /** Default: suspicion above which a member counts as dead, unitless, above 0 and at most 1,000. */
+    /** The default suspicion level above which a member is declared dead: 8. */
     public static final double DEFAULT_PHI_THRESHOLD = 8.0;
-    /** Default: heartbeat gaps remembered per member. */
+    /** The default number of heartbeat inter-arrival times kept per member: 1,000. */
     public static final int DEFAULT_SAMPLING_WINDOW = 1_000;
-    /** Default: longer heartbeat gaps are not recorded, ms. */
+    /** The default for the longest heartbeat inter-arrival time that is recorded: 10 s. */
     public static final long DEFAULT_MAX_INTERVAL_MILLIS = 10_000;
-    /** Default: the heartbeat gap assumed before any was seen, ms. */
+    /** The default heartbeat inter-arrival time that is assumed without samples: 5 s. */
     public static final long DEFAULT_INITIAL_INTERVAL_MILLIS = 5_000;
-    /** Default: how long dead members are listed, ms; after half of it they are no longer gossiped on. */
+    /** The default time for which a dead member stays in the member list: 24 hours. */
     public static final long DEFAULT_DEAD_NODE_GRACE_MILLIS = 86_400_000L;
-    /** Default: how long tombstones are kept, ms. */
+    /** The default time for which tombstones are kept: 10 minutes. */
     public static final long DEFAULT_TOMBSTONE_GRACE_MILLIS = 600_000;
-    /** Default: live members gossiped with in each round. */
+    /** The default number of live members contacted in each round: 3. */
     public static final int DEFAULT_FANOUT = 3;
-    /** Default: shortest time between two pushes of what is new, ms. */
+    /** The default minimum time between two eager pushes: 20 ms. */
     public static final long DEFAULT_PUSH_PAUSE_MILLIS = 20;
-    /** Default: what the failure detector makes of its own condition. */
+    /** The default failure detector mode. */
     public static final DetectorRule DEFAULT_DETECTOR = DetectorSettings.DEFAULT_RULE;
-    /** Default: most members listed, this node included. */
+    /** The default maximum size of the member list, including this node: 10,000. */
     public static final int DEFAULT_MAX_MEMBERS = 10_000;
-    /** Default: identities remembered after their removal. */
+    /** The default number of removed members that are tracked: 5,000. */
     public static final int DEFAULT_DEAD_NODE_MEMORY = 5_000;
-    /** Default: most bytes of key and value together that this node accepts to write. */
+    /** The default maximum combined size of a key and its value: 32 KiB. */
     public static final int DEFAULT_MAX_ENTRY_BYTES = 32_768;
-    /** Default: most bytes that one compressed stream of a message may expand to; less on a heap below 512 MiB. */
+    /** The default maximum decompressed size of a stream: 16 MiB. With a heap below 512 MiB, the default is lower. */
     public static final int DEFAULT_MAX_STREAM_BYTES = 16_777_216;
-    /** Default: most bytes held of all members, keys, values and 128 bytes per entry; less on a heap below 4 GiB. */
+    /** The default limit on the state of all members: 1 GiB. With a heap below 4 GiB, the default is lower. */
     public static final long DEFAULT_MAX_STATE_BYTES = 1_073_741_824L;
-    /** Default: most bytes of a datagram that this node sends. */
+    /** The default maximum size of an outgoing datagram: 65,507 bytes. */
     public static final int DEFAULT_MAX_DATAGRAM_BYTES = 65_507;
-    /** Default: bytes per second for large answers to addresses that are not those of live members; 0 means no limit. */
+    /**
+     * The default rate limit for large responses to addresses that do not belong to a live member: 1 MiB per second.
+     */
     public static final long DEFAULT_REPLY_LIMIT_BYTES = 1_048_576;
-    /** Default: bytes of the UDP receive buffer, used by whoever makes the {@link UdpTransport}. */
+    /** The default size of the UDP receive buffer: 1 MiB. */
     public static final int DEFAULT_RECEIVE_BUFFER_BYTES = UdpTransport.DEFAULT_RECEIVE_BUFFER_BYTES;
-    /** Default: whether idle TCP connections tell of the end of a process. */
+    /** The default for TCP liveness connections: enabled. */
     public static final boolean DEFAULT_LIFE_LINE = true;
-    /** Default: the TCP port of these connections: any free one. */
+    /** The default peer port: 0, for any free port. */
     public static final int DEFAULT_LIFE_LINE_PORT = 0;
-    /** Default: whether SYN-ACK and ACK are taken only from addresses asked lately. */
+    /** The default for accepting only solicited responses: disabled. */
     public static final boolean DEFAULT_SOLICITED_ANSWERS_ONLY = false;
-    /** Default: time between two look-ups of the host names among the seed nodes, ms. */
+    /** The default time between two lookups of the seed names: 60 s. */
     public static final long DEFAULT_SEED_REFRESH_MILLIS = 60_000;
     /** The default lease of a member's locks: 5 s. */
     public static final Duration DEFAULT_LOCK_LEASE = Duration.ofSeconds(5);
@@ -107,16 +115,18 @@ public class GossipNodeOptions {
 
     private @Nullable SeedSource seedSource;
 
-    /** The listening and the advertised address of a running node that chose one of them itself; otherwise null. */
+    /**
+     * The listen address and the advertised address of a running node that chose one of them itself; otherwise null.
+     */
     @Nullable
     List<String> chosenAddresses;
 
-    /** The defaults. */
+    /** Creates options with the default values. */
     public GossipNodeOptions() {
         values = new OptionValues(OPTIONS);
     }
 
-    /** A copy. */
+    /** Creates a copy of other options. */
     public GossipNodeOptions(GossipNodeOptions other) {
         values = new OptionValues(other.values);
         livenessPredicate = other.livenessPredicate;
@@ -125,10 +135,10 @@ public class GossipNodeOptions {
     }
 
     /**
-     * The defaults with what a JSON object says.
+     * Creates options from JSON. Missing and null values keep their defaults.
      *
-     * @param json values by option name; an option is named like its setter, which tells type and bounds
-     * @throws IllegalArgumentException naming the option, for an unknown name, a wrong type or a value out of bounds
+     * @param json the values by option name; the setter of the same name documents the type and the bounds
+     * @throws IllegalArgumentException if a name is unknown, or a value has the wrong type or is out of bounds
      */
     public GossipNodeOptions(JsonObject json) {
         this();
@@ -136,20 +146,21 @@ public class GossipNodeOptions {
     }
 
     /**
-     * The options that this process is given from outside: by system properties like {@code -Dgossip.seed=10.0.0.7:7280},
-     * else by environment variables like {@code GOSSIP_SEED}, else by the file that {@code -Dgossip.config} or {@code
-     * GOSSIP_CONFIG} names, in YAML, JSON or properties. Names and values are those of the command line. Reads the file: not
-     * for event loops.
+     * Reads the options from the environment of this process. System properties such as
+     * {@code -Dgossip.seed=10.0.0.7:7280} take precedence over environment variables such as {@code GOSSIP_SEED}. Those
+     * take precedence over the YAML, JSON or properties file that {@code -Dgossip.config} or {@code GOSSIP_CONFIG}
+     * names. Names and values are those of the command line. This method reads a file, so do not call it on an event
+     * loop.
      *
-     * @return what is set, the rest by default
-     * @throws IllegalArgumentException naming property, variable or line whose value no node can have
+     * @return the options, with defaults for those that are not set
+     * @throws IllegalArgumentException if a value is invalid; the message names the property, variable or line
      */
     public static GossipNodeOptions ofProcess() {
         return new GossipNodeOptions(
                 new ProcessSettings(NodeOptionTable.OPTIONS).read(System.getProperties(), System.getenv()));
     }
 
-    /** {@return the names that JSON may use, in the order of the documentation} */
+    /** {@return the option names that are valid in JSON, in the order of the documentation} */
     public static Set<String> jsonNames() {
         return OPTIONS.names();
     }
@@ -164,71 +175,94 @@ public class GossipNodeOptions {
         return set(option, TimeUnit.MILLISECONDS.convert(value));
     }
 
-    /** {@return identifier of the member; null: a readable, unique one is generated} */
+    /** {@return the name of this member, or null if one is generated at the start} */
     public @Nullable String getNodeId() {
         return values.find(NODE_ID);
     }
 
-    /** Sets the identifier of the member: 1 to 1,024 ASCII characters, no control characters; null: generated. */
+    /**
+     * Sets the name of this member. A stable id lets other members recognize a restart and retire the previous
+     * generation. Two running members must not share an id.
+     *
+     * @param value 1 to 1,024 ASCII characters without control characters, or null (the default) for a generated id
+     * @return these options
+     */
     public GossipNodeOptions setNodeId(@Nullable String value) {
         return set(NODE_ID, value);
     }
 
-    /** {@return number that grows at each restart, unsigned; null: the wall clock's milliseconds at start} */
+    /** {@return the generation, unsigned, or null if the start time in milliseconds is used} */
     public @Nullable Long getGeneration() {
         return values.find(GENERATION);
     }
 
-    /** Sets an unsigned number that grows at each restart; null: the time of the start. */
+    /**
+     * Sets the generation, which distinguishes the runs of one node id. It must increase at each restart.
+     *
+     * @param value an unsigned number, or null (the default) for the start time in milliseconds
+     * @return these options
+     */
     public GossipNodeOptions setGeneration(@Nullable Long value) {
         return set(GENERATION, value);
     }
 
     /**
-     * {@return the configured listening address, or {@link #DEFAULT_LISTEN_ADDRESS} if there is none} An address that was chosen
-     * automatically is available only from {@link GossipNode#listenAddress}.
+     * {@return the configured listen address, or {@link #DEFAULT_LISTEN_ADDRESS} if there is none} An address that was
+     * chosen automatically is available only from {@link GossipNode#listenAddress}.
      */
     public String getListenAddress() {
         return Objects.requireNonNullElse(values.find(LISTEN_ADDRESS), DEFAULT_LISTEN_ADDRESS);
     }
 
     /**
-     * Sets where to listen: {@code 1.2.3.4:port}, {@code [ipv6]:port} or {@code name:port}, with port 0 for any free port.
+     * Sets the UDP address to listen on.
      *
-     * <p>Without this option, a node with a seed that is not on the loopback listens on the address that routes to that seed, at
-     * the seed's port. Any other node listens on {@link #DEFAULT_LISTEN_ADDRESS}. A node on a wildcard address finds its advertised
-     * address by the same routes.
+     * <p>By default, a node with a seed that is not on the loopback listens on the address that routes to that seed, at
+     * the seed's port. Any other node listens on {@link #DEFAULT_LISTEN_ADDRESS}. A node on a wildcard address finds
+     * its advertised address by the same routes.
+     *
+     * @param value {@code 1.2.3.4:port}, {@code [ipv6]:port} or {@code name:port}, with port 0 for any free port
+     * @return these options
      */
     public GossipNodeOptions setListenAddress(String value) {
         return set(LISTEN_ADDRESS, value);
     }
 
-    /** {@return what other members use to reach this one, {@code host:port}: unless set, the address it listens on} */
+    /** {@return the advertised address as {@code host:port}, or the listen address if none is set} */
     public String getAdvertiseAddress() {
         return Objects.requireNonNullElse(advertiseAddressAsSet(), getListenAddress());
     }
 
     /**
-     * Sets what other members use to reach this one, in the same forms; port 0, or null for all of it: as it listens.
+     * Sets the address at which other members reach this one. Set it behind NAT or a port mapping.
+     *
+     * @param value an address in a form of {@link #setListenAddress}, with port 0 for the bound port; or null (the
+     *     default) for the listen address
+     * @return these options
      */
     public GossipNodeOptions setAdvertiseAddress(@Nullable String value) {
         return set(ADVERTISE_ADDRESS, value);
     }
 
-    /** {@return first contacts, {@code host:port}, in the order given} */
+    /** {@return the seed nodes as {@code host:port}, in the configured order} */
     public List<String> getSeedNodes() {
         return Objects.requireNonNullElse(values.find(SEED_NODES), List.of());
     }
 
     /**
-     * Sets the first contacts: {@code 1.2.3.4:port}, {@code [ipv6]:port} or {@code name:port} each; copied. A host
-     * name stands for all its addresses and is looked up again and again.
+     * Sets the seed nodes, which this member contacts to join the cluster. There are none by default. With several
+     * seeds, a member can join while some of them are down. A host name stands for all its addresses, and is
+     * {@linkplain #setSeedRefreshMillis resolved periodically}.
+     *
+     * @param value addresses of the form {@code 1.2.3.4:port}, {@code [ipv6]:port} or {@code name:port}; the list is
+     *     copied
+     * @return these options
      */
     public GossipNodeOptions setSeedNodes(List<String> value) {
         return set(SEED_NODES, value.isEmpty() ? null : value);
     }
 
-    /** Adds a first contact, as {@link #setSeedNodes} takes it. */
+    /** Adds a seed node, in a form that {@link #setSeedNodes} accepts. */
     public GossipNodeOptions addSeedNode(String value) {
         List<String> more = new ArrayList<>(getSeedNodes());
         more.add(value);
@@ -240,7 +274,10 @@ public class GossipNodeOptions {
         return seedSource;
     }
 
-    /** Sets a source of further seeds, or removes it if null. It has no JSON form, and a change needs a restart. */
+    /**
+     * Sets a source of further seeds, or removes it if null (the default). It has no JSON form, and a change needs a
+     * restart.
+     */
     public GossipNodeOptions setSeedSource(@Nullable SeedSource value) {
         seedSource = value;
         return this;
@@ -252,69 +289,97 @@ public class GossipNodeOptions {
     }
 
     /**
-     * Sets whether a cluster manager without an address and seeds takes the first free UDP port from 10000 to 10009 on the loopback,
-     * and joins the members on the other ports. The default is true. If false, it uses only port 10000 and contacts nobody.
-     * Only the cluster manager uses this option.
+     * Sets whether a cluster manager without an address and seeds takes the first free UDP port from 10000 to 10009 on
+     * the loopback, and joins the members on the other ports. The default is true, so unrelated applications with the
+     * same cluster id on one machine join each other. If false, it uses only port 10000 and contacts no one. Only the
+     * cluster manager uses this option.
      */
     public GossipNodeOptions setLocalDiscovery(boolean value) {
         return set(LOCAL_DISCOVERY, value);
     }
 
-    /** {@return in which version handshakes are opened; answers echo the peer's} */
+    /** {@return how the protocol version of a handshake is chosen} */
     public ProtocolChoice getProtocolVersion() {
         return values.get(PROTOCOL_VERSION);
     }
 
-    /** Sets the version in which handshakes are opened. */
+    /**
+     * Sets the protocol version in which this node starts handshakes. See {@link #setProtocolVersion(ProtocolChoice)}.
+     */
     public GossipNodeOptions setProtocolVersion(ProtocolVersion value) {
         return setProtocolVersion(ProtocolChoice.always(value));
     }
 
-    /** Sets how that version is chosen; in JSON {@code v0}, {@code v1}, {@code v2} or {@code auto}. */
+    /**
+     * Sets how the protocol version of a handshake is chosen. The default, {@link ProtocolChoice#AUTO}, uses the best
+     * version that each peer supports. A fixed older version gives up the smaller messages of V2. A response always
+     * uses the version of the request.
+     *
+     * @param value the choice; {@code v0}, {@code v1}, {@code v2} or {@code auto} in JSON
+     * @return these options
+     */
     public GossipNodeOptions setProtocolVersion(ProtocolChoice value) {
         return set(PROTOCOL_VERSION, value);
     }
 
-    /** {@return which peers the cluster may hold} */
+    /** {@return the compatibility mode} */
     public Profile getProfile() {
         return values.get(PROFILE);
     }
 
-    /** Sets which peers the cluster may hold; in JSON {@code interop} or {@code jvm}. */
+    /**
+     * Sets the compatibility mode. The default, {@link Profile#INTEROP}, rejects keys that would harm Rust members.
+     * {@link Profile#JVM} accepts them, and is safe only in a cluster without Rust members.
+     *
+     * @param value the mode; {@code interop} or {@code jvm} in JSON
+     * @return these options
+     */
     public GossipNodeOptions setProfile(Profile value) {
         return set(PROFILE, value);
     }
 
-    /** {@return start value of the random generator; null: one from the system} */
+    /** {@return the random seed, or null if it is chosen at random} */
     public @Nullable Long getRandomSeed() {
         return values.find(RANDOM_SEED);
     }
 
-    /** Sets the start value of the random generator, for tests; null: one from the system. */
+    /**
+     * Sets the random seed, which makes the node's random choices reproducible in tests. With null (the default), the
+     * seed is random.
+     */
     public GossipNodeOptions setRandomSeed(@Nullable Long value) {
         return set(RANDOM_SEED, value);
     }
 
-    /** {@return the extra condition for a live node to be handed to the live nodes handler; null for none} */
+    /** {@return the additional condition for the live nodes handler, or null if there is none} */
     public @Nullable Predicate<NodeSnapshot> getLivenessPredicate() {
         return livenessPredicate;
     }
 
     /**
-     * Sets the extra condition for a live node to be handed to {@link GossipNode#liveNodesHandler}: a function of the
-     * node state alone, called on the node's context; null for none. It has no JSON form.
+     * Sets an additional condition that a live node must meet to be passed to {@link GossipNode#liveNodesHandler}. It
+     * has no JSON form.
+     *
+     * @param value a function of the node state alone, which runs on the node's context; null (the default) for none
+     * @return these options
      */
     public GossipNodeOptions setLivenessPredicate(@Nullable Predicate<NodeSnapshot> value) {
         livenessPredicate = value;
         return this;
     }
 
-    /** {@return the cluster to be in; members with another id are refused} */
+    /** {@return the name of the cluster} */
     public String getClusterId() {
         return values.get(CLUSTER_ID);
     }
 
-    /** Sets the cluster to be in: at most 1,024 bytes of UTF-8, compared byte for byte. */
+    /**
+     * Sets the name of the cluster. Members with different cluster ids reject each other, which prevents accidental
+     * merges but is not authentication.
+     *
+     * @param value at most 1,024 bytes of UTF-8, compared exactly; by default {@code default-cluster}
+     * @return these options
+     */
     public GossipNodeOptions setClusterId(String value) {
         return set(CLUSTER_ID, value);
     }
@@ -336,220 +401,332 @@ public class GossipNodeOptions {
         return set(ZONE, value == null || value.isEmpty() ? null : value);
     }
 
-    /** {@return the file of secrets that datagrams are sealed with; null: they are not sealed} */
+    /** {@return the path of the secret file, or null if traffic is not encrypted} */
     public @Nullable String getSecretFile() {
         return values.find(SECRET_FILE);
     }
 
     /**
-     * Sets the file of secrets, one a line: the first seals all datagrams of the node, all open those of others, and nobody
-     * without one can join. The file is read when the node starts, and again when it changes. Null: datagrams are not sealed.
+     * Sets the secret file, which enables encryption and authentication. The file holds one secret per line. The first
+     * encrypts outgoing datagrams. All are accepted for decryption, which allows key rotation. The file is read at the
+     * start and whenever it changes. Encryption adds 47 bytes to each datagram, and Rust members cannot join an
+     * encrypted cluster.
+     *
+     * @param value the path, or null (the default) for unencrypted traffic that anyone can join
+     * @return these options
      */
     public GossipNodeOptions setSecretFile(@Nullable String value) {
         return set(SECRET_FILE, value);
     }
 
-    /** {@return what a node with a file of secrets does about datagrams that are not sealed} */
+    /** {@return the policy of a node with a secret file for unencrypted traffic} */
     public PlainDatagrams getPlain() {
         return Objects.requireNonNullElse(values.find(PLAIN), PlainDatagrams.REFUSE);
     }
 
     /**
-     * Sets what is done about datagrams that are not sealed, by a node with a {@linkplain #setSecretFile file of secrets}; in
-     * JSON {@code refuse}, {@code accept} or {@code send}. Null: they are refused.
+     * Sets the policy for unencrypted traffic, which needs a {@linkplain #setSecretFile secret file}. The permissive
+     * policies let a running cluster enable or disable encryption without downtime, but do not authenticate members.
+     *
+     * @param value the policy, or null (the default) for {@link PlainDatagrams#REFUSE}; {@code refuse}, {@code accept}
+     *     or {@code send} in JSON
+     * @return these options
      */
     public GossipNodeOptions setPlain(@Nullable PlainDatagrams value) {
         return set(PLAIN, value);
     }
 
-    /** {@return the file of the key that signs the node's state; null: it is not signed} */
+    /** {@return the path of the signing key, or null if the state is not signed} */
     public @Nullable String getIdentityKey() {
         return values.find(IDENTITY_KEY);
     }
 
-    /** Sets the file of the Ed25519 key with which the node signs its state; read when it starts. Null: it signs nothing. */
+    /**
+     * Sets the file of the Ed25519 private key with which this node signs its state. The file is read at the start.
+     * Signatures let other members detect forged state, and cost CPU time when the state changes.
+     *
+     * @param value the path, or null (the default) for unsigned state
+     * @return these options
+     */
     public GossipNodeOptions setIdentityKey(@Nullable String value) {
         return set(IDENTITY_KEY, value);
     }
 
-    /** {@return the public keys of those whose signed state is believed; empty: all state is} */
+    /** {@return the public keys whose signatures are accepted; empty if all state is accepted} */
     public List<String> getTrustedSigners() {
         return values.get(TRUSTED_SIGNERS);
     }
 
     /**
-     * Sets whose signature the state of another member needs to be seen here: public keys in hexadecimal or base64, each for
-     * any node id, or as {@code KEY@NODE-ID} for one. Empty: all state is believed.
+     * Sets the public keys whose signatures this node accepts. If there are any, the state of another member is visible
+     * here only with a valid signature from one of them. Adding the first key or removing the last one needs a restart.
+     *
+     * @param value keys in hexadecimal or base64, each valid for any node id or, as {@code KEY@NODE-ID}, for one. With
+     *     an empty list (the default), all state is accepted
+     * @return these options
      */
     public GossipNodeOptions setTrustedSigners(List<String> value) {
         return set(TRUSTED_SIGNERS, value);
     }
 
-    /** {@return the form in which state is signed and checked} */
+    /** {@return the format in which state is signed and verified} */
     public SignatureForm getSignatureForm() {
         return values.get(SIGNATURE_FORM);
     }
 
-    /** Sets the form in which state is signed and checked; in JSON {@code own}, the default, or {@code compatible}. */
+    /**
+     * Sets the format in which state is signed and verified. The default is {@link SignatureForm#OWN}.
+     * {@link SignatureForm#COMPATIBLE} interoperates with other systems, but is weaker.
+     *
+     * @param value the format; {@code own} or {@code compatible} in JSON
+     * @return these options
+     */
     public GossipNodeOptions setSignatureForm(SignatureForm value) {
         return set(SIGNATURE_FORM, value);
     }
 
-    /** {@return time between two rounds, ms} */
+    /** {@return the time between two rounds, in milliseconds} */
     public long getGossipIntervalMillis() {
         return values.get(GOSSIP_INTERVAL);
     }
 
-    /** Sets the time between two rounds: 1 to 3,600,000 ms. */
+    /**
+     * Sets the time between two gossip rounds. A shorter interval speeds up convergence and failure detection, and
+     * costs more traffic and CPU time.
+     *
+     * @param value 1 to 3,600,000 ms, by default 1,000
+     * @return these options
+     */
     public GossipNodeOptions setGossipIntervalMillis(long value) {
         return set(GOSSIP_INTERVAL, value);
     }
 
-    /** {@return what the failure detector makes of its own condition} */
+    /** {@return the failure detector mode} */
     public DetectorRule getDetector() {
         return values.get(DETECTOR);
     }
 
     /**
-     * Sets what the failure detector makes of its own condition; in JSON {@code self-doubting} or {@code reference}.
+     * Sets the failure detector mode. {@link DetectorRule#SELF_DOUBTING} (the default) discounts local pauses and
+     * packet loss to avoid false positives, and so detects failures later while they last.
+     * {@link DetectorRule#REFERENCE} behaves like chitchat.
+     *
+     * @param value the mode; {@code self-doubting} or {@code reference} in JSON
+     * @return these options
      */
     public GossipNodeOptions setDetector(DetectorRule value) {
         return set(DETECTOR, value);
     }
 
-    /** {@return suspicion above which a member counts as dead, unitless, above 0 and at most 1,000} */
+    /** {@return the suspicion level above which a member is declared dead} */
     public double getPhiThreshold() {
         return values.get(PHI_THRESHOLD);
     }
 
-    /** Sets the suspicion above which a member counts as dead: above 0, at most 1,000. */
+    /**
+     * Sets the suspicion level (phi) above which a member is declared dead. A higher threshold causes fewer false
+     * positives, but detects failures later.
+     *
+     * @param value above 0 and at most 1,000, by default 8
+     * @return these options
+     */
     public GossipNodeOptions setPhiThreshold(double value) {
         return set(PHI_THRESHOLD, value);
     }
 
-    /** {@return heartbeat gaps remembered per member} */
+    /** {@return the number of heartbeat inter-arrival times kept per member} */
     public int getSamplingWindow() {
         return values.get(SAMPLING_WINDOW);
     }
 
-    /** Sets how many heartbeat gaps are remembered per member: 1 to 100,000. */
+    /**
+     * Sets how many heartbeat inter-arrival times the failure detector keeps per member. A larger window gives a
+     * steadier estimate, but adapts more slowly and needs more memory.
+     *
+     * @param value 1 to 100,000, by default 1,000
+     * @return these options
+     */
     public GossipNodeOptions setSamplingWindow(int value) {
         return set(SAMPLING_WINDOW, value);
     }
 
-    /** {@return longer heartbeat gaps are not recorded, ms} */
+    /** {@return the longest heartbeat inter-arrival time that is recorded, in milliseconds} */
     public long getMaxIntervalMillis() {
         return values.get(MAX_INTERVAL);
     }
 
-    /** Sets the longest heartbeat gap that is recorded: 1 to 1,800,000 ms. */
+    /**
+     * Sets the longest heartbeat inter-arrival time that the failure detector records. With a higher limit, one outage
+     * slows down later failure detection. The limit must be well above the usual inter-arrival time, or regular samples
+     * are lost.
+     *
+     * @param value 1 to 1,800,000 ms, by default 10,000
+     * @return these options
+     */
     public GossipNodeOptions setMaxIntervalMillis(long value) {
         return set(MAX_INTERVAL, value);
     }
 
-    /** {@return the heartbeat gap assumed before any was seen, ms} */
+    /** {@return the heartbeat inter-arrival time that is assumed without samples, in milliseconds} */
     public long getInitialIntervalMillis() {
         return values.get(INITIAL_INTERVAL);
     }
 
-    /** Sets the heartbeat gap assumed before any was seen: 1 to 1,800,000 ms. */
+    /**
+     * Sets the heartbeat inter-arrival time that the failure detector assumes before it has samples. A higher value
+     * protects new members from false positives, but detects their failure later.
+     *
+     * @param value 1 to 1,800,000 ms, by default 5,000
+     * @return these options
+     */
     public GossipNodeOptions setInitialIntervalMillis(long value) {
         return set(INITIAL_INTERVAL, value);
     }
 
-    /** {@return how long dead members are listed, ms; after half of it they are no longer gossiped on} */
+    /** {@return how long a dead member stays in the member list, in milliseconds} */
     public long getDeadNodeGraceMillis() {
         return values.get(DEAD_NODE_GRACE);
     }
 
-    /** Sets how long dead members are listed: 1 to 31,536,000,000 ms. */
+    /**
+     * Sets how long a dead member stays in the member list. After half of this time, it is no longer gossiped about. A
+     * longer period lets members find each other again after a longer network partition, and keeps the state of dead
+     * members in memory for longer.
+     *
+     * @param value 1 to 31,536,000,000 ms, by default 24 hours
+     * @return these options
+     */
     public GossipNodeOptions setDeadNodeGraceMillis(long value) {
         return set(DEAD_NODE_GRACE, value);
     }
 
-    /** {@return how long tombstones are kept, ms} */
+    /** {@return how long tombstones are kept, in milliseconds} */
     public long getTombstoneGraceMillis() {
         return values.get(TOMBSTONE_GRACE);
     }
 
-    /** Sets how long tombstones are kept: 1 to 31,536,000,000 ms. */
+    /**
+     * Sets how long tombstones and values with a time to live are kept. A member that misses a deletion for longer has
+     * to fetch the owner's whole state again. A longer period makes that rarer, and needs more memory.
+     *
+     * @param value 1 to 31,536,000,000 ms, by default 10 minutes
+     * @return these options
+     */
     public GossipNodeOptions setTombstoneGraceMillis(long value) {
         return set(TOMBSTONE_GRACE, value);
     }
 
-    /** {@return live members gossiped with in each round} */
+    /** {@return the number of live members contacted in each round} */
     public int getFanout() {
         return values.get(FANOUT);
     }
 
-    /** Sets how many live members are gossiped with in each round: 1 to 64. */
+    /**
+     * Sets how many live members this node contacts in each round. A higher fanout speeds up convergence, and costs
+     * more traffic and CPU time.
+     *
+     * @param value 1 to 64, by default 3
+     * @return these options
+     */
     public GossipNodeOptions setFanout(int value) {
         return set(FANOUT, value);
     }
 
-    /** {@return shortest time between two pushes of what is new, ms; 0 if it waits for the rounds} */
+    /** {@return the minimum time between two eager pushes in milliseconds, or 0 if eager push is off} */
     public long getPushPauseMillis() {
         return values.get(PUSH_PAUSE);
     }
 
-    /** Sets the shortest time between two pushes of what is new: 0 to 60,000 ms; 0: it waits for the rounds. */
+    /**
+     * Sets the minimum time between two eager pushes of updates. A shorter pause lowers the latency of frequent writes,
+     * and a longer one batches them into fewer datagrams. With 0, eager push is off and updates wait for the next
+     * round.
+     *
+     * @param value 0 to 60,000 ms, by default 20
+     * @return these options
+     */
     public GossipNodeOptions setPushPauseMillis(long value) {
         return set(PUSH_PAUSE, value);
     }
 
-    /** {@return most members listed, this node included} */
+    /** {@return the maximum size of the member list, including this node} */
     public int getMaxMembers() {
         return values.get(MAX_MEMBERS);
     }
 
-    /** Sets how many members are listed at most: 1 to 1,000,000. */
+    /**
+     * Sets the maximum size of the member list, including this node. The limit bounds the memory that invented members
+     * can take, and must exceed the number of real members, including dead ones.
+     *
+     * @param value 1 to 1,000,000, by default 10,000
+     * @return these options
+     */
     public GossipNodeOptions setMaxMembers(int value) {
         return set(MAX_MEMBERS, value);
     }
 
-    /** {@return identities remembered after their removal} */
+    /** {@return the number of removed members that are tracked} */
     public int getDeadNodeMemory() {
         return values.get(DEAD_NODE_MEMORY);
     }
 
-    /** Sets how many identities are remembered after their removal: 0 to 1,000,000. */
+    /**
+     * Sets how many removed members are tracked, so that stale gossip does not bring them back. A cluster with high
+     * churn needs more, which costs memory.
+     *
+     * @param value 0 to 1,000,000, by default 5,000
+     * @return these options
+     */
     public GossipNodeOptions setDeadNodeMemory(int value) {
         return set(DEAD_NODE_MEMORY, value);
     }
 
-    /** {@return most bytes of key and value together that this node accepts to write} */
+    /** {@return the maximum combined size of a key and its value that this node writes, in bytes} */
     public int getMaxEntryBytes() {
         return values.get(MAX_ENTRY_BYTES);
     }
 
-    /** Sets how long key and value may be together for this node to write them: 1 to 60,000 bytes. */
+    /**
+     * Sets the maximum combined size of a key and its value that this node writes. Larger entries leave less space in a
+     * datagram for other updates.
+     *
+     * @param value 1 to 60,000 bytes, by default 32,768
+     * @return these options
+     */
     public GossipNodeOptions setMaxEntryBytes(int value) {
         return set(MAX_ENTRY_BYTES, value);
     }
 
-    /** {@return most bytes that one compressed stream of a message may expand to; null: what suits the heap at the start} */
+    /** {@return the maximum decompressed size of a stream in bytes, or null if it is derived from the heap size} */
     public @Nullable Integer getMaxStreamBytes() {
         return values.find(MAX_STREAM_BYTES);
     }
 
     /**
-     * Sets what one compressed stream of a message may expand to: 65,535 to 1,073,741,824 bytes; null: a 32nd of the
-     * largest heap of the JVM, at most {@link #DEFAULT_MAX_STREAM_BYTES}.
+     * Sets the maximum decompressed size of one compressed stream in a message, which protects against decompression
+     * bombs. A higher limit lets one datagram take more heap. With too low a limit, valid messages are rejected.
+     *
+     * @param value 65,535 to 1,073,741,824 bytes, or null for the default: 1/32 of the maximum heap, and at most
+     *     {@link #DEFAULT_MAX_STREAM_BYTES}
+     * @return these options
      */
     public GossipNodeOptions setMaxStreamBytes(@Nullable Integer value) {
         return set(MAX_STREAM_BYTES, value);
     }
 
-    /** {@return most bytes held of all members, keys, values and 128 bytes per entry; null: what suits the heap} */
+    /** {@return the limit in bytes on the state of all members, or null if it is derived from the heap size} */
     public @Nullable Long getMaxStateBytes() {
         return values.find(MAX_STATE_BYTES);
     }
 
     /**
-     * Sets the limit for the keys and values of all members together: 1,048,576 to 1,099,511,627,776 bytes; null: a quarter of the
-     * largest heap of the JVM, at most {@link #DEFAULT_MAX_STATE_BYTES}. At the limit, the keys of dead members are evicted.
-     * If that is not enough, writes that grow the state fail, and new data of other members is not stored. A higher limit
-     * needs more heap.
+     * Sets the limit on the keys and values of all members together, counting 128 extra bytes per entry. At the limit,
+     * the keys of dead members are evicted. If that is not enough, writes that grow the state fail, and new data of
+     * other members is not stored. A higher limit needs more heap.
+     *
+     * @param value 1,048,576 to 1,099,511,627,776 bytes, or null for the default: a quarter of the maximum heap, and at
+     *     most {@link #DEFAULT_MAX_STATE_BYTES}
+     * @return these options
      */
     public GossipNodeOptions setMaxStateBytes(@Nullable Long value) {
         return set(MAX_STATE_BYTES, value);
@@ -575,60 +752,78 @@ public class GossipNodeOptions {
         return set(MAX_MAP_BYTES, value);
     }
 
-    /** {@return most bytes of a datagram that this node sends} */
+    /** {@return the maximum size of an outgoing datagram, in bytes} */
     public int getMaxDatagramBytes() {
         return values.get(MAX_DATAGRAM_BYTES);
     }
 
-    /** Sets the longest datagram that this node sends: 512 to 65,507 bytes. */
+    /**
+     * Sets the maximum size of a datagram that this node sends. A size that fits the path MTU, such as 1,232, avoids IP
+     * fragmentation, but a large state then needs more datagrams.
+     *
+     * @param value 512 to 65,507 bytes, by default 65,507. With a secret file, the minimum is 559
+     * @return these options
+     */
     public GossipNodeOptions setMaxDatagramBytes(int value) {
         return set(MAX_DATAGRAM_BYTES, value);
     }
 
-    /** {@return bytes per second for large answers to addresses that are not those of live members; 0 means no limit} */
+    /** {@return the limit in bytes per second for large responses to unverified senders, or 0 for no limit} */
     public long getReplyLimitBytes() {
         return values.get(REPLY_LIMIT);
     }
 
     /**
-     * Sets what large answers to addresses of no live member may take: 0 to 1,099,511,627,776 bytes a second; 0: no
-     * limit.
+     * Sets the rate limit for large responses to addresses that do not belong to a live member. It limits traffic
+     * amplification through forged source addresses. A lower limit slows down the catch-up of joining members.
+     *
+     * @param value 0 (no limit) to 1,099,511,627,776 bytes per second, by default 1 MiB
+     * @return these options
      */
     public GossipNodeOptions setReplyLimitBytes(long value) {
         return set(REPLY_LIMIT, value);
     }
 
-    /** {@return bytes of the UDP receive buffer, used by whoever makes the {@link UdpTransport}} */
+    /** {@return the size in bytes of the UDP receive buffer, which {@link UdpTransport#of} applies} */
     public int getReceiveBufferBytes() {
         return values.get(RECEIVE_BUFFER_BYTES);
     }
 
     /**
-     * Sets the kernel's queue of datagrams that nobody read yet, which takes no memory of the JVM: 65,507 to
-     * 67,108,864 bytes.
+     * Sets the size of the kernel's UDP receive buffer. A larger buffer loses fewer datagrams in a burst. It takes
+     * kernel memory rather than heap, and the kernel may cap it.
+     *
+     * @param value 65,507 to 67,108,864 bytes, by default 1 MiB
+     * @return these options
      */
     public GossipNodeOptions setReceiveBufferBytes(int value) {
         return set(RECEIVE_BUFFER_BYTES, value);
     }
 
-    /** {@return whether UDP goes through the public socket of Vert.x, used by whoever makes the {@link UdpTransport}} */
+    /** {@return whether UDP uses the public socket of Vert.x, which {@link UdpTransport#of} applies} */
     public boolean isPlainSocket() {
         return values.get(PLAIN_SOCKET);
     }
 
-    /** Sets whether UDP goes through the public socket of Vert.x instead of the faster channel behind it. */
+    /**
+     * Sets whether UDP uses the public {@code DatagramSocket} of Vert.x instead of a Netty channel. The default is
+     * false. The public socket is slower, but does not depend on Vert.x internals. This option is unrelated to
+     * encryption.
+     */
     public GossipNodeOptions setPlainSocket(boolean value) {
         return set(PLAIN_SOCKET, value);
     }
 
-    /** {@return whether idle TCP connections to other members tell at once when a process ends} */
+    /** {@return whether this node keeps TCP liveness connections} */
     public boolean isLifeLine() {
         return values.get(LIFE_LINE);
     }
 
     /**
-     * Sets whether idle TCP connections to other members tell at once when a process ends. Without them, and over a
-     * {@linkplain Transport#hasTcp transport without TCP}, silence alone decides.
+     * Sets whether this node keeps TCP liveness connections (the <em>life line</em>), whose closing reveals a crashed
+     * process immediately. The default is true, and needs a reachable {@linkplain #setPeerPort peer port}. If false, or
+     * with a {@linkplain Transport#hasTcp transport without TCP}, only the failure detector notices crashes, which
+     * takes longer.
      */
     public GossipNodeOptions setLifeLine(boolean value) {
         return set(LIFE_LINE, value);
@@ -640,8 +835,9 @@ public class GossipNodeOptions {
     }
 
     /**
-     * Sets the TCP port for connections between members, which carries the life line, shared maps and Raft. The default, 0, takes
-     * any free port. Other members learn it by gossip, and connect to it at the advertised host.
+     * Sets the TCP port for connections between members, which carries the liveness connections, shared maps and Raft.
+     * The default, 0, takes any free port; set a fixed one for a firewall. Other members learn the port by gossip, and
+     * connect to it at the advertised host.
      */
     public GossipNodeOptions setPeerPort(int value) {
         return set(PEER_PORT, value);
@@ -670,14 +866,19 @@ public class GossipNodeOptions {
         return set(BUS_PORT, value);
     }
 
-    /** {@return how many members the first start of the cluster has; null for a cluster without consistent data} */
+    /** {@return the number of members at the first start of the cluster, or null without consistent data} */
     public @Nullable Integer getExpectedMembers() {
         return values.find(EXPECTED_MEMBERS);
     }
 
     /**
-     * Sets how many members the first start of the cluster has, for locks, counters and maps that hold in a partition. More than
-     * half of them found the group that keeps these; with 1, the member without seed nodes does. Null: there is none.
+     * Sets the number of members at the first start of the cluster, which enables consistent locks, counters and maps.
+     * More than half of this number must be present to bootstrap the Raft group. With 1, the member without seed nodes
+     * bootstraps it. Too high a number blocks the bootstrap, and too low a number allows two groups in a network
+     * partition.
+     *
+     * @param value 1 to 10,000, or null (the default) for no consistent data
+     * @return these options
      */
     public GossipNodeOptions setExpectedMembers(@Nullable Integer value) {
         return set(EXPECTED_MEMBERS, value);
@@ -767,22 +968,32 @@ public class GossipNodeOptions {
         return set(MAX_CONSISTENT_BYTES, value);
     }
 
-    /** {@return whether SYN-ACK and ACK are taken only from addresses asked lately} */
+    /** {@return whether SYN-ACK and ACK messages are accepted only from recently contacted addresses} */
     public boolean isSolicitedAnswersOnly() {
         return values.get(SOLICITED_ANSWERS_ONLY);
     }
 
-    /** Sets whether SYN-ACK and ACK are taken only from addresses asked lately. */
+    /**
+     * Sets whether SYN-ACK and ACK messages are accepted only from addresses that this node contacted recently. The
+     * default is false. If true, unsolicited responses are dropped, but so are the eager pushes of members that
+     * this node has not contacted recently, which delays their updates.
+     */
     public GossipNodeOptions setSolicitedAnswersOnly(boolean value) {
         return set(SOLICITED_ANSWERS_ONLY, value);
     }
 
-    /** {@return time between two look-ups of the host names among the seed nodes, ms} */
+    /** {@return the time between two lookups of the seed names, in milliseconds} */
     public long getSeedRefreshMillis() {
         return values.get(SEED_REFRESH);
     }
 
-    /** Sets the time between two look-ups of the host names among the seed nodes: 1 to 86,400,000 ms. */
+    /**
+     * Sets the time between two lookups of the seed names and the seed source. A shorter interval notices changes
+     * sooner, and causes more DNS queries. A node that is alone retries sooner.
+     *
+     * @param value 1 to 86,400,000 ms, by default 60,000
+     * @return these options
+     */
     public GossipNodeOptions setSeedRefreshMillis(long value) {
         return set(SEED_REFRESH, value);
     }
@@ -792,21 +1003,21 @@ public class GossipNodeOptions {
         OptionException.unless(
                 getSecretFile() != null || !values.isSet(PLAIN),
                 "plain",
-                "needs a secretFile, for without one all datagrams are plain");
+                "needs a secretFile, because without one no traffic is encrypted");
     }
 
-    /** {@return all options that have a value, as the JSON constructor reads them} */
+    /** {@return all options that have a value, in the form that the JSON constructor reads} */
     public JsonObject toJson() {
         return values.toJson();
     }
 
-    /** {@return what was set; null if nothing was} */
+    /** {@return the advertised address, or null if none is set} */
     @Nullable
     String advertiseAddressAsSet() {
         return values.find(ADVERTISE_ADDRESS);
     }
 
-    /** {@return the seed nodes without this node itself, which a list that all members share names as well} */
+    /** {@return the seed nodes without this node's own addresses} A list that all members share also contains those. */
     public List<String> otherSeedNodes() {
         List<String> own = new ArrayList<>(Objects.requireNonNullElse(chosenAddresses, List.of()));
         if (chosenAddresses == null || values.isSet(LISTEN_ADDRESS)) {

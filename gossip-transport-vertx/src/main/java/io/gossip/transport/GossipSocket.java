@@ -6,44 +6,44 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 
 /**
- * An open socket of a {@link Transport}, whose numbered contract covers it.
+ * An open socket of a {@link Transport}, which documents its contract.
  *
- * <p><b>Threads:</b> confined to the context it was opened on.
+ * <p><b>Threads:</b> confined to the context on which it was opened.
  */
 public interface GossipSocket {
-    /** {@return where it listens, with the port that was really bound} */
+    /** {@return the local address, with the port that was actually bound} */
     GossipAddress localAddress();
 
     /**
      * Sends one datagram.
      *
-     * @param datagram its bytes, at most 65,507; owned by the socket from now on
-     * @return completes when it was handed over; fails when it could not be
+     * @param datagram at most 65,507 bytes, which the caller must not change afterwards
+     * @param target the address of the receiver
+     * @return completes when the datagram has been passed to the network; fails if that was not possible
      */
     Future<Void> send(byte[] datagram, GossipAddress target);
 
-    /** Sets who receives datagrams (called with each datagram, on the context of the socket). */
+    /** Sets the handler for received datagrams, which runs on the socket's context. Returns this socket. */
     GossipSocket datagramHandler(Handler<Datagram> handler);
 
     /**
-     * Sets who is told that the socket is broken (called at most once, with the reason, on the context of the socket).
+     * Sets the handler for a failure that ends the socket. It runs at most once, on the socket's context. Returns this
+     * socket.
      */
     GossipSocket brokenHandler(Handler<Throwable> handler);
 
     /**
      * Stops receiving and frees the address.
      *
-     * @return completes when that is done
+     * @return completes when the address is free
      */
     Future<Void> close();
 
-    /**
-     * Passes every call on to another socket. A transport that decorates another overrides what it does differently.
-     */
+    /** A base class for decorators, which forwards every call to another socket. */
     abstract class Forwarding implements GossipSocket {
         private final GossipSocket socket;
 
-        /** Takes over an open socket. */
+        /** Wraps an open socket. */
         protected Forwarding(GossipSocket socket) {
             this.socket = socket;
         }

@@ -9,8 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A host, given by address or by name, and a port, as users write them: {@code 1.2.3.4:80}, {@code [::1]:80}, {@code
- * name:80}.
+ * A host name or IP address with a port, in the form {@code 1.2.3.4:80}, {@code [::1]:80} or {@code name:80}.
  *
  * @param host an IPv4 address, an IPv6 address without brackets, or a name
  * @param port 0 to 65,535
@@ -24,34 +23,34 @@ public record HostPort(String host, int port) {
     private static final int MAX_PORT = 0xffff;
 
     /**
-     * Reads a host and a port.
+     * Parses a host and a port.
      *
-     * @param what what it is for, named in the complaint
-     * @param text {@code 1.2.3.4:80}, {@code [::1]:80} or {@code name:80}; blanks around it do not count
-     * @return the two parts, a name as the DNS has it
-     * @throws IllegalArgumentException if the text has another form, saying what is wrong with it
+     * @param setting the name of the setting, for the error message
+     * @param text {@code 1.2.3.4:80}, {@code [::1]:80} or {@code name:80}; surrounding whitespace is ignored
+     * @return the host and the port, with an internationalized name converted to ASCII
+     * @throws IllegalArgumentException if the text is malformed; the message says what is wrong
      */
-    public static HostPort parse(String what, String text) {
+    public static HostPort parse(String setting, String text) {
         String stripped = text.strip();
         int colon = stripped.lastIndexOf(':');
         String host = stripped.substring(0, Math.max(0, colon));
         int port = port(stripped.substring(colon + 1));
         if (isLiteral(host) && port >= 0 && !LEADING_ZERO.matcher(host).find()) {
-            return literal(what, text, stripped);
+            return literal(setting, text, stripped);
         }
-        String name = isLiteral(host) ? "" : name(what, text, host);
+        String name = isLiteral(host) ? "" : name(setting, text, host);
         if (port >= 0 && name.length() <= MAX_NAME_LENGTH && NAME.matcher(name).matches()) {
             return new HostPort(name, port);
         }
-        throw complaint(what, reason(stripped), text);
+        throw invalid(setting, hint(stripped), text);
     }
 
     /**
-     * Gives a host the one spelling in which two can be compared.
+     * Returns the canonical form of a host, for comparisons.
      *
-     * @param host a name or an IP address, an IPv6 one with or without brackets
-     * @return a name as the DNS has it, in lower case and without a dot at the end; an IPv6 address without brackets, as
-     *     RFC 5952 has it; empty if it is no host
+     * @param host a name or an IP address; an IPv6 address may have brackets
+     * @return a name in lower-case ASCII without a trailing dot, or an IP address (IPv6 as in RFC 5952, without
+     *     brackets); empty if the host is malformed
      */
     public static Optional<String> canonicalHost(String host) {
         boolean bareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
@@ -65,7 +64,7 @@ public record HostPort(String host, int port) {
         }
     }
 
-    /** {@return the address if the host is given by address, else empty} */
+    /** {@return the address if the host is an IP literal, or empty if it is a name} */
     public Optional<GossipAddress> literal() {
         return isLiteral(host) || host.indexOf(':') >= 0
                 ? Optional.of(GossipAddress.parse(toString()))
@@ -78,24 +77,25 @@ public record HostPort(String host, int port) {
         return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;
     }
 
-    private static HostPort literal(String what, String text, String stripped) {
+    private static HostPort literal(String setting, String text, String stripped) {
         try {
             GossipAddress address = GossipAddress.parse(stripped);
             return new HostPort(address.host(), address.port());
         } catch (IllegalArgumentException e) {
-            throw complaint(what, reason(stripped), text);
+            throw invalid(setting, hint(stripped), text);
         }
     }
 
-    private static String name(String what, String text, String host) {
+    private static String name(String setting, String text, String host) {
         try {
             return HostName.toAscii(host);
         } catch (IllegalArgumentException e) {
-            throw complaint(what, ": " + e.getMessage(), text);
+            throw invalid(setting, ": " + e.getMessage(), text);
         }
     }
 
-    // "300.1.1.1" is a mistyped address and no name; "app.web.1" is one that container platforms give.
+    // "300.1.1.1" is a mistyped address rather than a name, whereas container platforms do assign names like
+    // "app.web.1".
     private static boolean isLiteral(String host) {
         return host.startsWith("[") || NUMBERS.matcher(host).matches();
     }
@@ -108,17 +108,17 @@ public record HostPort(String host, int port) {
         return port <= MAX_PORT ? port : -1;
     }
 
-    private static IllegalArgumentException complaint(String what, String reason, String text) {
-        return new OptionException(what, "must be HOST:PORT" + reason + ", was '" + text + "'");
+    private static IllegalArgumentException invalid(String setting, String hint, String text) {
+        return new OptionException(setting, "must be HOST:PORT" + hint + ", was '" + text + "'");
     }
 
-    /** What to change, where that can be told. */
-    private static String reason(String text) {
+    /** Returns a hint on how to correct the text. */
+    private static String hint(String text) {
         if (text.contains("://")) {
             return " without a scheme like http:// and without a path";
         }
         if (text.startsWith("[") && text.contains("%")) {
-            return " without a zone like %eth0: members tell one another their addresses, and a zone has a meaning on"
+            return " without a zone like %eth0: addresses are shared between members, and a zone is valid on"
                     + " one machine only; use another address of that machine";
         }
         if (BARE_IPV6.matcher(text).matches() && text.indexOf(':') != text.lastIndexOf(':')) {
@@ -126,7 +126,7 @@ public record HostPort(String host, int port) {
         }
         int colon = text.lastIndexOf(':');
         if (colon < 0 || text.endsWith("]")) {
-            return " with a port behind the host, like name:7280";
+            return " with a port after the host, like name:7280";
         }
         if (colon == 0) {
             return " with a host before the port, like name:7280";
@@ -136,7 +136,7 @@ public record HostPort(String host, int port) {
         }
         if (NUMBERS.matcher(text.substring(0, colon)).matches()
                 && LEADING_ZERO.matcher(text).find()) {
-            return " without leading zeros, which some programs take for octal numbers";
+            return " without leading zeros, which some programs read as octal";
         }
         return " (an IPv4 address, an [IPv6] address or a name)";
     }

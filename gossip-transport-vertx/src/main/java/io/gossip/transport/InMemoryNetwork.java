@@ -18,11 +18,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network inside the JVM, for tests: members that share it reach one another at any made-up address, and it can lose,
- * delay, duplicate and reorder datagrams, cut links and break sockets. Without faults it delivers at once and in order.
+ * An in-process network for tests. Members that share it reach each other at any made-up address. It can lose, delay,
+ * duplicate and reorder datagrams, partition members and break sockets. Without faults, it delivers immediately and in
+ * order.
  *
- * <p>Which datagrams suffer is drawn from the random generator in the order in which they are sent; with members on
- * several event loops that order is not repeatable, so tests rely on frequencies, not on single decisions.
+ * <p>Faults are drawn from the random generator in the order in which datagrams are sent. With members on several event
+ * loops, that order is not reproducible, so tests should rely on frequencies rather than on single datagrams.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -34,18 +35,18 @@ public final class InMemoryNetwork {
 
     private final RandomGenerator random;
     private final Map<GossipAddress, InMemorySocket> sockets = new HashMap<>();
-    private final Set<Link> cuts = new HashSet<>();
+    private final Set<Link> blockedLinks = new HashSet<>();
     private final InMemoryStreamTransport streams = new InMemoryStreamTransport(this::isPartitioned);
     private double loss;
     private double duplication;
     private double reordering;
-    private long leastDelayMillis;
-    private long mostDelayMillis;
+    private long minDelayMillis;
+    private long maxDelayMillis;
 
     /**
-     * A network without faults.
+     * Creates a network without faults.
      *
-     * @param random decides which datagrams suffer; used under a lock
+     * @param random selects the datagrams that faults affect; it is used under a lock
      */
     public InMemoryNetwork(RandomGenerator random) {
         this.random = random;
@@ -75,40 +76,41 @@ public final class InMemoryNetwork {
     }
 
     private synchronized boolean isPartitioned(GossipAddress one, GossipAddress other) {
-        return cuts.contains(new Link(one, other)) || cuts.contains(new Link(other, one));
+        return blockedLinks.contains(new Link(one, other)) || blockedLinks.contains(new Link(other, one));
     }
 
-    /** Loses datagrams (of each datagram to be lost, 0 to 1). */
+    /** Sets the probability, from 0 to 1, that a datagram is lost. Returns this network. */
     public synchronized InMemoryNetwork loss(double probability) {
         loss = probability(probability);
         return this;
     }
 
     /**
-     * Delays datagrams, each by a time of its own, so that they overtake one another.
+     * Delays each datagram by a random time, so that datagrams can overtake each other.
      *
-     * @param least shortest delay
-     * @param most longest delay
+     * @param min the minimum delay
+     * @param max the maximum delay
+     * @return this network
      */
-    public synchronized InMemoryNetwork delay(Duration least, Duration most) {
+    public synchronized InMemoryNetwork delay(Duration min, Duration max) {
         OptionException.unless(
-                !least.isNegative() && least.compareTo(most) <= 0,
+                !min.isNegative() && min.compareTo(max) <= 0,
                 "delay",
-                "must be between 0 and the longest delay " + most + ", was " + least);
-        leastDelayMillis = least.toMillis();
-        mostDelayMillis = most.toMillis();
+                "must be between 0 and the longest delay " + max + ", was " + min);
+        minDelayMillis = min.toMillis();
+        maxDelayMillis = max.toMillis();
         return this;
     }
 
-    /** Delivers datagrams twice (of each datagram to be doubled, 0 to 1). */
+    /** Sets the probability, from 0 to 1, that a datagram is delivered twice. Returns this network. */
     public synchronized InMemoryNetwork duplication(double probability) {
         duplication = probability(probability);
         return this;
     }
 
     /**
-     * Holds datagrams back for some milliseconds, so that later ones overtake them (of each datagram to be held back, 0
-     * to 1).
+     * Sets the probability, from 0 to 1, that a datagram is held back for up to 10 ms, so that later ones overtake it.
+     * Returns this network.
      */
     public synchronized InMemoryNetwork reordering(double probability) {
         reordering = probability(probability);
@@ -116,43 +118,45 @@ public final class InMemoryNetwork {
     }
 
     /**
-     * Cuts the link between two addresses in both directions.
+     * Partitions two addresses from each other, in both directions.
      *
-     * @param one one end
-     * @param other the other end
+     * @param one the first address
+     * @param other the second address
+     * @return this network
      */
     public InMemoryNetwork cut(GossipAddress one, GossipAddress other) {
         return cutOneWay(one, other).cutOneWay(other, one);
     }
 
     /**
-     * Cuts one direction of a link.
+     * Drops all datagrams in one direction between two addresses.
      *
-     * @param from where datagrams come from
-     * @param to where they no longer arrive
+     * @param from the address of the sender
+     * @param to the address of the receiver
+     * @return this network
      */
     public InMemoryNetwork cutOneWay(GossipAddress from, GossipAddress to) {
         synchronized (this) {
-            cuts.add(new Link(from, to));
+            blockedLinks.add(new Link(from, to));
         }
         streams.breakPartitioned();
         return this;
     }
 
-    /** Mends all links and ends all faults. */
+    /** Removes all partitions and other faults. Returns this network. */
     public synchronized InMemoryNetwork heal() {
-        cuts.clear();
+        blockedLinks.clear();
         loss = 0;
         duplication = 0;
         reordering = 0;
-        leastDelayMillis = 0;
-        mostDelayMillis = 0;
+        minDelayMillis = 0;
+        maxDelayMillis = 0;
         return this;
     }
 
     /**
-     * Breaks the socket that listens on an address, as an operating system might: it neither sends nor receives any
-     * more, its address is free, and its broken handler is called.
+     * Breaks the socket at an address, as an operating system might. The socket stops sending and receiving, its
+     * address becomes free, and its broken handler is called. Returns whether there was such a socket.
      */
     public boolean breakSocket(GossipAddress address, Throwable reason) {
         InMemorySocket broken;
@@ -171,7 +175,7 @@ public final class InMemoryNetwork {
             GossipAddress address = listenAddress.port() == 0 ? withFreePort(listenAddress) : listenAddress;
             if (address == null || address.isWildcard() || sockets.containsKey(address)) {
                 return Future.failedFuture(new BindException("cannot listen on " + listenAddress
-                        + ": address already in use, or a wildcard, which this network does not know"));
+                        + ": address already in use, or a wildcard, which the in-memory network does not support"));
             }
             InMemorySocket socket = new InMemorySocket(vertx, context, address);
             sockets.put(address, socket);
@@ -179,13 +183,13 @@ public final class InMemoryNetwork {
         }
     }
 
-    private synchronized void forget(InMemorySocket socket) {
+    private synchronized void unregister(InMemorySocket socket) {
         sockets.remove(socket.localAddress(), socket);
     }
 
-    private synchronized void carry(byte[] datagram, GossipAddress source, GossipAddress target) {
+    private synchronized void transmit(byte[] datagram, GossipAddress source, GossipAddress target) {
         InMemorySocket receiver = sockets.get(target);
-        if (receiver == null || cuts.contains(new Link(source, target)) || chance(loss)) {
+        if (receiver == null || blockedLinks.contains(new Link(source, target)) || chance(loss)) {
             return;
         }
         receiver.arrive(new Datagram(datagram, source), delayMillis());
@@ -195,9 +199,8 @@ public final class InMemoryNetwork {
     }
 
     private long delayMillis() {
-        long delay = leastDelayMillis == mostDelayMillis
-                ? leastDelayMillis
-                : random.nextLong(leastDelayMillis, mostDelayMillis + 1);
+        long delay =
+                minDelayMillis == maxDelayMillis ? minDelayMillis : random.nextLong(minDelayMillis, maxDelayMillis + 1);
         return chance(reordering) ? delay + 1 + random.nextInt(MAX_REORDER_MILLIS) : delay;
     }
 
@@ -220,7 +223,7 @@ public final class InMemoryNetwork {
         return value;
     }
 
-    /** A member's end; datagrams arrive from any thread, all else is confined. */
+    /** The socket of one member. Datagrams arrive from any thread; everything else is confined to its context. */
     private final class InMemorySocket extends AbstractGossipSocket {
         private final Vertx vertx;
         private final Context context;
@@ -238,18 +241,21 @@ public final class InMemoryNetwork {
         }
 
         @Override
-        Future<Void> handOver(byte[] datagram, GossipAddress target) {
-            carry(datagram, localAddress, target);
+        Future<Void> doSend(byte[] datagram, GossipAddress target) {
+            transmit(datagram, localAddress, target);
             return Future.succeededFuture();
         }
 
         @Override
         Future<Void> release() {
-            forget(this);
+            unregister(this);
             return Future.succeededFuture();
         }
 
-        /** The receiver's event loop may be gone: nobody listens there then, which is no concern of the sender. */
+        /**
+         * Delivers a datagram. If the receiver's event loop has ended, the datagram is lost without an error for the
+         * sender.
+         */
         void arrive(Datagram datagram, long delayMillis) {
             try {
                 context.runOnContext(ignored -> {
@@ -259,13 +265,13 @@ public final class InMemoryNetwork {
                         vertx.setTimer(delayMillis, timer -> received(datagram));
                     }
                 });
-            } catch (RejectedExecutionException goneWithItsVertx) {
-                forget(this);
+            } catch (RejectedExecutionException vertxClosed) {
+                unregister(this);
             }
         }
 
         void breakDown(Throwable reason) {
-            context.runOnContext(ignored -> broke(reason));
+            context.runOnContext(ignored -> markBroken(reason));
         }
     }
 }

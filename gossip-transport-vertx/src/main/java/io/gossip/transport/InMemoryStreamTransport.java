@@ -78,7 +78,7 @@ final class InMemoryStreamTransport implements StreamTransport {
         return later(vertx, Future.failedFuture(new ConnectException("cannot reach " + address)));
     }
 
-    // As with TCP, the caller does not hear of the result in the middle of its call.
+    // As with TCP, the result is never reported before the call has returned.
     private static Future<ByteStream> later(Vertx vertx, Future<ByteStream> result) {
         return Future.future(promise -> vertx.runOnContext(ignored -> promise.handle(result)));
     }

@@ -27,11 +27,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One UDP channel on the event loop of its context.
+ * A UDP socket on a Netty channel, which runs on the event loop of its context.
  *
- * <p>It is a channel of Netty and not a {@code DatagramSocket} of Vert.x, because that turns addresses into text and back
- * for each datagram, asks the name resolver, copies twice, waits in the selector for each datagram, and closes its channel
- * in silence after an exception. Together that took more time than the protocol does.
+ * <p>It avoids the {@code DatagramSocket} of Vert.x, which for each datagram converts the address to text and back,
+ * calls the name resolver, copies the bytes twice and waits in the selector. Together, that took more CPU time than the
+ * protocol. That socket also closes its channel silently after an exception.
  */
 final class NettyUdpSocket extends AbstractGossipSocket {
     private final NettyContext context;
@@ -45,28 +45,28 @@ final class NettyUdpSocket extends AbstractGossipSocket {
         this.localAddress = listenAddress;
     }
 
-    /** To be called on the event loop of the context. */
+    /** Opens a socket. Must be called on the event loop of the context. */
     static Future<GossipSocket> open(NettyContext context, GossipAddress listenAddress, int receiveBufferBytes) {
         DatagramChannel channel = context.newDatagramChannel(listenAddress.isIpv6());
         try {
             configure(channel, receiveBufferBytes);
-        } catch (RuntimeException refused) {
-            channel.unsafe().closeForcibly(); // no event loop has it yet
-            throw refused;
+        } catch (RuntimeException failure) {
+            channel.unsafe().closeForcibly(); // it is not registered with an event loop yet
+            throw failure;
         }
         return open(context, channel, listenAddress, UnpooledByteBufAllocator.DEFAULT)
                 .map(socket -> socket);
     }
 
-    /** Opens a channel that no event loop has yet, and closes it when that fails. */
+    /** Registers and binds a new channel, and closes it if that fails. */
     static Future<NettyUdpSocket> open(
-            NettyContext context, DatagramChannel channel, GossipAddress listenAddress, ByteBufAllocator memory) {
+            NettyContext context, DatagramChannel channel, GossipAddress listenAddress, ByteBufAllocator allocator) {
         NettyUdpSocket socket = new NettyUdpSocket(context, channel, listenAddress);
         channel.pipeline().addLast(socket.new Inbound());
         Promise<NettyUdpSocket> opened = context.promise();
         context.eventLoop()
                 .register(channel)
-                .addListener(registered -> socket.bind(registered.cause(), memory, opened));
+                .addListener(registered -> socket.bind(registered.cause(), allocator, opened));
         return opened.future();
     }
 
@@ -76,36 +76,36 @@ final class NettyUdpSocket extends AbstractGossipSocket {
                 .setRecvByteBufAllocator(new EventLoopReceiveAllocator(System::nanoTime));
     }
 
-    private void bind(@Nullable Throwable failure, ByteBufAllocator memory, Promise<NettyUdpSocket> opened) {
+    private void bind(@Nullable Throwable failure, ByteBufAllocator allocator, Promise<NettyUdpSocket> opened) {
         if (failure != null) {
             opened.fail(failure);
             return;
         }
         channel.bind(socketAddress(localAddress)).addListener(bound -> {
             if (bound.isSuccess()) {
-                bound(memory, opened);
+                bound(allocator, opened);
             } else {
-                giveUp(bound.cause(), opened);
+                closeAndFail(bound.cause(), opened);
             }
         });
     }
 
-    private void bound(ByteBufAllocator memory, Promise<NettyUdpSocket> opened) {
+    private void bound(ByteBufAllocator allocator, Promise<NettyUdpSocket> opened) {
         try {
-            EventLoopBuffers.join(memory);
-            channel.closeFuture().addListener(closed -> EventLoopBuffers.leave());
+            EventLoopBuffers.acquire(allocator);
+            channel.closeFuture().addListener(closed -> EventLoopBuffers.release());
             localAddress =
                     GossipAddress.of(localAddress.ip(), channel.localAddress().getPort());
             context.addCloseHook(closeHook);
             channel.closeFuture().addListener(closed -> context.removeCloseHook(closeHook));
-        } catch (Throwable failure) { // Netty would log it and leave the future without an answer
-            giveUp(failure, opened);
+        } catch (Throwable failure) { // Netty would only log it, and the future would never complete
+            closeAndFail(failure, opened);
             return;
         }
         opened.complete(this);
     }
 
-    private void giveUp(Throwable failure, Promise<NettyUdpSocket> opened) {
+    private void closeAndFail(Throwable failure, Promise<NettyUdpSocket> opened) {
         close().onComplete(closed -> opened.fail(failure));
     }
 
@@ -115,14 +115,14 @@ final class NettyUdpSocket extends AbstractGossipSocket {
     }
 
     @Override
-    Future<Void> handOver(byte[] datagram, GossipAddress target) {
-        InetSocketAddress recipient = socketAddress(target); // what may throw comes before the buffer is taken
+    Future<Void> doSend(byte[] datagram, GossipAddress target) {
+        InetSocketAddress recipient = socketAddress(target); // may throw, so it comes before the buffer is taken
         ChannelFuture written = channel.writeAndFlush(new DatagramPacket(EventLoopBuffers.toSend(datagram), recipient));
-        return written.isSuccess() ? context.succeededFuture() : unfinished(written);
+        return written.isSuccess() ? context.succeededFuture() : awaitWrite(written);
     }
 
-    // Rare: the kernel's send buffer is full, or it refused the datagram.
-    private Future<Void> unfinished(ChannelFuture written) {
+    // This is rare: the kernel's send buffer is full, or the kernel rejected the datagram.
+    private Future<Void> awaitWrite(ChannelFuture written) {
         Promise<Void> promise = context.promise();
         written.addListener(done -> {
             if (done.isSuccess()) {
@@ -135,7 +135,7 @@ final class NettyUdpSocket extends AbstractGossipSocket {
         return promise.future();
     }
 
-    // The JDK gives the port back only when the event loop selects again, which it does before it runs a timer.
+    // The JDK releases the port only at the event loop's next select, which happens before a timer runs.
     @Override
     Future<Void> release() {
         Promise<Void> closed = context.promise();
@@ -147,12 +147,12 @@ final class NettyUdpSocket extends AbstractGossipSocket {
         context.eventLoop().execute(() -> close().onComplete(completion));
     }
 
-    /** Ends the channel as a failure of the system would. */
+    /** Closes the channel as a failure of the operating system would. For tests. */
     void breakChannel() {
         channel.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
     }
 
-    // Bytes to bytes: neither direction asks a resolver.
+    // Both conversions work on bytes, so neither calls a resolver.
     private static InetSocketAddress socketAddress(GossipAddress address) {
         try {
             return new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port());
@@ -161,12 +161,12 @@ final class NettyUdpSocket extends AbstractGossipSocket {
         }
     }
 
-    // Without the scope that a link-local address may have.
+    // Drops the scope of a link-local address.
     private static GossipAddress gossipAddress(InetSocketAddress address) {
         return GossipAddress.of(address.getAddress().getAddress(), address.getPort());
     }
 
-    /** Brings what Netty reports to the context. */
+    /** Passes the events of the channel to the context. */
     private final class Inbound extends SimpleChannelInboundHandler<DatagramPacket> {
         private final Handler<Datagram> toOwner = NettyUdpSocket.this::received;
 
@@ -178,12 +178,12 @@ final class NettyUdpSocket extends AbstractGossipSocket {
 
         @Override
         public void channelInactive(ChannelHandlerContext ignored) {
-            context.emit(new ClosedChannelException(), NettyUdpSocket.this::broke);
+            context.emit(new ClosedChannelException(), NettyUdpSocket.this::markBroken);
         }
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ignored, Throwable cause) {
-            context.emit(cause, NettyUdpSocket.this::broke);
+            context.emit(cause, NettyUdpSocket.this::markBroken);
         }
     }
 }

@@ -45,9 +45,12 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Brings one node up, step by step; what is open already is closed again when a later step fails. Confined. */
+/**
+ * Starts one node, step by step. If a step fails, the resources of the earlier steps are closed. Confined to the node's
+ * context.
+ */
 final class NodeStarter {
-    private static final long GREATEST_GENERATION = -1; // unsigned
+    private static final long MAX_GENERATION = -1; // unsigned
 
     private final NodeContext context;
     private final GossipNodeOptions options;
@@ -56,15 +59,15 @@ final class NodeStarter {
     private final @Nullable StoreWriter writer;
     private final InstantSource clock;
     private final HostResolver resolver;
-    private final HostEnvironment embedding;
-    private final @Nullable SeedSourcePoller supplied;
+    private final HostEnvironment environment;
+    private final @Nullable SeedSourcePoller seedPoller;
     private final AddressSelector addresses;
     private final Logger logger = Loggers.of(GossipNode.class);
-    private MemberMemory known = MemberMemory.NOTHING;
-    private @Nullable KeyringManager secrets;
+    private MemberMemory persisted = MemberMemory.NOTHING;
+    private @Nullable KeyringManager keyring;
     private @Nullable KeyPair identityKey;
 
-    /** Takes the options over and fills them in; without a store the node will forget. */
+    /** Creates a starter that owns the options and fills in generated values. Without a store, nothing is persisted. */
     NodeStarter(
             NodeContext context,
             GossipNodeOptions options,
@@ -73,18 +76,18 @@ final class NodeStarter {
             @Nullable MemberStore store,
             InstantSource clock,
             AddressSelector.Network network,
-            HostEnvironment embedding,
-            StoreWriter.Patience patience) {
+            HostEnvironment environment,
+            StoreWriter.Limits storeLimits) {
         this.context = context;
         this.options = options;
         this.initialKeyValues = initialKeyValues;
         this.transport = transport;
-        this.writer = store == null ? null : new StoreWriter(context, store, logger, patience);
+        this.writer = store == null ? null : new StoreWriter(context, store, logger, storeLimits);
         this.clock = clock;
         this.resolver = network.resolver();
-        this.embedding = embedding;
-        this.supplied = SeedSourcePoller.of(options.getSeedSource(), context, logger);
-        this.addresses = new AddressSelector(context, options, embedding, network, supplied);
+        this.environment = environment;
+        this.seedPoller = SeedSourcePoller.of(options.getSeedSource(), context, logger);
+        this.addresses = new AddressSelector(context, options, environment, network, seedPoller);
     }
 
     /** Starts a node with the clock, the name resolver and the routes of the system. */
@@ -94,7 +97,7 @@ final class NodeStarter {
             Function<NodeIdentity, Map<String, String>> initialKeyValues,
             Transport transport,
             @Nullable MemberStore store,
-            HostEnvironment embedding) {
+            HostEnvironment environment) {
         NodeContext context = NodeContext.create(vertx);
         NodeStarter start = new NodeStarter(
                 context,
@@ -103,9 +106,9 @@ final class NodeStarter {
                 transport,
                 store,
                 InstantSource.system(),
-                new AddressSelector.Network(HostResolver.ofTheSystem(context), new SystemNetworkRoutes()),
-                embedding,
-                StoreWriter.Patience.usual(Runtime.getRuntime().maxMemory()));
+                new AddressSelector.Network(HostResolver.system(context), new SystemNetworkRoutes()),
+                environment,
+                StoreWriter.Limits.forHeap(Runtime.getRuntime().maxMemory()));
         return context.call(start::run);
     }
 
@@ -115,23 +118,23 @@ final class NodeStarter {
         options.checkPlaintextPolicy();
         String keyFile = options.getIdentityKey();
         return keyFile == null
-                ? seal()
+                ? openKeyring()
                 : context.callBlocking(() -> IdentityKeyFile.read(Path.of(keyFile)))
                         .compose(content -> {
                             content.warning().ifPresent(warning -> logger.log(Level.WARNING, warning));
                             identityKey = content.key();
-                            return seal();
+                            return openKeyring();
                         });
     }
 
-    private Future<GossipNode> seal() {
+    private Future<GossipNode> openKeyring() {
         String secretFile = options.getSecretFile();
         return secretFile == null
                 ? openStore()
                 : KeyringManager.open(context, options, secretFile, transport, logger, KeyringManager.POLL_MILLIS)
-                        .compose(keeper -> {
-                            secrets = keeper;
-                            transport = keeper.transport();
+                        .compose(opened -> {
+                            keyring = opened;
+                            transport = opened.transport();
                             return openStore();
                         });
     }
@@ -142,11 +145,11 @@ final class NodeStarter {
             return open();
         }
         return opened.open().compose(memory -> {
-            known = memory;
-            // What a transport of others throws at once must be recovered from as well.
+            persisted = memory;
+            // Inside compose, so that an exception thrown by a custom transport also closes the store.
             return Future.succeededFuture()
                     .compose(begun -> open())
-                    .recover(failure -> opened.giveUp().transform(released -> Future.failedFuture(failure)));
+                    .recover(failure -> opened.abandon().transform(released -> Future.failedFuture(failure)));
         });
     }
 
@@ -154,13 +157,13 @@ final class NodeStarter {
         return addresses
                 .open(transport)
                 .compose(socket -> addresses
-                        .advertise(socket.localAddress(), patientResolver(socket.localAddress()))
+                        .advertise(socket.localAddress(), retryingResolver(socket.localAddress()))
                         .compose(address -> assemble(socket, address))
                         .recover(failure ->
                                 socket.close().transform(closed -> Future.<GossipNode>failedFuture(failure))));
     }
 
-    private HostResolver patientResolver(GossipAddress bound) {
+    private HostResolver retryingResolver(GossipAddress bound) {
         return new RetryingResolver(resolver.preferring(bound), "advertiseAddress", context, logger);
     }
 
@@ -171,8 +174,8 @@ final class NodeStarter {
         SplittableRandom random = new SplittableRandom(randomSeed != null ? randomSeed : new SecureRandom().nextLong());
         NodeIdentity self = identity(advertised, random);
         Map<String, String> configured = initialKeyValues.apply(self);
-        RestorePlan restoration = RestorePlan.of(
-                known,
+        RestorePlan restorePlan = RestorePlan.of(
+                persisted,
                 self,
                 options.getClusterId(),
                 configured,
@@ -181,24 +184,24 @@ final class NodeStarter {
         Gossiper engine = new Gossiper(
                 EngineConfigFactory.of(options, self, transport),
                 identityKey,
-                restoration.initial(),
+                restorePlan.initial(),
                 random.split(),
                 System.nanoTime());
-        restore(restoration.restored(), engine);
+        restore(restorePlan.restored(), engine);
         if (writer == null) {
             return begin(socket, engine, random, null);
         }
-        restoration.records().forEach(writer::add);
+        restorePlan.records().forEach(writer::add);
         writer.keys(() -> NodePersistence.keys(engine, self, clock.instant()));
-        PersistedPeers peers =
-                new PersistedPeers(self, options.getFanout(), EngineDriver.roundsOfGrace(options), known.peers());
+        PersistedPeers peers = new PersistedPeers(
+                self, options.getFanout(), EngineDriver.gracePeriodRounds(options), persisted.peers());
         NodePersistence memory =
-                new NodePersistence(engine.config(), clock, writer, peers, known.configured(), configured);
-        // Nobody may hear of a generation that could be used a second time.
+                new NodePersistence(engine.config(), clock, writer, peers, persisted.configured(), configured);
+        // The generation must be durable before it is announced, or a later run could use it again.
         return writer.begin().compose(stored -> begin(socket, engine, random, memory));
     }
 
-    // One by one: what is refused now, because a limit was lowered, must not keep the node from starting.
+    // Keys are restored one by one, so that a key that exceeds a lowered limit does not prevent the start.
     private void restore(List<MemberMemory.Key> keys, Gossiper engine) {
         for (MemberMemory.Key key : keys) {
             Step<?> step =
@@ -206,14 +209,15 @@ final class NodeStarter {
             if (step.failure() != null) {
                 logger.log(
                         Level.WARNING,
-                        ErrorText.oneLine("a remembered key is left out: " + ErrorText.oneLine(step.failure())));
+                        ErrorText.oneLine("skipped a persisted key that is no longer valid: "
+                                + ErrorText.oneLine(step.failure())));
             }
         }
     }
 
     private Future<GossipNode> begin(
             GossipSocket opened, Gossiper engine, SplittableRandom random, @Nullable NodePersistence memory) {
-        return lifePort(engine.config().self(), opened.localAddress())
+        return openPeerPort(engine.config().self(), opened.localAddress())
                 .compose(port -> Future.succeededFuture()
                         .map(ready -> begin(opened, engine, random, memory, port))
                         .onFailure(failure -> {
@@ -223,8 +227,11 @@ final class NodeStarter {
                         }));
     }
 
-    /** Null for a node that needs none. It does without if it cannot have any port, but not if it cannot have a certain one. */
-    private Future<@Nullable PeerPort> lifePort(NodeIdentity self, GossipAddress bound) {
+    /**
+     * Opens the peer port, or yields null if the node needs none. If no free port can be bound, the node starts without
+     * one. If a configured port cannot be bound, the start fails.
+     */
+    private Future<@Nullable PeerPort> openPeerPort(NodeIdentity self, GossipAddress bound) {
         boolean isNeeded =
                 options.isLifeLine() || options.getExpectedMembers() != null || options.getMaxMapBytes() != null;
         if (!isNeeded || !transport.hasTcp()) {
@@ -232,10 +239,10 @@ final class NodeStarter {
         }
         int number = options.getPeerPort();
         GossipAddress address = GossipAddress.of(bound.ip(), number);
-        ConnectionSecurity security = KeyringManager.security(secrets);
+        ConnectionSecurity security = KeyringManager.security(keyring);
         return Future.succeededFuture()
                 .compose(begun -> PeerPort.open(context.vertx(), self, address, security))
-                // An application likes to serve HTTP at the number of the gossip port.
+                // Applications often serve HTTP on the same port number as gossip, so that number is left free.
                 .compose(port -> number != 0 || port.number() != bound.port()
                         ? Future.succeededFuture(port)
                         : PeerPort.open(context.vertx(), self, address, security)
@@ -261,26 +268,26 @@ final class NodeStarter {
             SplittableRandom random,
             @Nullable NodePersistence memory,
             @Nullable PeerPort port) {
-        SocketSupervisor socket = new SocketSupervisor(transport, secrets, opened, context.vertx(), context, logger);
+        SocketSupervisor socket = new SocketSupervisor(transport, keyring, opened, context.vertx(), context, logger);
         SeedResolver seeds = new SeedResolver(
                 options.getSeedNodes(),
-                supplied,
+                seedPoller,
                 resolver.reachableFrom(socket.address()),
                 context,
                 logger,
                 options.getSeedRefreshMillis());
-        PeerPort line = options.isLifeLine() ? port : null;
-        EngineDriver loop =
-                new EngineDriver(context, options, engine, socket, seeds, random.split(), memory, line, logger);
+        PeerPort livenessPort = options.isLifeLine() ? port : null;
+        EngineDriver driver =
+                new EngineDriver(context, options, engine, socket, seeds, random.split(), memory, livenessPort, logger);
         if (port != null) {
-            loop.ended().onComplete(ended -> port.close());
+            driver.ended().onComplete(ended -> port.close());
         }
-        GossipNode node = new GossipNode(context, engine.config().self(), socket, memory, loop, port);
+        GossipNode node = new GossipNode(context, engine.config().self(), socket, memory, driver, port);
         if (!context.closeWithOwner(node::close)) {
             throw new IllegalStateException("Vert.x, or the verticle that starts the node, is closed");
         }
-        if (secrets != null) {
-            secrets.setSnapshotSource(node::snapshot);
+        if (keyring != null) {
+            keyring.setSnapshotSource(node::snapshot);
         }
         StartupAddresses report = report(engine.config().self(), socket.address(), port);
         NodeInternals.of(node).attach(StartupAddresses.class, report);
@@ -289,11 +296,11 @@ final class NodeStarter {
                         Level.INFO,
                         "Using the slower Java implementation of zstd, because the native one cannot be loaded: "
                                 + reason));
-        loop.begin();
-        if (port != null && line == null) { // otherwise the life line announces it
-            loop.tell(ReservedKeys.PEER_PORT, Integer.toString(port.number()));
+        driver.begin();
+        if (port != null && livenessPort == null) { // otherwise the liveness monitor announces it
+            driver.announce(ReservedKeys.PEER_PORT, Integer.toString(port.number()));
         }
-        if (!embedding.isClusterManager()) {
+        if (!environment.isClusterManager()) {
             logger.log(Level.INFO, report.logLine());
         }
         if (transport.hasTcp()) {
@@ -304,7 +311,7 @@ final class NodeStarter {
 
     private StartupAddresses report(NodeIdentity self, GossipAddress listen, @Nullable PeerPort port) {
         List<String> seeds = new ArrayList<>(options.getSeedNodes());
-        if (supplied != null) {
+        if (seedPoller != null) {
             seeds.add("from a seed source");
         }
         String encryption = options.getSecretFile() == null
@@ -344,33 +351,35 @@ final class NodeStarter {
     private NodeIdentity identity(GossipAddress advertised, SplittableRandom random) {
         String nodeId = options.getNodeId();
         if (nodeId == null) {
-            nodeId = known.owner()
+            nodeId = persisted
+                    .owner()
                     .map(MemberMemory.Owner::nodeId)
                     .orElseGet(() -> NodeIdGenerator.generate(advertised, random));
             options.setNodeId(nodeId);
         }
-        refuseForeignMemory(new MemberMemory.Owner(options.getClusterId(), nodeId));
-        long generation = known.highestGeneration()
+        requireOwnStore(new MemberMemory.Owner(options.getClusterId(), nodeId));
+        long generation = persisted
+                .highestGeneration()
                 .map(highest -> generationAbove(highest.value()))
                 .orElseGet(() -> options.getGeneration() == null ? clock.millis() : options.getGeneration());
         options.setGeneration(generation);
         return new NodeIdentity(nodeId, generation, advertised);
     }
 
-    private void refuseForeignMemory(MemberMemory.Owner self) {
-        known.owner().filter(owner -> !owner.equals(self)).ifPresent(owner -> {
-            throw new IllegalArgumentException("the store holds what node '" + owner.nodeId() + "' of cluster '"
-                    + owner.clusterId() + "' remembers, this is node '" + self.nodeId() + "' of cluster '"
-                    + self.clusterId() + "': give it a store of its own, or empty this one");
+    private void requireOwnStore(MemberMemory.Owner self) {
+        persisted.owner().filter(owner -> !owner.equals(self)).ifPresent(owner -> {
+            throw new IllegalArgumentException("the store belongs to node '" + owner.nodeId() + "' of cluster '"
+                    + owner.clusterId() + "', but this is node '" + self.nodeId() + "' of cluster '"
+                    + self.clusterId() + "': use another data directory, or empty this one");
         });
     }
 
     private long generationAbove(long highest) {
         OptionException.unless(
-                highest != GREATEST_GENERATION,
+                highest != MAX_GENERATION,
                 "generation",
                 Long.toUnsignedString(highest)
-                        + " was used before and none is greater: give the node a new id and a store of its own");
+                        + " was used before and is the maximum: use a new node id and another data directory");
         Long configured = options.getGeneration();
         if (configured == null) {
             long startTime = clock.millis();
@@ -380,7 +389,7 @@ final class NodeStarter {
                 Long.compareUnsigned(configured, highest) > 0,
                 "generation",
                 "must be greater than " + Long.toUnsignedString(highest) + ", which was used before, was "
-                        + Long.toUnsignedString(configured) + "; leave it out to have one chosen");
+                        + Long.toUnsignedString(configured) + "; leave it unset to choose one automatically");
         return configured;
     }
 }

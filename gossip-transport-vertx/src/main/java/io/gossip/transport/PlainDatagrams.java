@@ -3,16 +3,19 @@ package io.gossip.transport;
 
 import java.util.Locale;
 
-/** What a node with a file of secrets does about datagrams that are not sealed: the way into a running cluster, and back. */
+/**
+ * The policy of a node with a secret file for unencrypted traffic. The permissive policies let a running cluster enable
+ * or disable encryption member by member.
+ */
 public enum PlainDatagrams {
-    /** Nobody without the secret takes part. */
+    /** Encrypts outgoing traffic and rejects unencrypted traffic, so that only members with the secret can join. */
     REFUSE,
-    /** Seals what it sends, and takes both. */
+    /** Encrypts outgoing traffic, and accepts both encrypted and unencrypted traffic. */
     ACCEPT,
-    /** Sends plain ones, and takes both. */
+    /** Sends unencrypted traffic, and accepts both encrypted and unencrypted traffic. */
     SEND;
 
-    /** {@return the constant as options and JSON have it} */
+    /** {@return the name of this policy in settings and in JSON} */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

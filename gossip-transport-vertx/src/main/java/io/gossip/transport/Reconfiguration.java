@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What came of changing the options of something that runs. Options are named as in its JSON form, in the order of that
- * form; an option that stays as it was is in neither list.
+ * The result of changing the options of a running component. Options have their JSON names and appear in JSON order. An
+ * unchanged option is in neither list.
  *
- * @param applied options in force from now on; unmodifiable
- * @param needRestart options left as they were, because only a restart can change them; unmodifiable
+ * @param applied the options whose new values are in effect; unmodifiable
+ * @param needRestart the options that keep their old values until a restart; unmodifiable
  */
 public record Reconfiguration(List<String> applied, List<String> needRestart) {
-    /** Nothing changed. */
+    /** The result of a call that changed nothing. */
     public static final Reconfiguration NOTHING = new Reconfiguration(List.of(), List.of());
 
     public Reconfiguration {
@@ -21,10 +21,10 @@ public record Reconfiguration(List<String> applied, List<String> needRestart) {
     }
 
     /**
-     * The same for options that are part of larger ones.
+     * Qualifies all names, for options that are nested in other options.
      *
-     * @param name what the part is called there
-     * @return all names with {@code name.} before them
+     * @param name the name of the nested object
+     * @return a result in which each name has the prefix {@code name.}
      */
     public Reconfiguration under(String name) {
         return new Reconfiguration(
@@ -33,10 +33,10 @@ public record Reconfiguration(List<String> applied, List<String> needRestart) {
     }
 
     /**
-     * The same for whoever need not know of one option.
+     * Removes one option from the result.
      *
-     * @param option its name
-     * @return all other names
+     * @param option the name of the option
+     * @return a result with all other names
      */
     public Reconfiguration without(String option) {
         return new Reconfiguration(
@@ -45,10 +45,10 @@ public record Reconfiguration(List<String> applied, List<String> needRestart) {
     }
 
     /**
-     * Both together.
+     * Combines two results.
      *
-     * @param other what came of changing something else
-     * @return the options of this, then those of the other
+     * @param other the result for another component
+     * @return the options of this result, followed by those of the other
      */
     public Reconfiguration and(Reconfiguration other) {
         List<String> allApplied = new ArrayList<>(applied);

@@ -10,32 +10,32 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What is to become of a running node for which other options are wanted.
+ * The validated result of comparing the options of a running node with new ones.
  *
- * @param options the former ones with what can change live
- * @param config the same for the engine; checked
- * @param outcome what the node's owner is told
+ * @param options the current options, with the changes that need no restart
+ * @param config the engine configuration for these options
+ * @param outcome the report for the caller
  */
 record ReconfigurationPlan(GossipNodeOptions options, GossipConfig config, Reconfiguration outcome) {
-    /** Whoever leaves them open is content with what was generated at the start. */
+    /** If these options are unset, the values that were generated at the start stay valid. */
     private static final Set<Option<?>> GENERATED = Set.of(NodeOptionTable.NODE_ID, NodeOptionTable.GENERATION);
 
-    /** Throws for options that can never work. */
+    /** Plans the change, and throws if the new options are invalid. */
     static ReconfigurationPlan of(
-            GossipNodeOptions inForce, GossipNodeOptions wanted, NodeIdentity self, Transport transport) {
+            GossipNodeOptions current, GossipNodeOptions wanted, NodeIdentity self, Transport transport) {
         AddressSelector.check(wanted);
         wanted.checkPlaintextPolicy();
-        // Until the restart that begins or ends to seal, the node goes on as it does.
-        boolean staysSealed = inForce.getSecretFile() != null && wanted.getSecretFile() != null;
-        // Nor may a list that got lost have it believe everybody.
-        boolean keepsSigners = inForce.getTrustedSigners().isEmpty()
+        // Enabling or disabling encryption needs a restart, and the plaintext policy stays unchanged until then.
+        boolean staysEncrypted = current.getSecretFile() != null && wanted.getSecretFile() != null;
+        // Likewise, a signer list that was lost by accident must not make the node accept all state.
+        boolean keepsSigners = current.getTrustedSigners().isEmpty()
                 == wanted.getTrustedSigners().isEmpty();
-        GossipNodeOptions options = new GossipNodeOptions(inForce);
+        GossipNodeOptions options = new GossipNodeOptions(current);
         List<String> applied = new ArrayList<>();
         List<String> needRestart = new ArrayList<>();
-        for (Option<?> option : wanted.values.differences(inForce.values)) {
+        for (Option<?> option : wanted.values.differences(current.values)) {
             if (option.isLive()
-                    && (staysSealed || !option.equals(NodeOptionTable.PLAIN))
+                    && (staysEncrypted || !option.equals(NodeOptionTable.PLAIN))
                     && (keepsSigners || !option.equals(NodeOptionTable.TRUSTED_SIGNERS))) {
                 options.values.copy(option, wanted.values);
                 applied.add(option.name());
@@ -47,7 +47,7 @@ record ReconfigurationPlan(GossipNodeOptions options, GossipConfig config, Recon
                 options, EngineConfigFactory.of(options, self, transport), new Reconfiguration(applied, needRestart));
     }
 
-    /** The outcome; throws if one of these keys could not be set after the change. */
+    /** Returns the outcome, or throws if one of these keys could not be set after the change. */
     Reconfiguration outcomeWith(Map<String, String> keyValues) {
         keyValues.forEach(config::requireWritable);
         return outcome;

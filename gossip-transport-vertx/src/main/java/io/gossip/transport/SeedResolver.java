@@ -21,20 +21,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the seed source and resolves the names among the seeds, before the first round and then periodically. While the node
- * is alone it retries sooner, with back-off, because it may have no other way to find the others. Confined.
+ * Polls the seed source and resolves the seed names, before the first round and then periodically. While the node is
+ * alone, it retries sooner with exponential backoff, because it may have no other way to find the cluster. Confined to
+ * the node's context.
  */
 final class SeedResolver {
     private static final long FIRST_RETRY_MILLIS = 1_000;
-    private static final long LONGEST_RETRY_MILLIS = 60_000;
+    private static final long MAX_RETRY_MILLIS = 60_000;
 
-    /** What is known of each seed node: its address, or the last good answer for its name. */
+    /** The addresses of each seed: the literal, or the last successful result for its name. */
     private Map<HostPort, Set<GossipAddress>> known;
 
     private List<HostPort> configured;
-    private final @Nullable SeedSourcePoller supplied;
+    private final @Nullable SeedSourcePoller seedPoller;
 
-    /** Counts the lookups, so that the result of one that was overtaken is dropped. */
+    /** Numbers the lookups, so that the result of a superseded one is dropped. */
     private long lookups;
 
     private final Set<HostPort> failing = new HashSet<>();
@@ -42,28 +43,28 @@ final class SeedResolver {
     private final Timers timers;
     private final Logger logger;
     private long refreshMillis;
-    private Backoff whileAlone;
+    private Backoff aloneBackoff;
     private Consumer<Set<GossipAddress>> resolved = addresses -> {};
-    private Set<GossipAddress> handedOut = Set.of();
+    private Set<GossipAddress> reported = Set.of();
     private boolean alone = true;
     private boolean stopped;
     private TimerHandle timer = TimerHandle.NONE;
 
     SeedResolver(
             List<String> seedNodes,
-            @Nullable SeedSourcePoller supplied,
+            @Nullable SeedSourcePoller seedPoller,
             HostResolver resolver,
             Timers timers,
             Logger logger,
             long refreshMillis) {
         this.configured = parse(seedNodes);
-        this.supplied = supplied;
-        this.known = known(configured, supplied, Map.of());
+        this.seedPoller = seedPoller;
+        this.known = known(configured, seedPoller, Map.of());
         this.resolver = resolver;
         this.timers = timers;
         this.logger = logger;
         this.refreshMillis = refreshMillis;
-        this.whileAlone = backoff(refreshMillis);
+        this.aloneBackoff = backoff(refreshMillis);
     }
 
     private static List<HostPort> parse(List<String> seedNodes) {
@@ -71,10 +72,12 @@ final class SeedResolver {
     }
 
     private static Map<HostPort, Set<GossipAddress>> known(
-            List<HostPort> configured, @Nullable SeedSourcePoller supplied, Map<HostPort, Set<GossipAddress>> before) {
+            List<HostPort> configured,
+            @Nullable SeedSourcePoller seedPoller,
+            Map<HostPort, Set<GossipAddress>> before) {
         List<HostPort> all = new ArrayList<>(configured);
-        if (supplied != null) {
-            all.addAll(supplied.latest());
+        if (seedPoller != null) {
+            all.addAll(seedPoller.latest());
         }
         Map<HostPort, Set<GossipAddress>> known = new LinkedHashMap<>();
         for (HostPort seedNode : all) {
@@ -85,12 +88,12 @@ final class SeedResolver {
     }
 
     private void updateKnown() {
-        known = known(configured, supplied, known);
+        known = known(configured, seedPoller, known);
         failing.retainAll(known.keySet());
     }
 
     private boolean needsLookups() {
-        return supplied != null || !names().isEmpty();
+        return seedPoller != null || !names().isEmpty();
     }
 
     private List<HostPort> names() {
@@ -100,42 +103,42 @@ final class SeedResolver {
     }
 
     private static Backoff backoff(long refreshMillis) {
-        return new Backoff(FIRST_RETRY_MILLIS, Math.min(LONGEST_RETRY_MILLIS, refreshMillis));
+        return new Backoff(FIRST_RETRY_MILLIS, Math.min(MAX_RETRY_MILLIS, refreshMillis));
     }
 
     /**
-     * Hands out the literals, and all addresses whenever the set has changed.
+     * Reports the literal addresses now, and all addresses whenever the set changes.
      *
-     * @return completes when every name was looked up once, whatever came of it
+     * @return completes when every name has been looked up once, successfully or not
      */
     Future<Void> start(Consumer<Set<GossipAddress>> receiver) {
         resolved = receiver;
-        handOut();
+        reportChanges();
         return needsLookups() ? lookUp() : Future.succeededFuture();
     }
 
-    /** Goes over to other seed nodes: hands out what is known of them, and looks all names up at once. */
+    /** Replaces the seeds, reports their known addresses, and starts a lookup of all names. */
     void change(List<String> seedNodes, long newRefreshMillis) {
         configured = parse(seedNodes);
         lookups++;
         updateKnown();
         refreshMillis = newRefreshMillis;
-        whileAlone = backoff(newRefreshMillis);
+        aloneBackoff = backoff(newRefreshMillis);
         timer.cancel();
         timer = TimerHandle.NONE;
-        handOut();
+        reportChanges();
         if (!stopped && needsLookups()) {
             lookUp();
         }
     }
 
-    /** Tells whether any other member is live now. */
+    /** Sets whether this node is the only live member. */
     void alone(boolean nowAlone) {
-        boolean lostTheLast = nowAlone && !alone;
+        boolean becameAlone = nowAlone && !alone;
         alone = nowAlone;
-        if (lostTheLast) {
-            whileAlone.reset();
-            // Without a timer a lookup is under way, which sets the next one.
+        if (becameAlone) {
+            aloneBackoff.reset();
+            // Without a timer, a lookup is in progress and will schedule the next one.
             if (timer != TimerHandle.NONE) {
                 timer.cancel();
                 schedule();
@@ -143,7 +146,9 @@ final class SeedResolver {
         }
     }
 
-    /** {@return the names that have never resolved} If there are any, a lookup starts now, unless one is under way. */
+    /**
+     * {@return the names that have never resolved} If there are any, a lookup starts now, unless one is in progress.
+     */
     List<String> retryUnresolved() {
         if (timer != TimerHandle.NONE && !unresolved().isEmpty()) {
             timer.cancel();
@@ -168,10 +173,10 @@ final class SeedResolver {
     private Future<Void> lookUp() {
         timer = TimerHandle.NONE;
         long lookup = ++lookups;
-        if (supplied == null) {
+        if (seedPoller == null) {
             return resolveNames(lookup);
         }
-        return supplied.refresh().compose(seeds -> {
+        return seedPoller.refresh().compose(seeds -> {
             if (lookup != lookups) {
                 return Future.succeededFuture();
             }
@@ -185,8 +190,8 @@ final class SeedResolver {
         List<Future<Void>> answers =
                 names().stream().map(name -> lookUp(asked, name)).toList();
         return Future.join(answers).transform(all -> {
-            if (lookup == lookups) { // else the seed nodes have changed meanwhile, and another lookup is under way
-                handOut();
+            if (lookup == lookups) { // otherwise the seeds have changed, and a newer lookup is in progress
+                reportChanges();
                 schedule();
             }
             return Future.<Void>succeededFuture();
@@ -219,18 +224,18 @@ final class SeedResolver {
         }
     }
 
-    private void handOut() {
+    private void reportChanges() {
         Set<GossipAddress> addresses =
                 known.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
-        if (!stopped && !addresses.equals(handedOut)) {
-            handedOut = addresses;
+        if (!stopped && !addresses.equals(reported)) {
+            reported = addresses;
             resolved.accept(addresses);
         }
     }
 
     private void schedule() {
         if (!stopped) {
-            timer = timers.setTimer(alone ? whileAlone.nextMillis() : refreshMillis, this::lookUp);
+            timer = timers.setTimer(alone ? aloneBackoff.nextMillis() : refreshMillis, this::lookUp);
         }
     }
 }

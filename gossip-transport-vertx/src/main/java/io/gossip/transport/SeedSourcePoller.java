@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a {@link SeedSource}, and shields the node from its failures. Confined to the context of the node. */
+/** Calls a {@link SeedSource}, and shields the node from its failures. Confined to the node's context. */
 final class SeedSourcePoller {
     static final long TIMEOUT_MILLIS = 10_000;
     static final int MAX_SEEDS = 1_000;
@@ -47,7 +47,7 @@ final class SeedSourcePoller {
                         logger);
     }
 
-    /** {@return the last good result} */
+    /** {@return the last successful result} */
     List<HostPort> latest() {
         return latest;
     }

@@ -23,25 +23,25 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a node connected: one socket at a time, and when it breaks another one on the same address, tried again with
- * back-off for ever. Confined, except {@link #health}.
+ * Keeps a node's socket open. If the socket breaks, it opens another one on the same address, and retries indefinitely
+ * with exponential backoff. Confined to the node's context, except for {@link #health}.
  */
 final class SocketSupervisor {
     private static final long FIRST_REOPEN_MILLIS = 100;
-    private static final long LONGEST_REOPEN_MILLIS = 30_000;
+    private static final long MAX_REOPEN_MILLIS = 30_000;
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Transport transport;
-    private final @Nullable KeyringManager secrets;
+    private final @Nullable KeyringManager keyring;
     private final Vertx vertx;
     private final Timers timers;
     private final Logger logger;
-    private final RateLimitedLog limited;
+    private final RateLimitedLog rateLimitedLog;
     private final GossipAddress address;
-    private final Backoff backoff = new Backoff(FIRST_REOPEN_MILLIS, LONGEST_REOPEN_MILLIS);
+    private final Backoff backoff = new Backoff(FIRST_REOPEN_MILLIS, MAX_REOPEN_MILLIS);
     private @Nullable GossipSocket socket;
     private Handler<Datagram> received = datagram -> {};
-    private Future<Void> underWay = Future.succeededFuture();
+    private Future<Void> pending = Future.succeededFuture();
     private State state = State.OPEN;
     private long reopens;
     private long sendFailures;
@@ -49,28 +49,28 @@ final class SocketSupervisor {
     private Optional<String> lastError = Optional.empty();
     private volatile TransportHealth health = new TransportHealth(State.OPEN, 0, 0, 0, Optional.empty());
 
-    /** Takes over an open socket; {@code secrets} is null for a node that seals nothing. */
+    /** Takes ownership of an open socket. {@code keyring} is null for a node without encryption. */
     SocketSupervisor(
             Transport transport,
-            @Nullable KeyringManager secrets,
+            @Nullable KeyringManager keyring,
             GossipSocket socket,
             Vertx vertx,
             Timers timers,
             Logger logger) {
         this.transport = transport;
-        this.secrets = secrets;
+        this.keyring = keyring;
         this.vertx = vertx;
         this.timers = timers;
         this.logger = logger;
-        this.limited = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.rateLimitedLog = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
         this.address = socket.localAddress();
         this.socket = socket;
     }
 
-    /** Has each datagram handed over, from this and all later sockets. {@code teller} writes reserved keys. */
-    void begin(Handler<Datagram> handler, BiConsumer<String, String> teller) {
-        if (secrets != null) {
-            secrets.start(teller);
+    /** Passes the datagrams of this and all later sockets to the handler. {@code keyWriter} writes reserved keys. */
+    void begin(Handler<Datagram> handler, BiConsumer<String, String> keyWriter) {
+        if (keyring != null) {
+            keyring.start(keyWriter);
         }
         received = handler;
         GossipSocket current = socket;
@@ -80,8 +80,8 @@ final class SocketSupervisor {
     }
 
     void reconfigured(GossipNodeOptions options) {
-        if (secrets != null) {
-            secrets.setPlaintextPolicy(options.getPlain());
+        if (keyring != null) {
+            keyring.setPlaintextPolicy(options.getPlain());
         }
     }
 
@@ -90,7 +90,7 @@ final class SocketSupervisor {
     }
 
     ConnectionSecurity security() {
-        return KeyringManager.security(secrets);
+        return KeyringManager.security(keyring);
     }
 
     GossipAddress address() {
@@ -98,10 +98,12 @@ final class SocketSupervisor {
     }
 
     TransportHealth health() {
-        return secrets == null ? health : health.refusing(secrets.transport().refused());
+        return keyring == null
+                ? health
+                : health.withRejections(keyring.transport().rejectionCounts());
     }
 
-    /** Counts an exception of the engine, so that all that is wrong with a node stands in one place. */
+    /** Counts an exception of the engine, so that one health record covers all failures of the node. */
     void engineFailed() {
         engineFailures++;
         publishHealth();
@@ -125,37 +127,37 @@ final class SocketSupervisor {
     Future<Void> close() {
         GossipSocket current = socket;
         socket = null;
-        if (secrets != null) {
-            secrets.stop();
+        if (keyring != null) {
+            keyring.stop();
         }
-        become(State.CLOSED);
-        return current == null ? underWay : current.close();
+        setState(State.CLOSED);
+        return current == null ? pending : current.close();
     }
 
     private boolean isClosed() {
         return state == State.CLOSED;
     }
 
-    private void become(State now) {
+    private void setState(State now) {
         state = now;
         publishHealth();
     }
 
     private void adopt(GossipSocket opened) {
         socket = opened;
-        opened.datagramHandler(received).brokenHandler(failure -> broke(opened, failure));
+        opened.datagramHandler(received).brokenHandler(failure -> onBroken(opened, failure));
     }
 
-    private void broke(GossipSocket which, Throwable failure) {
+    private void onBroken(GossipSocket which, Throwable failure) {
         if (isClosed() || socket != which) {
             return;
         }
         socket = null;
         String reason = ErrorText.oneLine(failure);
         lastError = Optional.of(reason);
-        become(State.REOPENING);
+        setState(State.REOPENING);
         logger.log(Level.WARNING, "the socket on " + address + " broke, re-opening it: " + reason);
-        underWay = which.close().onComplete(ignored -> reopenLater());
+        pending = which.close().onComplete(ignored -> reopenLater());
     }
 
     private void reopenLater() {
@@ -166,11 +168,13 @@ final class SocketSupervisor {
 
     private void reopen() {
         if (!isClosed()) {
-            underWay = transport.open(vertx, address).transform(this::reopened);
+            pending = transport.open(vertx, address).transform(this::reopened);
         }
     }
 
-    /** Completes when nothing is open that nobody wants any more. */
+    /**
+     * Handles the result of reopening. If the node has closed meanwhile, completes when the new socket is closed too.
+     */
     private Future<Void> reopened(AsyncResult<GossipSocket> opening) {
         if (opening.failed()) {
             reopenFailed(opening.cause());
@@ -186,7 +190,7 @@ final class SocketSupervisor {
         backoff.reset();
         adopt(opened);
         reopens++;
-        become(State.OPEN);
+        setState(State.OPEN);
         logger.log(Level.INFO, "the socket on " + address + " is open again");
     }
 
@@ -195,7 +199,7 @@ final class SocketSupervisor {
             String reason = ErrorText.oneLine(failure);
             lastError = Optional.of(reason);
             publishHealth();
-            limited.log(
+            rateLimitedLog.log(
                     Level.WARNING,
                     state,
                     () -> "cannot re-open the socket on " + address + ", will keep trying: " + reason);
@@ -208,7 +212,7 @@ final class SocketSupervisor {
         sendFailures++;
         lastError = Optional.of(line);
         publishHealth();
-        limited.log(level(purpose), purpose, () -> line);
+        rateLimitedLog.log(level(purpose), purpose, () -> line);
     }
 
     private static String text(Purpose purpose) {
@@ -217,14 +221,14 @@ final class SocketSupervisor {
             case DEAD -> "to dead member";
             case SEED -> "to seed node";
             case REQUESTED -> "the requested SYN to the member";
-            case FAREWELL -> "the goodbye to the member";
-            case REPLY -> "the answer to the member";
-            case PUSH -> "news to live member";
-            case RECEIPT -> "a receipt, or a question for one, to live member";
+            case FAREWELL -> "the leave announcement to the member";
+            case REPLY -> "the response to the member";
+            case PUSH -> "an eager push to live member";
+            case RECEIPT -> "an acknowledgement, or a request for one, to live member";
         };
     }
 
-    // What reaches nobody anyway is no reason to wake an operator.
+    // Failures to reach dead members, and of best-effort messages, are expected and do not deserve a warning.
     private static Level level(Purpose purpose) {
         return switch (purpose) {
             case LIVE, SEED, REQUESTED, FAREWELL -> Level.WARNING;

@@ -3,13 +3,17 @@ package io.gossip.transport;
 
 import io.vertx.core.Future;
 
-/** Someone who is told things, until they cancel. <b>Threads:</b> thread-safe. */
+/**
+ * A registration for events, which lasts until it is cancelled.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
 @FunctionalInterface
 public interface Subscription {
     /**
-     * Ends the subscription. Idempotent.
+     * Cancels the subscription. Idempotent.
      *
-     * @return completes when nothing more will be handed out
+     * @return completes when no further event will be delivered
      */
     Future<Void> cancel();
 }

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How the socket of a node is doing.
+ * The health of a node's socket.
  *
- * @param state what the socket is up to
- * @param reopens times a broken socket was replaced
- * @param sendFailures datagrams that could not be sent
- * @param engineFailures exceptions of the engine, each a bug
- * @param lastError one line about the latest failure of the socket; empty if there was none
- * @param refused datagrams that a node with a secret dropped before anybody read them, by the reason: {@code PLAIN}, {@code
- *     UNKNOWN_SECRET}, {@code NOT_OPENED}, {@code REPLAYED}; empty for a node without one
+ * @param state the state of the socket
+ * @param reopens the number of times that a broken socket was replaced
+ * @param sendFailures the number of datagrams that could not be sent
+ * @param engineFailures the number of exceptions in the engine, each of which is a bug
+ * @param lastError a one-line description of the socket's latest failure; empty if there was none
+ * @param refused the number of datagrams that the encryption layer dropped, by reason: {@code PLAIN},
+ *     {@code UNKNOWN_SECRET}, {@code NOT_OPENED} or {@code REPLAYED}; empty for a node without a secret
  */
 public record TransportHealth(
         State state,
@@ -27,28 +27,28 @@ public record TransportHealth(
     }
 
     /**
-     * The health of a node without a secret.
+     * Creates the health of a node without a secret.
      *
-     * @param state what the socket is up to
-     * @param reopens times a broken socket was replaced
-     * @param sendFailures datagrams that could not be sent
-     * @param engineFailures exceptions of the engine, each a bug
-     * @param lastError one line about the latest failure of the socket; empty if there was none
+     * @param state the state of the socket
+     * @param reopens the number of times that a broken socket was replaced
+     * @param sendFailures the number of datagrams that could not be sent
+     * @param engineFailures the number of exceptions in the engine, each of which is a bug
+     * @param lastError a one-line description of the socket's latest failure; empty if there was none
      */
     public TransportHealth(
             State state, long reopens, long sendFailures, long engineFailures, Optional<String> lastError) {
         this(state, reopens, sendFailures, engineFailures, lastError, Map.of());
     }
 
-    TransportHealth refusing(Map<String, Long> byReason) {
+    TransportHealth withRejections(Map<String, Long> byReason) {
         return new TransportHealth(state, reopens, sendFailures, engineFailures, lastError, byReason);
     }
 
-    /** What a socket is up to. */
+    /** The state of a socket. */
     public enum State {
-        /** Sends and receives. */
+        /** The socket sends and receives. */
         OPEN,
-        /** Broken; a new one is being opened, again and again. */
+        /** The socket has broken, and the node keeps trying to open a new one. */
         REOPENING,
         /** The node is closed. */
         CLOSED

@@ -13,18 +13,18 @@ import java.lang.System.Logger.Level;
 import java.net.BindException;
 
 /**
- * UDP on the event loops of Vert.x; over its native transport when that is on the class path and preferred.
+ * The UDP transport, which runs on the event loops of Vert.x. It uses the native transport if Vert.x does.
  *
- * <p>The receive buffer is the kernel's queue of datagrams that nobody read yet: a small one loses most of a burst.
+ * <p>The receive buffer is the kernel's queue of unread datagrams. A small one loses most of a burst.
  *
- * <p>Link-local IPv6 addresses are received without their scope, so that answers to them may not find the way.
+ * <p>Link-local IPv6 addresses are received without their scope, so responses to them may not be routable.
  *
  * <p><b>Threads:</b> immutable.
  */
 public final class UdpTransport implements Transport {
     private static final Logger LOG = Loggers.of(UdpTransport.class);
 
-    /** Size of the receive buffer unless another one is asked for: 1 MiB. */
+    /** The default size of the receive buffer: 1 MiB. */
     public static final int DEFAULT_RECEIVE_BUFFER_BYTES = 1024 * 1024;
 
     static final int MAX_DATAGRAM_BYTES = EventLoopBuffers.MAX_DATAGRAM_BYTES;
@@ -32,28 +32,28 @@ public final class UdpTransport implements Transport {
     private final int receiveBufferBytes;
     private final boolean plainSocket;
 
-    /** A transport with the default receive buffer. */
+    /** Creates a transport with the default receive buffer. */
     public UdpTransport() {
         this(DEFAULT_RECEIVE_BUFFER_BYTES);
     }
 
     /**
-     * A transport with a given receive buffer.
+     * Creates a transport with the given receive buffer.
      *
-     * @param receiveBufferBytes bytes of the kernel's queue, which the kernel may cap, 65,507 to 64 MiB
-     * @throws IllegalArgumentException if the number is out of bounds
+     * @param receiveBufferBytes 65,507 bytes to 64 MiB; the kernel may cap the size
+     * @throws IllegalArgumentException if the size is out of bounds
      */
     public UdpTransport(int receiveBufferBytes) {
         this(receiveBufferBytes, false);
     }
 
     /**
-     * A transport with a given receive buffer, and perhaps with the public socket of Vert.x.
+     * Creates a transport with the given receive buffer and kind of socket.
      *
-     * @param receiveBufferBytes bytes of the kernel's queue, which the kernel may cap, 65,507 to 64 MiB
-     * @param plainSocket whether to use the {@link io.vertx.core.datagram.DatagramSocket} of Vert.x instead of the faster
-     *     channel behind it. A version of Vert.x in which that is another one gets the public socket by itself
-     * @throws IllegalArgumentException if the number is out of bounds
+     * @param receiveBufferBytes 65,507 bytes to 64 MiB; the kernel may cap the size
+     * @param plainSocket whether to use the {@link io.vertx.core.datagram.DatagramSocket} of Vert.x instead of the
+     *     faster Netty channel. The transport also falls back to it if the internals of Vert.x are incompatible
+     * @throws IllegalArgumentException if the size is out of bounds
      */
     public UdpTransport(int receiveBufferBytes, boolean plainSocket) {
         this.plainSocket = plainSocket;
@@ -62,9 +62,10 @@ public final class UdpTransport implements Transport {
     }
 
     /**
-     * The transport that a node has unless it is given another one.
+     * Creates the default transport of a node.
      *
-     * @return a transport with the receive buffer and the socket that they ask for
+     * @param options the options that specify the receive buffer and the kind of socket
+     * @return the transport
      */
     public static UdpTransport of(GossipNodeOptions options) {
         return new UdpTransport(options.getReceiveBufferBytes(), options.isPlainSocket());
@@ -84,14 +85,15 @@ public final class UdpTransport implements Transport {
                     }
                     LOG.log(
                             Level.INFO,
-                            "this version of Vert.x has other internals, UDP takes its public socket: " + failure);
+                            "the internals of this Vert.x version are incompatible, falling back to its slower public UDP socket: "
+                                    + failure);
                     return open(vertx, listenAddress, true);
                 })
                 .recover(failure -> Future.failedFuture(named(listenAddress, failure)));
     }
 
-    // Within compose, what is thrown fails the future: Netty throws when the system has no socket left,
-    // and that must not end the attempts to open it again.
+    // Inside compose, an exception fails the future. Netty throws when the system has run out of sockets, and that must
+    // not end the attempts to reopen.
     private Future<GossipSocket> open(Vertx vertx, GossipAddress listenAddress, boolean plain) {
         return Future.succeededFuture()
                 .compose(begun -> plain

@@ -11,7 +11,8 @@ import io.vertx.core.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /**
- * UDP by nothing but the public API of Vert.x: slower than {@link NettyUdpSocket}, and at home in every Vert.x 5.
+ * A UDP socket that uses only the public API of Vert.x. It is slower than {@link NettyUdpSocket}, but works with every
+ * version of Vert.x 5.
  */
 final class VertxUdpSocket extends AbstractGossipSocket {
     private final Vertx vertx;
@@ -23,12 +24,12 @@ final class VertxUdpSocket extends AbstractGossipSocket {
         this.socket = socket;
         this.localAddress = localAddress;
         socket.handler(packet -> received(new Datagram(packet.data().getBytes(), source(packet.sender()))));
-        socket.exceptionHandler(this::broke); // Vert.x closes the channel then
+        socket.exceptionHandler(this::markBroken); // Vert.x closes the channel after an exception
     }
 
-    /** To be called on the context that will own it. */
+    /** Opens a socket. Must be called on the context that will own it. */
     static Future<GossipSocket> open(Vertx vertx, GossipAddress listenAddress, int receiveBufferBytes) {
-        // Unless it is told a size, Vert.x cuts datagrams at 2,048 bytes, silently.
+        // Without an explicit size, Vert.x silently truncates datagrams to 2,048 bytes.
         DatagramSocket socket = vertx.createDatagramSocket(
                 new DatagramSocketOptions().setIpV6(listenAddress.isIpv6()).setReceiveBufferSize(receiveBufferBytes));
         return socket.listen(listenAddress.port(), listenAddress.host())
@@ -46,12 +47,12 @@ final class VertxUdpSocket extends AbstractGossipSocket {
     }
 
     @Override
-    Future<Void> handOver(byte[] datagram, GossipAddress target) {
+    Future<Void> doSend(byte[] datagram, GossipAddress target) {
         return socket.send(Buffer.buffer(datagram), target.port(), target.host())
                 .onFailure(this::sendFailed);
     }
 
-    // The JDK gives the port back only when the event loop selects again, which it does before it runs a timer.
+    // The JDK releases the port only at the event loop's next select, which happens before a timer runs.
     @Override
     Future<Void> release() {
         return socket.close().eventually(() -> vertx.timer(1, TimeUnit.MILLISECONDS));

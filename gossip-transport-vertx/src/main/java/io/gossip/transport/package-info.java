@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Carries out what the engine decides, on one Vert.x context. It makes no protocol decision. */
+/**
+ * A cluster member on Vert.x: {@link io.gossip.transport.GossipNode} runs the gossip engine over a
+ * {@link io.gossip.transport.Transport}, and makes no protocol decisions itself.
+ */
 @NullMarked
 package io.gossip.transport;
 

@@ -321,19 +321,19 @@ class AddressSelectorTest {
         return NodeInternals.of(node).extension(StartupAddresses.class).orElseThrow();
     }
 
-    /** Without a life line, since the peer port would be a real socket. */
+    /** Disables liveness connections, because the peer port would be a real socket. */
     private static GossipNodeOptions seeded(@Nullable String seeds) {
         return new GossipNodeOptions()
                 .setLifeLine(false)
                 .setSeedNodes(seeds == null ? List.of() : List.of(seeds.split(" ", -1)));
     }
 
-    private String started(GossipNodeOptions options, HostEnvironment embedding) {
-        GossipNode node = Waiting.result(start(options, embedding));
+    private String started(GossipNodeOptions options, HostEnvironment environment) {
+        GossipNode node = Waiting.result(start(options, environment));
         return node.listenAddress() + " " + node.self().gossipAddress();
     }
 
-    private Future<GossipNode> start(GossipNodeOptions options, HostEnvironment embedding) {
+    private Future<GossipNode> start(GossipNodeOptions options, HostEnvironment environment) {
         HostResolver resolver = host -> NAMES.containsKey(host)
                 ? Future.succeededFuture(NAMES.get(host).stream()
                         .map(ip -> FakeNetworkRoutes.ip(ip).getAddress())
@@ -348,8 +348,8 @@ class AddressSelectorTest {
                 null,
                 InstantSource.system(),
                 new AddressSelector.Network(resolver, routes),
-                embedding,
-                StoreWriter.Patience.usual(Long.MAX_VALUE));
+                environment,
+                StoreWriter.Limits.forHeap(Long.MAX_VALUE));
         return context.call(start::run);
     }
 

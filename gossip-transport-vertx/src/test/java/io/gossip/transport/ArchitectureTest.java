@@ -1,46 +1,63 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The root puts the packages below it together, and none of them knows it. */
+/** Checks the layering of the packages and the boundary of the API. The root package assembles the layers. */
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.transport";
 
-    /** Each may use those before it, never one after it. */
+    /** Each package may depend only on those before it. */
     private static final List<String> LAYERS = List.of(
-            "option",
-            "log",
-            "file",
             "store",
-            "bus",
             "group",
-            "context",
-            "name",
+            "internal.singleton",
+            "internal.settings",
+            "internal.timer",
+            "internal.vertx",
+            "internal.logging",
+            "internal.dns",
             "internal.address",
-            "udp",
-            "event",
-            "memory",
-            "seal",
+            "internal.udp",
+            "internal.event",
+            "internal.persistence",
             "tls",
-            "lifeline");
+            "internal.security",
+            "internal.peer",
+            "internal.liveness",
+            "lifeline",
+            "internal.node");
+
+    /** The only types of the root package that a layer may use: the API that it implements or gives access to. */
+    private static final Map<String, Set<String>> ROOT_TYPES = Map.of(
+            "internal.security",
+            Set.of("Transport", "GossipSocket", "Forwarding", "Datagram", "PlainDatagrams", "GossipNodeOptions"),
+            "internal.node",
+            Set.of("GossipNode", "GossipNodeOptions"));
 
     private static final JavaClasses TRANSPORT = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(ROOT);
+            .importPackages(ROOT)
+            .that(describe(
+                    "are not the option API of gossip-config",
+                    type -> !type.getPackageName().equals(ROOT + ".option")));
 
     @Test
-    void everyPackageHasItsPlace() {
+    void everyPackageIsALayer() {
         Set<String> packages = TRANSPORT.stream()
                 .map(JavaClass::getPackageName)
                 .filter(name -> !name.equals(ROOT))
@@ -51,25 +68,63 @@ class ArchitectureTest {
     }
 
     @Test
-    void usesOnlyTheLayersBefore() {
+    void layersDependOnlyOnEarlierLayers() {
         for (int i = 0; i < LAYERS.size(); i++) {
-            String[] after = LAYERS.subList(i + 1, LAYERS.size()).stream()
-                    .map(ArchitectureTest::packageOf)
-                    .toArray(String[]::new);
+            Set<String> later = LAYERS.subList(i + 1, LAYERS.size()).stream()
+                    .map(layer -> ROOT + "." + layer)
+                    .collect(Collectors.toSet());
+            Set<String> rootTypes = ROOT_TYPES.getOrDefault(LAYERS.get(i), Set.of());
             noClasses()
                     .that()
-                    .resideInAPackage(packageOf(LAYERS.get(i)))
+                    .resideInAPackage(ROOT + "." + LAYERS.get(i))
                     .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage(ROOT)
-                    .orShould()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(after)
+                    .dependOnClassesThat(describe(
+                            "belong to a later layer or to the root",
+                            type -> type.getPackageName().equals(ROOT)
+                                    ? !rootTypes.contains(type.getSimpleName())
+                                    : later.contains(type.getPackageName())))
                     .check(TRANSPORT);
         }
     }
 
-    private static String packageOf(String layer) {
-        return ROOT + "." + layer + "..";
+    @Test
+    void onlyOnePackageUsesVertxInternalsAndReflection() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + ".internal.vertx")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.vertx..internal..", "io.vertx..impl..", "java.lang.reflect..")
+                .check(TRANSPORT);
+    }
+
+    @Test
+    void onlyTheSecurityPackageUsesCiphersAndTls() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + ".internal.security")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("javax.crypto..", "javax.net.ssl..", "io.netty.handler.ssl..")
+                .check(TRANSPORT);
+    }
+
+    @Test
+    void apiSignaturesMentionNoInternalType() {
+        List<JavaMember> api = TRANSPORT.stream()
+                .filter(type -> !isInternal(type) && type.getModifiers().contains(JavaModifier.PUBLIC))
+                .flatMap(type -> type.getMembers().stream())
+                .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC)
+                        || member.getModifiers().contains(JavaModifier.PROTECTED))
+                .toList();
+
+        assertThat(api)
+                .isNotEmpty()
+                .filteredOn(member -> member.getAllInvolvedRawTypes().stream().anyMatch(ArchitectureTest::isInternal))
+                .isEmpty();
+    }
+
+    private static boolean isInternal(JavaClass type) {
+        return type.getPackageName().contains(".internal");
     }
 }

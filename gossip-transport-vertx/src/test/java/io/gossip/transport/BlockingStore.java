@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** A store in memory whose appends can be held up and made to fail. */
+/** An in-memory store whose operations can be blocked or made to fail. */
 final class BlockingStore implements MemberStore {
     private final MemoryImage durable = new MemoryImage();
     private final List<MemberRecord> unsaved = new ArrayList<>();
@@ -21,7 +21,7 @@ final class BlockingStore implements MemberStore {
     private boolean open;
     volatile boolean broken;
     volatile int appends;
-    volatile boolean isAppending; // or waits to be let go
+    volatile boolean isAppending; // also while the append is blocked
 
     @Override
     public MemberMemory open() throws IOException {
@@ -82,11 +82,11 @@ final class BlockingStore implements MemberStore {
         return durable.memory();
     }
 
-    void holdTheOpening() {
+    void blockOpen() {
         mayOpen.drainPermits();
     }
 
-    void letOpen() {
+    void unblockOpen() {
         mayOpen.release(Integer.MAX_VALUE / 2);
     }
 
@@ -95,11 +95,11 @@ final class BlockingStore implements MemberStore {
         return "the held store";
     }
 
-    void hold() {
+    void blockAppends() {
         mayAppend.drainPermits();
     }
 
-    void letGo() {
+    void unblockAppends() {
         mayAppend.release(Integer.MAX_VALUE / 2);
     }
 }

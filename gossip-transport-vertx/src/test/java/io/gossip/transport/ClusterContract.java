@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What members of a cluster see of one another, over any transport. */
+/** The behaviour of a cluster that every transport must support. */
 abstract class ClusterContract {
     @SuppressWarnings("NullAway.Init")
     private NodeFixture fixture;
@@ -58,7 +58,7 @@ abstract class ClusterContract {
     }
 
     @Test
-    void closingTellsTheOthersBeforeTheDetectorCould() {
+    void closeAnnouncesGracefulLeave() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
@@ -70,7 +70,7 @@ abstract class ClusterContract {
     }
 
     @Test
-    void leavingTellsTheOthersAndGoesOn() {
+    void leaveIsAnnouncedWithoutStoppingTheNode() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
@@ -81,7 +81,7 @@ abstract class ClusterContract {
 
     @Test
     void abortingIsSilentUntilTheDetectorNotices() {
-        GossipNode a = fixture.start(fixture.hastyOptions("a"));
+        GossipNode a = fixture.start(fixture.detectingOptions("a"));
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
         List<ClusterEvent> events = NodeFixture.events(a);
@@ -93,21 +93,21 @@ abstract class ClusterContract {
     }
 
     @Test
-    void anotherClusterStaysOut() {
+    void rejectsMemberOfAnotherCluster() {
         GossipNode a = fixture.start("a");
         CountDownLatch noticed = new CountDownLatch(1);
         a.noticeHandler(notice -> noticed.countDown());
-        GossipNode stranger = fixture.start(fixture.options("stranger", a).setClusterId("elsewhere"));
+        GossipNode outsider = fixture.start(fixture.options("stranger", a).setClusterId("elsewhere"));
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
         Waiting.until(fixture.vertx, () -> Future.succeededFuture(noticed.getCount() == 0));
-        Waiting.until(fixture.vertx, () -> stranger.stats().map(stats -> stats.badClusters() > 2));
-        assertThat(Waiting.result(stranger.liveNodes())).containsExactly(stranger.self());
+        Waiting.until(fixture.vertx, () -> outsider.stats().map(stats -> stats.badClusters() > 2));
+        assertThat(Waiting.result(outsider.liveNodes())).containsExactly(outsider.self());
         assertThat(Waiting.result(a.snapshot()).members()).hasSize(2);
     }
 
     @Test
-    void aRestartOnTheSamePortAtOnceTakesThePlaceOver() {
+    void rejoinsAfterImmediateRestartOnTheSamePort() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
@@ -119,7 +119,7 @@ abstract class ClusterContract {
     }
 
     @Test
-    void aHandshakeCanBeAskedFor() {
+    void startsHandshakeOnRequest() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b");
         Waiting.result(b.gossip(a.listenAddress()));
@@ -155,24 +155,24 @@ abstract class ClusterContract {
     }
 
     @Test
-    void keyListenersHearOfRemoteAndLocalKeysUntilTheyCancel() {
+    void keyListenersReceiveRemoteAndLocalKeysUntilCancelled() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
-        List<String> heard = new CopyOnWriteArrayList<>();
+        List<String> received = new CopyOnWriteArrayList<>();
         Subscription subscription = Waiting.result(
-                a.subscribe("x:", (key, value, owner) -> heard.add(owner.nodeId() + " " + key + "=" + value)));
+                a.subscribe("x:", (key, value, owner) -> received.add(owner.nodeId() + " " + key + "=" + value)));
         Waiting.result(a.withState(state -> state.set("x:1", "mine")));
         Waiting.result(b.withState(state -> state.set("x:2", "yours")));
         Waiting.result(b.withState(state -> state.set("y:2", "unheard")));
         fixture.untilReads(a, b.self(), "y:2", Optional.of("unheard"));
-        assertThat(heard).containsExactly("a 1=mine", "b 2=yours");
+        assertThat(received).containsExactly("a 1=mine", "b 2=yours");
         Waiting.result(subscription.cancel());
         Waiting.result(a.withState(state -> state.set("x:3", "late")));
-        assertThat(heard).hasSize(2);
+        assertThat(received).hasSize(2);
     }
 
     @Test
-    void liveNodesAreHandedOutAtOnceAndOnChange() {
+    void reportsLiveNodesImmediatelyAndOnChange() {
         GossipNode a = fixture.start("a");
         List<List<NodeIdentity>> published = new CopyOnWriteArrayList<>();
         Waiting.until(fixture.vertx, () -> a.stats().map(stats -> stats.rounds() > 1));

@@ -32,9 +32,9 @@ class ClusterLogTest {
     private final ClusterLog log = new ClusterLog(logger, A, () -> nowNanos);
 
     @Test
-    void tellsWhatBecomesOfAMember() {
+    void logsMembershipChanges() {
         logger.level = Level.INFO;
-        tell(
+        logEvents(
                 new ClusterEvent.MemberJoined(B),
                 new ClusterEvent.MemberAlive(B),
                 new ClusterEvent.MemberDead(B, OptionalDouble.of(8.24)),
@@ -48,14 +48,14 @@ class ClusterLogTest {
                         "INFO a: b/7@127.0.0.1:1 joined, is alive",
                         "INFO a: b/7@127.0.0.1:1 is dead, phi 8.2",
                         "INFO a: b/7@127.0.0.1:1 is alive again",
-                        "INFO a: b/7@127.0.0.1:1 reset, its keys are taken over anew",
+                        "INFO a: b/7@127.0.0.1:1 was reset, its keys are fetched again",
                         "INFO a: b/7@127.0.0.1:1 left",
                         "INFO a: b/7@127.0.0.1:1 removed");
     }
 
     @Test
     void namesKeysWithoutTheirValues() {
-        tell(new ClusterEvent.KeysChanged(
+        logEvents(new ClusterEvent.KeysChanged(
                 A,
                 false,
                 2,
@@ -67,7 +67,7 @@ class ClusterLogTest {
 
     @Test
     void doesNotNameKeysThatAreSecret() {
-        tell(
+        logEvents(
                 new ClusterEvent.KeysChanged(B, false, 1, 0, List.of(set("gossip:map/8/sessions/s1"))),
                 new ClusterEvent.KeysChanged(B, false, 3, 0, List.of(set("gossip:bus/news"), set("color"))));
 
@@ -75,8 +75,8 @@ class ClusterLogTest {
     }
 
     @Test
-    void tellsHowManyKeysChangedWhereTheyAreMany() {
-        tell(new ClusterEvent.KeysChanged(
+    void summarizesManyChangedKeys() {
+        logEvents(new ClusterEvent.KeysChanged(
                 A,
                 false,
                 300,
@@ -87,41 +87,41 @@ class ClusterLogTest {
     }
 
     @Test
-    void tellsWhoIsAsked() {
+    void logsOutgoingDatagramsAtTrace() {
         Effect send =
                 new Effect.Send(new byte[12], B.gossipAddress(), Effect.Purpose.SEED, EngineStats.DatagramType.SYN);
-        log.stepped(List.of(send));
+        log.logStep(List.of(send));
         logger.level = Level.DEBUG;
-        log.stepped(List.of(send));
+        log.logStep(List.of(send));
 
         assertThat(logger.lines).containsExactly("TRACE a: SYN (seed) to 127.0.0.1:1, 12 bytes");
     }
 
     @Test
-    void strangersCannotFillTheLog() {
+    void inventedMembersCannotFloodTheLog() {
         logger.level = Level.INFO;
         for (int i = 0; i < 5_000; i++) {
-            NodeIdentity stranger = member("s" + i);
-            tell(new ClusterEvent.MemberJoined(stranger), new ClusterEvent.MemberRemoved(stranger));
+            NodeIdentity invented = member("s" + i);
+            logEvents(new ClusterEvent.MemberJoined(invented), new ClusterEvent.MemberRemoved(invented));
         }
         assertThat(logger.lines).as("never live").isEmpty();
 
         for (int i = 0; i < 5_000; i++) {
-            tell(new ClusterEvent.MemberAlive(member("s" + i)));
+            logEvents(new ClusterEvent.MemberAlive(member("s" + i)));
         }
         assertThat(logger.lines).hasSize(30).last().asString().contains("further changes");
         nowNanos += TimeUnit.MINUTES.toNanos(1);
-        tell(new ClusterEvent.MemberAlive(B));
+        logEvents(new ClusterEvent.MemberAlive(B));
         assertThat(logger.lines).last().asString().contains(" b/7@");
     }
 
     @Test
-    void aNodeTellsWhatItSeesAndDoes() {
+    void runningNodeLogsItsActivity() {
         List<String> lines = new CopyOnWriteArrayList<>();
         Handler listener = new ListHandler(lines);
-        Logger heard = Logger.getLogger(ClusterLog.class.getName());
-        heard.setLevel(java.util.logging.Level.ALL);
-        heard.addHandler(listener);
+        Logger julLogger = Logger.getLogger(ClusterLog.class.getName());
+        julLogger.setLevel(java.util.logging.Level.ALL);
+        julLogger.addHandler(listener);
         try (NodeFixture fixture = new NodeFixture(
                 new InMemoryNetwork(TestRandom.create()).transport(), GossipAddress.parse("10.7.0.1:0"))) {
             GossipNode a = fixture.start("a");
@@ -141,8 +141,8 @@ class ClusterLogTest {
                     .anyMatch(line -> line.startsWith("b: SYN (seed) to " + a.listenAddress()))
                     .noneMatch(line -> line.contains("secret"));
         } finally {
-            heard.removeHandler(listener);
-            heard.setLevel(null);
+            julLogger.removeHandler(listener);
+            julLogger.setLevel(null);
         }
     }
 
@@ -165,8 +165,8 @@ class ClusterLogTest {
         public void close() {}
     }
 
-    private void tell(ClusterEvent... events) {
-        log.stepped(List.of(events).stream().<Effect>map(Effect.Changed::new).toList());
+    private void logEvents(ClusterEvent... events) {
+        log.logStep(List.of(events).stream().<Effect>map(Effect.Changed::new).toList());
     }
 
     private static KeyChange set(String key) {

@@ -14,12 +14,15 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members in processes of their own that end, or stand still, seen by members whose detector never finds anybody dead. */
+/**
+ * Kills or freezes members in separate processes. The observers' phi threshold is so high that only liveness
+ * connections can detect a crash.
+ */
 class CrashDetectionIT {
     private static final String ANY_PORT = "127.0.0.1:0";
 
     @Test
-    void tellsAtOnceOfAProcessThatIsKilledAndNotOfOneThatStandsStill() throws Exception {
+    void detectsKilledProcessButNotFrozenOne() throws Exception {
         try (NodeFixture nodes = new NodeFixture(new UdpTransport(), GossipAddress.parse(ANY_PORT))) {
             GossipNode first = nodes.start("a");
             GossipNode[] observers = {first, nodes.start("m", first), nodes.start("z", first)};
@@ -50,7 +53,7 @@ class CrashDetectionIT {
     }
 
     @Test
-    void tellsMembersThatShareASecretAsWell(@TempDir Path directory) throws Exception {
+    void detectsKilledProcessInEncryptedCluster(@TempDir Path directory) throws Exception {
         String secrets = Files.writeString(directory.resolve("secrets"), "0123456789abcdef0123456789abcdef")
                 .toString();
         try (NodeFixture nodes = new NodeFixture(new UdpTransport(), GossipAddress.parse(ANY_PORT))) {

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A node shares Vert.x and the JVM with an application, and leaves the application's part of them alone. */
+/** A node shares Vert.x and the JVM with an application, and must not change the application's timers or settings. */
 class EmbeddedNodeIT {
     private final Vertx application = Vertx.vertx();
     private final Vertx elsewhere = Vertx.vertx();

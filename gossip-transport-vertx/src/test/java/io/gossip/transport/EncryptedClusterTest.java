@@ -26,18 +26,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters whose members share a secret, and those who do not know it. */
+/** Tests clusters whose members share a secret against senders that do not have it. */
 class EncryptedClusterTest {
     private static final String CLUSTER = "a-cluster-of-ours";
     private static final String OLD = "0123456789abcdef0123456789abcdef";
     private static final String NEW = "fedcba9876543210fedcba9876543210";
 
-    /** More for the long proof. */
-    private static final int STRANGERS_DATAGRAMS = Integer.getInteger("gossip.seal.datagrams", 5_000);
+    /** The long-running test raises this number. */
+    private static final int FORGED_DATAGRAMS = Integer.getInteger("gossip.seal.datagrams", 5_000);
 
     private final RandomGenerator random = TestRandom.create();
-    private final RecordingTransport listener = new RecordingTransport(new InMemoryNetwork(random).transport());
-    private final NodeFixture fixture = new NodeFixture(listener, GossipAddress.parse("10.9.0.1:0"));
+    private final RecordingTransport wire = new RecordingTransport(new InMemoryNetwork(random).transport());
+    private final NodeFixture fixture = new NodeFixture(wire, GossipAddress.parse("10.9.0.1:0"));
 
     @TempDir
     Path directory = Path.of("unset");
@@ -55,21 +55,21 @@ class EncryptedClusterTest {
         }
     }
 
-    private GossipNodeOptions sealed(String nodeId, String secret, GossipNode... seedNodes) {
+    private GossipNodeOptions encrypted(String nodeId, String secret, GossipNode... seedNodes) {
         return fixture.options(nodeId, seedNodes)
                 .setClusterId(CLUSTER)
                 .setSecretFile(secrets(nodeId, secret).toString());
     }
 
     @Test
-    void whoListensSeesNoName() {
-        GossipNode one = fixture.start(sealed("member-one", OLD));
-        GossipNode two = fixture.start(sealed("member-two", OLD, one));
+    void eavesdropperSeesNoNamesOrValues() {
+        GossipNode one = fixture.start(encrypted("member-one", OLD));
+        GossipNode two = fixture.start(encrypted("member-two", OLD, one));
         Waiting.result(one.withState(access -> access.set("the-color", "blue-as-the-sky")));
         fixture.untilReads(two, one.self(), "the-color", Optional.of("blue-as-the-sky"));
         fixture.untilAllSeeAll(one, two);
 
-        assertThat(listener.recorded()).isNotEmpty().allSatisfy(sent -> {
+        assertThat(wire.recorded()).isNotEmpty().allSatisfy(sent -> {
             for (String name : List.of("member-", "the-color", "blue-as", CLUSTER, "gossip:", OLD)) {
                 assertThat(sent.contains(name)).as(name).isFalse();
             }
@@ -77,34 +77,34 @@ class EncryptedClusterTest {
     }
 
     @Test
-    void strangersChangeNothing() {
-        GossipNode one = fixture.start(sealed("one", OLD));
-        GossipNode two = fixture.start(sealed("two", OLD, one));
+    void unauthenticatedDatagramsChangeNothing() {
+        GossipNode one = fixture.start(encrypted("one", OLD));
+        GossipNode two = fixture.start(encrypted("two", OLD, one));
         fixture.untilAllSeeAll(one, two);
-        List<RecordingTransport.Sent> recorded = listener.recorded();
-        // The same address again: what was recorded is for its former run.
+        List<RecordingTransport.Sent> recorded = wire.recorded();
+        // A restart at the same address: the recorded datagrams belong to the previous run.
         Waiting.result(two.abort());
         GossipNode again = fixture.start(
-                sealed("two", OLD, one).setListenAddress(two.listenAddress().toString()));
+                encrypted("two", OLD, one).setListenAddress(two.listenAddress().toString()));
         fixture.untilAllSeeAll(one, again);
         GossipNode plain = fixture.start(fixture.options("plain", one, again).setClusterId(CLUSTER));
-        GossipNode former = fixture.start(sealed("former", NEW, one, again));
+        GossipNode former = fixture.start(encrypted("former", NEW, one, again));
         GossipNode elsewhere =
-                fixture.start(sealed("elsewhere", OLD, one, again).setClusterId("another"));
-        RecordingSocket stranger = RecordingSocket.open(fixture.vertx, listener, GossipAddress.parse("10.9.0.9:0"));
+                fixture.start(encrypted("elsewhere", OLD, one, again).setClusterId("another"));
+        RecordingSocket outsider = RecordingSocket.open(fixture.vertx, wire, GossipAddress.parse("10.9.0.9:0"));
         Waiting.result(again.withState(access -> access.set("now", "all is said")));
         fixture.untilReads(one, again.self(), "now", Optional.of("all is said"));
         Map<NodeIdentity, Long> before = versions(one);
 
-        for (int i = 0; i < STRANGERS_DATAGRAMS; i++) {
+        for (int i = 0; i < FORGED_DATAGRAMS; i++) {
             byte[] datagram =
                     recorded.get(random.nextInt(recorded.size())).datagram().clone();
             switch (random.nextInt(3)) {
                 case 0 -> datagram = Arrays.copyOf(datagram, random.nextInt(datagram.length));
                 case 1 -> datagram[random.nextInt(datagram.length)] ^= (byte) (1 << random.nextInt(8));
-                default -> {} // as it was
+                default -> {} // replayed unchanged
             }
-            Waiting.result(stranger.send(datagram, (random.nextBoolean() ? one : again).listenAddress()));
+            Waiting.result(outsider.send(datagram, (random.nextBoolean() ? one : again).listenAddress()));
         }
         Waiting.until(fixture.vertx, () -> plain.stats().map(stats -> stats.rounds() > 20));
         Waiting.until(fixture.vertx, () -> former.stats().map(stats -> stats.rounds() > 20));
@@ -114,7 +114,7 @@ class EncryptedClusterTest {
         Waiting.result(one.withState(access -> access.set("still", "here")));
         fixture.untilReads(again, one.self(), "still", Optional.of("here"));
         assertThat(versions(one).keySet()).containsExactlyInAnyOrder(one.self(), two.self(), again.self());
-        // A member does not list a replaced run of which it has only heard the name.
+        // A member does not list a superseded run of which it knows only the identity.
         assertThat(versions(again).keySet())
                 .contains(one.self(), again.self())
                 .isSubsetOf(versions(one).keySet());
@@ -136,8 +136,8 @@ class EncryptedClusterTest {
 
     @ParameterizedTest
     @ValueSource(ints = {65_507, 1_232})
-    void muchStateReachesANewcomer(int datagramBytes) {
-        GossipNode one = fixture.start(sealed("one", OLD).setMaxDatagramBytes(datagramBytes));
+    void largeStateReachesJoiningMember(int datagramBytes) {
+        GossipNode one = fixture.start(encrypted("one", OLD).setMaxDatagramBytes(datagramBytes));
         Waiting.result(one.withState(access -> {
             for (int i = 0; i < 2_000; i++) {
                 byte[] value = new byte[750]; // random, or compression would leave no datagram full
@@ -146,7 +146,7 @@ class EncryptedClusterTest {
             }
             return null;
         }));
-        GossipNode two = fixture.start(sealed("two", OLD, one).setMaxDatagramBytes(datagramBytes));
+        GossipNode two = fixture.start(encrypted("two", OLD, one).setMaxDatagramBytes(datagramBytes));
 
         fixture.until(
                 two,
@@ -156,35 +156,36 @@ class EncryptedClusterTest {
                                                 .filter(entry -> entry.key().startsWith("key-"))
                                                 .count()
                                         == 2_000));
-        assertThat(listener.recorded())
+        assertThat(wire.recorded())
                 .allSatisfy(sent -> assertThat(sent.datagram().length).isLessThanOrEqualTo(datagramBytes));
     }
 
     @Test
-    void aDatagramHasToHoldMoreThanTheSeal() {
-        assertThat(Waiting.failure(fixture.tryStart(sealed("one", OLD).setMaxDatagramBytes(512))))
+    void rejectsDatagramSizeTooSmallForEncryptionOverhead() {
+        assertThat(Waiting.failure(fixture.tryStart(encrypted("one", OLD).setMaxDatagramBytes(512))))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("maxDatagramBytes must be at least 559, for the transport adds 47, was 512");
+                .hasMessage("maxDatagramBytes must be at least 559, because the transport adds 47, was 512");
     }
 
     @Test
-    void theRulesForStrangersHoldOnlyWhereStrangersCanAsk() {
+    void engineTrustsSendersOnlyIfPlaintextIsRejected() {
         NodeIdentity self = new NodeIdentity("one", 1, GossipAddress.parse("10.9.0.1:1"));
-        GossipNodeOptions options = sealed("one", OLD);
-        assertThat(EngineConfigFactory.of(options, self, listener).authenticated())
-                .isTrue();
+        GossipNodeOptions options = encrypted("one", OLD);
+        assertThat(EngineConfigFactory.of(options, self, wire).authenticated()).isTrue();
         for (PlainDatagrams plain : List.of(PlainDatagrams.ACCEPT, PlainDatagrams.SEND)) {
-            assertThat(EngineConfigFactory.of(options.setPlain(plain), self, listener)
+            assertThat(EngineConfigFactory.of(options.setPlain(plain), self, wire)
                             .authenticated())
                     .isFalse();
         }
     }
 
-    /** No heartbeat counts from the removal on, so it takes as long as with a member that crashed then. */
+    /**
+     * No heartbeat counts after the removal, so detection takes as long as for a member that crashed at that moment.
+     */
     @Test
-    void aFormerMemberIsOutLikeOneThatFellSilent() {
-        GossipNode one = fixture.start(sealed("one", NEW + "\n" + OLD));
-        GossipNode former = fixture.start(sealed("former", OLD + "\n" + NEW, one));
+    void memberWithRemovedSecretIsDeclaredDead() {
+        GossipNode one = fixture.start(encrypted("one", NEW + "\n" + OLD));
+        GossipNode former = fixture.start(encrypted("former", OLD + "\n" + NEW, one));
         fixture.untilAllSeeAll(one, former);
 
         secrets("one", NEW);

@@ -8,7 +8,7 @@ import io.gossip.transport.internal.security.SharedSecret;
 import java.security.SecureRandom;
 import java.util.List;
 
-/** Whoever seals keeps to the contract as well. */
+/** Runs the transport contract on the encrypting decorator. */
 class EncryptedTransportTest extends TransportContract {
     private static final List<SharedSecret> SECRETS = List.of(SharedSecret.of("0123456789abcdef0123456789abcdef"));
 

@@ -14,33 +14,33 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The thread of the test stands for the event loop. */
+/** The test's thread acts as the event loop. */
 class EventLoopBuffersTest {
     private static final ByteBufAllocator MEMORY = UnpooledByteBufAllocator.DEFAULT;
     private static final ByteBufAllocator OTHERS = new UnpooledByteBufAllocator(true, true);
 
-    private int joined;
+    private int acquired;
 
     @BeforeEach
-    void join() {
-        EventLoopBuffers.join(MEMORY);
-        joined++;
+    void acquire() {
+        EventLoopBuffers.acquire(MEMORY);
+        acquired++;
     }
 
-    private void leave() {
-        EventLoopBuffers.leave();
-        joined--;
+    private void release() {
+        EventLoopBuffers.release();
+        acquired--;
     }
 
     @AfterEach
-    void leaveWholly() {
-        while (joined > 0) {
-            leave();
+    void releaseAll() {
+        while (acquired > 0) {
+            release();
         }
     }
 
     @Test
-    void receivesEachDatagramWhereTheLastOneWas() {
+    void reusesTheReceiveBuffer() {
         ByteBuf first = EventLoopBuffers.toReceive(OTHERS).writeBytes(new byte[] {1, 2, 3});
         first.release();
         ByteBuf second = EventLoopBuffers.toReceive(OTHERS);
@@ -51,14 +51,14 @@ class EventLoopBuffersTest {
     }
 
     @Test
-    void doesNotOverwriteWhatSomebodyKeeps() {
+    void doesNotOverwriteRetainedBuffer() {
         ByteBuf read = EventLoopBuffers.toReceive(OTHERS).writeBytes(new byte[] {1, 2, 3});
         ByteBuf kept = read.retainedSlice();
         read.release();
         ByteBuf next = EventLoopBuffers.toReceive(OTHERS).writeBytes(new byte[] {7, 7, 7});
         assertThat(ByteBufUtil.getBytes(kept)).containsExactly(1, 2, 3);
         assertThat(next.capacity()).isEqualTo(UdpTransport.MAX_DATAGRAM_BYTES);
-        assertThat(next.release()).isTrue(); // it was made for this datagram alone
+        assertThat(next.release()).isTrue(); // it was allocated for this datagram alone
 
         kept.release();
         ByteBuf again = EventLoopBuffers.toReceive(OTHERS);
@@ -67,7 +67,7 @@ class EventLoopBuffersTest {
     }
 
     @Test
-    void sendsEachDatagramFromWhereTheLastOneWas() {
+    void reusesTheSendBuffer() {
         ByteBuf first = EventLoopBuffers.toSend(new byte[] {1, 2, 3});
         first.release();
         ByteBuf second = EventLoopBuffers.toSend(new byte[] {4, 5});
@@ -78,7 +78,7 @@ class EventLoopBuffersTest {
     }
 
     @Test
-    void doesNotOverwriteWhatTheKernelHasNoRoomForYet() {
+    void doesNotOverwritePendingWrite() {
         ByteBuf waiting = EventLoopBuffers.toSend(new byte[] {1, 2, 3});
         ByteBuf next = EventLoopBuffers.toSend(new byte[] {4, 5});
         assertThat(ByteBufUtil.getBytes(waiting)).containsExactly(1, 2, 3);
@@ -99,26 +99,26 @@ class EventLoopBuffersTest {
     }
 
     @Test
-    void givesItsMemoryBackWithTheLastSocket() {
-        EventLoopBuffers.join(MEMORY);
-        joined++;
+    void freesBuffersWithTheLastSocket() {
+        EventLoopBuffers.acquire(MEMORY);
+        acquired++;
         ByteBuf incoming = EventLoopBuffers.toReceive(OTHERS);
         ByteBuf outgoing = EventLoopBuffers.toSend(new byte[] {1});
         incoming.release();
         outgoing.release();
-        leave();
+        release();
         assertThat(incoming.refCnt()).isOne();
-        leave();
+        release();
         assertThat(incoming.refCnt()).isZero();
         assertThat(outgoing.refCnt()).isZero();
     }
 
     @Test
-    void givesMemoryBackThatIsHeldWhenTheLastSocketGoesWithTheHolder() {
+    void retainedBufferOutlivesTheLastSocket() {
         ByteBuf kept = EventLoopBuffers.toReceive(OTHERS).writeBytes(new byte[] {1, 2, 3});
-        leave();
-        EventLoopBuffers.join(MEMORY); // a socket that opens meanwhile
-        joined++;
+        release();
+        EventLoopBuffers.acquire(MEMORY); // a socket that opens meanwhile
+        acquired++;
         ByteBuf fresh = EventLoopBuffers.toReceive(OTHERS);
         assertThat(fresh).isNotSameAs(kept);
         fresh.release();
@@ -128,7 +128,7 @@ class EventLoopBuffersTest {
 
     @Test
     void servesAThreadWithoutSocketsWithBuffersOfItsOwn() {
-        leave();
+        release();
         ByteBuf incoming = EventLoopBuffers.toReceive(OTHERS);
         ByteBuf outgoing = EventLoopBuffers.toSend(new byte[] {1, 2});
         assertThat(incoming.writableBytes()).isEqualTo(UdpTransport.MAX_DATAGRAM_BYTES);
@@ -139,7 +139,7 @@ class EventLoopBuffersTest {
 
     @Test
     void leavesNothingInAThreadWithoutSockets() {
-        leave();
+        release();
         int before = FastThreadLocal.size();
         EventLoopBuffers.toReceive(OTHERS).release();
         EventLoopBuffers.toSend(new byte[] {1}).release();
@@ -147,17 +147,17 @@ class EventLoopBuffersTest {
     }
 
     @Test
-    void givesTheFirstBufferBackWhenThereIsNoMemoryForTheSecond() {
-        leave();
+    void freesFirstBufferWhenSecondAllocationFails() {
+        release();
         LimitedAllocator forOne = new LimitedAllocator(1);
-        assertThatThrownBy(() -> EventLoopBuffers.join(forOne)).isInstanceOf(OutOfMemoryError.class);
-        assertThat(forOne.handedOut).singleElement().returns(0, ByteBuf::refCnt);
-        assertThatThrownBy(EventLoopBuffers::leave).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> EventLoopBuffers.acquire(forOne)).isInstanceOf(OutOfMemoryError.class);
+        assertThat(forOne.allocated).singleElement().returns(0, ByteBuf::refCnt);
+        assertThatThrownBy(EventLoopBuffers::release).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
-    void refusesToTakeBackMoreThanWasJoined() {
-        leave();
-        assertThatThrownBy(EventLoopBuffers::leave).isInstanceOf(IllegalStateException.class);
+    void rejectsUnbalancedRelease() {
+        release();
+        assertThatThrownBy(EventLoopBuffers::release).isInstanceOf(IllegalStateException.class);
     }
 }

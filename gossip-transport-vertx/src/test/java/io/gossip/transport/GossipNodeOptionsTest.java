@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class GossipNodeOptionsTest {
-    /** For each name a value that is not the default. */
+    /** A non-default value for each option. */
     private static final JsonObject UNUSUAL = new JsonObject()
             .put("nodeId", "n-1")
             .put("generation", 7L)
@@ -98,7 +98,7 @@ class GossipNodeOptionsTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void refusesAValueOfAnotherTypeNamingTheOption(String name) {
+    void rejectsValueOfWrongTypeAndNamesTheOption(String name) {
         assertThatThrownBy(() -> new GossipNodeOptions(new JsonObject().put(name, new JsonObject())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(name + " must be ");
@@ -106,12 +106,12 @@ class GossipNodeOptionsTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void takesANullForTheDefault(String name) {
+    void treatsNullAsDefault(String name) {
         assertThat(new GossipNodeOptions(new JsonObject().putNull(name))).isEqualTo(new GossipNodeOptions());
     }
 
     @Test
-    void aListThatAllMembersShareNamesTheOthersToAsk() {
+    void otherSeedNodesExcludesOwnAddresses() {
         GossipNodeOptions options = new GossipNodeOptions()
                 .setListenAddress("0.0.0.0:1")
                 .setAdvertiseAddress("a:1")
@@ -147,7 +147,7 @@ class GossipNodeOptionsTest {
                 .isEqualTo(engine.gossipInterval().toMillis());
         assertThat(options.getFanout()).isEqualTo(engine.fanout());
         assertThat(options.getPushPauseMillis())
-                .as("who drives an engine alone has to ask for it")
+                .as("eager push is on for a node, but off for a bare engine")
                 .isPositive();
         assertThat(options.getPhiThreshold()).isEqualTo(engine.detector().phiThreshold());
         assertThat(options.getSamplingWindow()).isEqualTo(engine.detector().samplingWindow());
@@ -168,7 +168,7 @@ class GossipNodeOptionsTest {
         assertThat(options.getReplyLimitBytes()).isEqualTo(engine.replyLimitBytes());
         assertThat(options.isSolicitedAnswersOnly()).isEqualTo(engine.solicitedAnswersOnly());
         assertThat(options.getProtocolVersion())
-                .isEqualTo(ProtocolChoice.AUTO); // an engine by itself announces nothing
+                .isEqualTo(ProtocolChoice.AUTO); // a bare engine announces no protocol versions
         assertThat(options.getProfile()).isEqualTo(engine.profile());
         assertThat(options.getClusterId()).isEqualTo("default-cluster");
         assertThat(options.getListenAddress()).isEqualTo("127.0.0.1:10000");
@@ -182,12 +182,12 @@ class GossipNodeOptionsTest {
         "536870912, 16777216, 134217728",
         "17179869184, 16777216, 1073741824"
     })
-    void takesLessMemoryByDefaultWhereThereIsLittle(long heapBytes, int streamBytes, long stateBytes) {
+    void lowersDefaultLimitsOnSmallHeap(long heapBytes, int streamBytes, long stateBytes) {
         assertThat(EngineConfigFactory.maxStreamBytes(heapBytes)).isEqualTo(streamBytes);
         assertThat(EngineConfigFactory.maxStateBytes(heapBytes)).isEqualTo(stateBytes);
     }
 
-    /** Prints the default; to be run with a heap of its own. */
+    /** Prints the default receive buffer size. Runs in a JVM with its own heap size. */
     static final class PrintReceiveBuffer {
         private PrintReceiveBuffer() {}
 
@@ -197,7 +197,7 @@ class GossipNodeOptionsTest {
     }
 
     @Test
-    void leavesTheKernelTheSameRoomForBurstsOnASmallHeap() throws Exception {
+    void keepsDefaultReceiveBufferOnSmallHeap() throws Exception {
         Process smallHeap = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx64m",
@@ -224,7 +224,7 @@ class GossipNodeOptionsTest {
     }
 
     @Test
-    void limitsThatNobodySetFollowTheHeapOfWhoeverStartsTheNode() {
+    void unsetLimitsFollowTheHeapSize() {
         GossipNodeOptions unset = new GossipNodeOptions();
 
         assertThat(unset.toJson().fieldNames()).doesNotContain("maxStreamBytes", "maxStateBytes");
@@ -313,7 +313,7 @@ class GossipNodeOptionsTest {
     }
 
     @Test
-    void refusesASeedNodeWithoutAPort() {
+    void rejectsSeedNodeWithPortZero() {
         assertThatThrownBy(() -> new GossipNodeOptions().addSeedNode("host:0"))
                 .hasMessage("seedNodes must have a port above 0, was 'host:0'");
     }

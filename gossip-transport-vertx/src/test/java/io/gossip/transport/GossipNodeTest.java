@@ -11,6 +11,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.TransportHealth.State;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.lifeline.Mail;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -76,7 +77,7 @@ class GossipNodeTest {
         udp.close();
     }
 
-    /** Opens no further socket while {@link #jammed}. */
+    /** Starts a node whose transport fails to open sockets while {@link #jammed} is set. */
     private GossipNode startOnJammableNetwork(String nodeId) {
         Transport jammable = (vertx, address) -> jammed.get()
                 ? Future.failedFuture(new BindException("jammed"))
@@ -111,6 +112,27 @@ class GossipNodeTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
+    void deprecatedMailFacadeStillDeliversMessages() {
+        GossipNode a = udp.start("a");
+        GossipNode b = udp.start("b");
+        List<String> received = new CopyOnWriteArrayList<>();
+        Mail from = Waiting.result(a.openMail((sender, message) -> {}));
+        Mail to = Waiting.result(b.openMail((sender, message) -> received.add(sender.nodeId() + " " + message.length)));
+        int port = to.port();
+
+        // The channel is best-effort, so the sender retries.
+        Waiting.until(
+                udp.vertx,
+                () -> a.withState(state -> {
+                    from.send(b.self(), port, new byte[3]);
+                    return !received.isEmpty();
+                }));
+
+        assertThat(received).containsOnly("a 3");
+    }
+
+    @Test
     void advertisesAnotherAddressWithTheBoundPort() {
         GossipNode node =
                 udp.start(udp.options("x").setListenAddress("0.0.0.0:0").setAdvertiseAddress("localhost:0"));
@@ -121,7 +143,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void saysThatThePortIsInUse() {
+    void reportsPortInUse() {
         GossipNode node = udp.start("a");
         assertThat(Waiting.failure(udp.tryStart(
                         udp.options("b").setListenAddress(node.listenAddress().toString()))))
@@ -131,7 +153,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void afterItsEndTheStateCanBeReadButNotWritten() {
+    void stateIsReadOnlyAfterClose() {
         GossipNode node = fixture.start("a");
         Waiting.result(node.withState(state -> state.set("k", "v")));
         Waiting.result(node.close());
@@ -144,8 +166,8 @@ class GossipNodeTest {
     }
 
     @Test
-    void saysThatTheHostToListenOnOrToAdvertiseIsUnknown() {
-        String host = "x".repeat(64); // a label too long for DNS is refused without asking the network
+    void reportsUnknownListenOrAdvertisedHost() {
+        String host = "x".repeat(64); // a label that is too long for DNS fails without a query
         assertThat(Waiting.failure(udp.tryStart(udp.options("b").setListenAddress(host + ":0"))))
                 .isInstanceOf(UnknownHostException.class)
                 .hasMessage("listenAddress " + host + ":0: unknown host '" + host + "'; set another listenAddress");
@@ -156,7 +178,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void refusesAWildcardThatOthersWouldHaveToSendTo() {
+    void rejectsWildcardAsAdvertisedAddress() {
         assertThat(Waiting.failure(udp.tryStart(udp.options("b").setAdvertiseAddress("[::]:1"))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("advertiseAddress must not be a wildcard, was '[::]:1'");
@@ -213,7 +235,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void handsBackWhatAFunctionThrowsAndGoesOn() {
+    void failsFutureWhenFunctionThrowsAndKeepsRunning() {
         GossipNode node = fixture.start("n");
         IllegalStateException thrown = new IllegalStateException("no");
         AssertionError error = new AssertionError("worse");
@@ -229,7 +251,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void containsWhatHandlersThrow() {
+    void survivesExceptionsInHandlers() {
         GossipNode a = fixture.start("a");
         a.changeHandler(events -> {
             throw new IllegalStateException("change handler");
@@ -249,12 +271,12 @@ class GossipNodeTest {
     }
 
     @Test
-    void reopensABrokenSocketAndIsHeardAgain() {
+    void reopensBrokenSocketAndResumesGossip() {
         GossipNode a = startOnJammableNetwork("a");
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
         assertThat(a.health().state()).isEqualTo(State.OPEN);
-        jammed.set(true); // the repair must not be over before it is looked at
+        jammed.set(true); // keeps the socket broken until the test has seen that state
         assertThat(network.breakSocket(a.listenAddress(), new IOException("cable pulled")))
                 .isTrue();
         Waiting.until(fixture.vertx, () -> Future.succeededFuture(a.health().state() == State.REOPENING));
@@ -268,7 +290,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void reopensAUdpSocketThatWasClosedBehindItsBack() {
+    void reopensUdpSocketThatWasClosedExternally() {
         List<GossipSocket> opened = new CopyOnWriteArrayList<>();
         Transport udpTransport = new UdpTransport();
         Transport killable =
@@ -299,7 +321,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void observersHearNothingAfterTheyCancelled() {
+    void cancelledObserverReceivesNoEvents() {
         GossipNode node = fixture.start("n");
         List<ClusterEvent> later = new CopyOnWriteArrayList<>();
         Subscription subscription = Waiting.result(node.observe(snapshot -> {}, later::addAll));
@@ -312,7 +334,7 @@ class GossipNodeTest {
 
     @Test
     void carriesOutEveryKindOfEffect() {
-        // NodeLoop has one chain over the kinds; whoever adds one extends it and this list.
+        // EngineDriver dispatches with an if-else chain. A new kind of effect must be added there and here.
         assertThat(Effect.class.getPermittedSubclasses())
                 .containsExactlyInAnyOrder(
                         Effect.Send.class,
@@ -326,7 +348,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void tellsWhenAllKnowAWrite() {
+    void awaitKnownCompletesWhenAllMembersHaveTheWrite() {
         GossipNode a = fixture.start(fixture.options("a"));
         GossipNode b = fixture.start(
                 fixture.options("b").setSeedNodes(List.of(a.listenAddress().toString())));
@@ -348,7 +370,7 @@ class GossipNodeTest {
     @Test
     void keepsTryingWhileItsAddressIsTakenAndClosesMeanwhile() {
         GossipNode a = startOnJammableNetwork("a");
-        jammed.set(true); // so that the squatter comes first
+        jammed.set(true); // so that the other socket gets the address first
         network.breakSocket(a.listenAddress(), new IOException("cable pulled"));
         RecordingSocket squatter = RecordingSocket.open(fixture.vertx, network.transport(), a.listenAddress());
         jammed.set(false);
@@ -364,7 +386,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void countsFailedSendsAndGoesOn() {
+    void countsFailedSendsAndKeepsRunning() {
         Transport deaf =
                 (vertx, address) -> network.transport().open(vertx, address).map(GossipNodeTest::mute);
         NodeFixture mute = new NodeFixture(deaf, MADE_UP);
@@ -378,7 +400,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void closesOnceAndAnswersNoMore() {
+    void closeIsIdempotentAndStopsGossip() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
@@ -397,7 +419,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void closesWithinTheGoodbyeTimeWhenNobodyAnswers() {
+    void closesAfterLeaveTimeoutWhenNoPeerResponds() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
@@ -408,7 +430,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void saysGoodbyeWhenVertxCloses() {
+    void leavesGracefullyWhenVertxCloses() {
         GossipNode a = udp.start("a");
         NodeFixture leaving = new NodeFixture(new UdpTransport(), LOOPBACK);
         GossipNode b = leaving.start("b", a);
@@ -421,16 +443,16 @@ class GossipNodeTest {
     }
 
     @Test
-    void saysGoodbyeWhenTheVerticleThatStartedItIsUndeployed() {
-        saysGoodbyeFromAVerticle(false);
+    void leavesGracefullyWhenItsVerticleIsUndeployed() {
+        assertGracefulLeaveFromVerticle(false);
     }
 
     @Test
-    void saysGoodbyeWhenVertxClosesUnderTheVerticleThatStartedIt() {
-        saysGoodbyeFromAVerticle(true);
+    void leavesGracefullyWhenVertxOfItsVerticleCloses() {
+        assertGracefulLeaveFromVerticle(true);
     }
 
-    private void saysGoodbyeFromAVerticle(boolean closeAll) {
+    private void assertGracefulLeaveFromVerticle(boolean closeAll) {
         GossipNode a = udp.start("a");
         NodeFixture leaving = new NodeFixture(new UdpTransport(), LOOPBACK);
         GossipNodeOptions options = leaving.options("b", a);
@@ -455,7 +477,7 @@ class GossipNodeTest {
     }
 
     @Test
-    void refusesToStartUnderAClosedVertx() {
+    void failsToStartOnClosedVertx() {
         Vertx closed = Vertx.vertx();
         Waiting.result(closed.close());
         assertThat(Waiting.failure(GossipNode.start(closed, fixture.options("n"), Map.of(), network.transport())))
@@ -469,7 +491,7 @@ class GossipNodeTest {
         GossipNode a = udp.start("a");
         RecordingSocket noisy = RecordingSocket.open(udp.vertx, new UdpTransport(), LOOPBACK);
         var random = TestRandom.create();
-        // Some of it may be lost: whoever is slow to read has a full buffer.
+        // Some datagrams may be lost if the receive buffer fills up.
         while (refused(a) < 50) {
             byte[] noise = new byte[random.nextInt(1, 2_000)];
             random.nextBytes(noise);
@@ -496,21 +518,21 @@ class GossipNodeTest {
     }
 
     @Test
-    void saysThatNoSeedNodeAnswers() {
+    void warnsWhenNoSeedNodeResponds() {
         Logger logger = Logger.getLogger(GossipNode.class.getName());
-        List<String> told = new CopyOnWriteArrayList<>();
-        logger.setFilter(line -> told.add(line.getMessage()));
+        List<String> logged = new CopyOnWriteArrayList<>();
+        logger.setFilter(line -> logged.add(line.getMessage()));
 
         fixture.start(fixture.options("a").setSeedNodes(List.of("10.7.0.9:1")));
 
         Waiting.until(
                 fixture.vertx,
                 () -> Future.succeededFuture(
-                        told.stream().anyMatch(line -> line.contains("(10.7.0.9:1): this member is alone"))));
+                        logged.stream().anyMatch(line -> line.contains("(10.7.0.9:1): this member is alone"))));
         logger.setFilter(null);
     }
 
-    /** Receives, but cannot send. */
+    /** Returns a socket that receives, but cannot send. */
     private static GossipSocket mute(GossipSocket socket) {
         return new GossipSocket.Forwarding(socket) {
             @Override

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HostPortTest {
     @ParameterizedTest
     @ValueSource(strings = {"app.web.1:7280", "my_app:7280", "_sip.example:1", "db.example.:7280", "7up:1", "1a.2:1"})
-    void takesNamesAsPlatformsGiveThem(String text) {
+    void acceptsNamesOfContainerPlatforms(String text) {
         HostPort address = HostPort.parse("x", text);
 
         assertThat(address).hasToString(text);
@@ -25,7 +25,7 @@ class HostPortTest {
         "' 192.0.2.7:1 ', 192.0.2.7",
         "[2001:DB8::7]:1, 2001:db8::7"
     })
-    void writesHostsInTheirUsualForm(String text, String host) {
+    void normalizesHosts(String text, String host) {
         assertThat(HostPort.parse("x", text)).isEqualTo(new HostPort(host, 1));
     }
 
@@ -38,13 +38,13 @@ class HostPortTest {
         "[2001:DB8::7], 2001:db8::7",
         "127.0.0.1, 127.0.0.1"
     })
-    void givesHostsOneSpelling(String host, String canonical) {
+    void canonicalizesHosts(String host, String canonical) {
         assertThat(HostPort.canonicalHost(host)).hasValue(canonical);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "a..b", "a b", "a:80", "[::1]:80", "127.1", "2130706433", "a/b", "*", "-a"})
-    void takesNothingElseForAHost(String host) {
+    void hasNoCanonicalFormForMalformedHost(String host) {
         assertThat(HostPort.canonicalHost(host)).isEmpty();
     }
 
@@ -52,9 +52,9 @@ class HostPortTest {
     @CsvSource({
         "[fe80::1%eth0]:7280, without a zone",
         "2001:db8::7:7280, in brackets",
-        "name, with a port behind the host",
+        "name, with a port after the host",
         ":7280, with a host before the port",
-        "[::1], with a port behind the host",
+        "[::1], with a port after the host",
         "name:70000, with a port from 0 to 65535",
         "http://name:7280, without a scheme",
         "10.0.0.010:7280, without leading zeros",
@@ -62,7 +62,7 @@ class HostPortTest {
         "'a:1,b:2', or a name",
         "300.1.1.1:7280, an IPv4 address"
     })
-    void saysWhatToWriteInstead(String text, String advice) {
+    void explainsHowToCorrectMalformedAddress(String text, String advice) {
         assertThatThrownBy(() -> HostPort.parse("seedNodes", text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("seedNodes must be HOST:PORT")

@@ -25,7 +25,7 @@ class HostResolverTest {
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1:1, 4", "0.0.0.0:1, 4", "[::1]:1, 16", "[::]:1, 16 4"})
-    void leavesOutWhatASocketCannotSendTo(String local, String lengths) {
+    void omitsAddressesThatTheSocketCannotReach(String local, String lengths) {
         HostResolver localhost = host -> Future.succeededFuture(List.of(IPV6, IPV4));
 
         List<byte[]> reachable = localhost
@@ -37,7 +37,7 @@ class HostResolverTest {
     }
 
     @Test
-    void saysThatNoneOfTheAddressesCanBeReached() {
+    void failsIfNoAddressIsReachable() {
         HostResolver six = host -> Future.succeededFuture(List.of(IPV6));
 
         assertThat(six.reachableFrom(GossipAddress.parse("127.0.0.1:1"))
@@ -48,7 +48,7 @@ class HostResolverTest {
     }
 
     @Test
-    void advertisesAnAddressOfTheKindItListensAtIfThereIsOne() {
+    void prefersTheIpVersionOfTheSocket() {
         HostResolver both = host -> Future.succeededFuture(List.of(IPV6, IPV4));
         HostResolver six = host -> Future.succeededFuture(List.of(IPV6));
         GossipAddress local = GossipAddress.parse("0.0.0.0:1");
@@ -59,13 +59,14 @@ class HostResolverTest {
 
     @Test
     void waitsForANameThatIsRegisteredLate() {
-        Deque<Future<List<byte[]>>> answers = new ArrayDeque<>(Arrays.asList(
+        Deque<Future<List<byte[]>>> results = new ArrayDeque<>(Arrays.asList(
                 unknown("late"), unknown("late"), unknown("late"), Future.succeededFuture(List.of(IPV4))));
 
-        Future<List<byte[]>> found = patient(host -> answers.remove()).resolve("late");
+        Future<List<byte[]>> found = retrying(host -> results.remove()).resolve("late");
 
         assertThat(logger.lines)
-                .containsExactly("WARNING cannot resolve advertiseAddress late, the node starts when it can: late");
+                .containsExactly(
+                        "WARNING cannot resolve advertiseAddress late, the node will start once it resolves: late");
         timers.fire();
         timers.fire();
         assertThat(found.isComplete()).isFalse();
@@ -76,7 +77,7 @@ class HostResolverTest {
         assertThat(logger.lines).hasSize(1);
     }
 
-    private HostResolver patient(HostResolver resolver) {
+    private HostResolver retrying(HostResolver resolver) {
         return new RetryingResolver(resolver, "advertiseAddress", timers, logger);
     }
 

@@ -47,7 +47,7 @@ class InMemoryNetworkTest {
     @Test
     void deliversAllInOrderWithoutFaults() {
         send(one, other, MANY);
-        assertThat(arrivedBefore(stopper())).containsExactlyElementsOf(numbers(MANY));
+        assertThat(arrivedBefore(marker())).containsExactlyElementsOf(numbers(MANY));
     }
 
     @Test
@@ -56,7 +56,7 @@ class InMemoryNetworkTest {
         send(one, other, MANY);
         network.heal();
         // 5 standard deviations of a binomial distribution: sqrt(1000 * 0.3 * 0.7) = 14.5
-        assertThat(arrivedBefore(stopper())).hasSizeBetween(627, 773).isSorted();
+        assertThat(arrivedBefore(marker())).hasSizeBetween(627, 773).isSorted();
     }
 
     @Test
@@ -64,7 +64,7 @@ class InMemoryNetworkTest {
         network.duplication(0.5);
         send(one, other, MANY);
         network.heal();
-        List<Integer> arrived = arrivedBefore(stopper());
+        List<Integer> arrived = arrivedBefore(marker());
         assertThat(arrived).hasSizeBetween(1_420, 1_580);
         assertThat(arrived.stream().distinct()).hasSize(MANY);
     }
@@ -91,22 +91,22 @@ class InMemoryNetworkTest {
     }
 
     @Test
-    void cutsOneDirectionOnly() {
+    void partitionsOneDirectionOnly() {
         network.cutOneWay(one.address(), other.address());
         send(one, other, 5);
         send(other, one, 1);
         assertThat(number(one.next())).isZero();
         network.heal();
-        assertThat(arrivedBefore(stopper())).isEmpty();
+        assertThat(arrivedBefore(marker())).isEmpty();
     }
 
     @Test
-    void cutsBothDirectionsUntilHealed() {
+    void partitionsBothDirectionsUntilHealed() {
         network.cut(one.address(), other.address());
         send(one, other, 5);
         send(other, one, 5);
         network.heal();
-        assertThat(arrivedBefore(stopper())).isEmpty();
+        assertThat(arrivedBefore(marker())).isEmpty();
         send(other, one, 1);
         assertThat(number(one.next())).isZero();
         assertThat(one.received).isEmpty();
@@ -124,7 +124,7 @@ class InMemoryNetworkTest {
     }
 
     @Test
-    void refusesProbabilitiesOutOfBounds() {
+    void rejectsProbabilitiesOutOfBounds() {
         assertThatThrownBy(() -> network.loss(1.1)).hasMessage("probability must be between 0 and 1, was 1.1");
         assertThatThrownBy(() -> network.duplication(-0.1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> network.reordering(Double.NaN)).isInstanceOf(IllegalArgumentException.class);
@@ -140,15 +140,15 @@ class InMemoryNetworkTest {
         }
     }
 
-    /** A last datagram, behind all that were sent before it. */
-    private int stopper() {
+    /** Sends a marker datagram after all earlier ones, and returns its number. */
+    private int marker() {
         Waiting.result(one.send(new byte[] {-1, -1}, other.address()));
         return 0xffff;
     }
 
-    private List<Integer> arrivedBefore(int stopper) {
+    private List<Integer> arrivedBefore(int marker) {
         List<Integer> arrived = new ArrayList<>();
-        for (int next = number(other.next()); next != stopper; next = number(other.next())) {
+        for (int next = number(other.next()); next != marker; next = number(other.next())) {
             arrived.add(next);
         }
         return arrived;

@@ -79,7 +79,7 @@ class InMemoryStreamTransportTest {
     }
 
     @Test
-    void aPartitionBreaksConnectionsAndRefusesNewOnesUntilItHeals() {
+    void partitionBreaksAndBlocksConnectionsUntilHealed() {
         listenPaused();
         connect();
 

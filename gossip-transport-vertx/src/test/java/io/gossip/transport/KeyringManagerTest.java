@@ -26,7 +26,7 @@ class KeyringManagerTest {
     private final Vertx vertx = Vertx.vertx();
     private final NodeContext context = NodeContext.create(vertx);
     private final RecordingLogger log = new RecordingLogger();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> announced = new ArrayList<>();
     private final List<String> logged = new ArrayList<>();
 
     @TempDir
@@ -38,41 +38,41 @@ class KeyringManagerTest {
     }
 
     @Test
-    void followsItsFileButNotWhenThatIsBroken() throws Exception {
+    void rotatesKeysWithTheFileAndIgnoresInvalidContent() throws Exception {
         Path file = Files.writeString(directory.resolve("secrets"), ONE);
         GossipNodeOptions options = new GossipNodeOptions().setSecretFile(file.toString());
-        KeyringManager keeper = Waiting.result(context.call(() -> KeyringManager.open(
+        KeyringManager keyring = Waiting.result(context.call(() -> KeyringManager.open(
                 context, options, file.toString(), new InMemoryNetwork(TestRandom.create()).transport(), log, 10)));
         Waiting.result(context.call(() -> {
-            keeper.start((key, value) -> told.add(key + "=" + value));
+            keyring.start((key, value) -> announced.add(key + "=" + value));
             return Future.succeededFuture();
         }));
         String one = SharedSecret.of(ONE).name();
         String two = SharedSecret.of(TWO).name();
 
         write(file, "", "there is no secret in");
-        write(file, ONE.substring(1), "is only the beginning of what it was");
-        write(file, "too short", "a secret is 32 to 1024");
+        write(file, ONE.substring(1), "looks truncated");
+        write(file, "too short", "a secret must be 32 to 1024");
         Files.delete(file);
         untilLogged("no such file");
-        assertThat(told)
+        assertThat(announced)
                 .filteredOn(line -> line.startsWith(ReservedKeys.SECRETS))
                 .containsExactly(ReservedKeys.SECRETS + "=" + one);
 
         Path open = Files.writeString(directory.resolve("open"), TWO + "\n" + ONE);
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-rw-rw-"));
         Files.move(open, file);
-        untilLogged("everybody may write");
+        untilLogged("any user can write");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        untilLogged("sealed: " + two + " seals, " + one + " opens, too");
-        write(file, ONE, "sealed: " + one + " seals");
-        write(file, TWO, "who has only those is cut off");
+        untilLogged("encryption is on: " + two + " encrypts, " + one + " also decrypts");
+        write(file, ONE, "encryption is on: " + one + " encrypts");
+        write(file, TWO, "only the old ones are disconnected");
         Waiting.result(context.call(() -> {
-            keeper.setPlaintextPolicy(PlainDatagrams.ACCEPT);
-            keeper.stop();
+            keyring.setPlaintextPolicy(PlainDatagrams.ACCEPT);
+            keyring.stop();
             return Future.succeededFuture();
         }));
-        assertThat(told)
+        assertThat(announced)
                 .filteredOn(line -> line.startsWith(ReservedKeys.SECRETS))
                 .containsExactly(
                         ReservedKeys.SECRETS + "=" + one,
@@ -80,7 +80,7 @@ class KeyringManagerTest {
                         ReservedKeys.SECRETS + "=" + one,
                         ReservedKeys.SECRETS + "=" + two,
                         ReservedKeys.SECRETS + "=" + two + ",plain=accept");
-        untilLogged("sealed: " + two + " seals; plain ones are taken, too");
+        untilLogged("encryption is on: " + two + " encrypts; unencrypted traffic is also accepted");
         assertThat(logged.toString()).contains(one, two).doesNotContain(ONE.substring(1), TWO, "too short");
     }
 

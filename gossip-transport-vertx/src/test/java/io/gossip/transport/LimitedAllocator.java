@@ -7,22 +7,22 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Hands out so many direct buffers, then there is no more. */
+/** An allocator that throws {@link OutOfMemoryError} after a given number of direct buffers. */
 final class LimitedAllocator extends AbstractByteBufAllocator {
-    final List<ByteBuf> handedOut = new ArrayList<>();
-    private final int most;
+    final List<ByteBuf> allocated = new ArrayList<>();
+    private final int maxBuffers;
 
-    LimitedAllocator(int most) {
-        this.most = most;
+    LimitedAllocator(int maxBuffers) {
+        this.maxBuffers = maxBuffers;
     }
 
     @Override
     protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
-        if (handedOut.size() == most) {
+        if (allocated.size() == maxBuffers) {
             throw new OutOfMemoryError("no direct memory left");
         }
         ByteBuf buffer = UnpooledByteBufAllocator.DEFAULT.directBuffer(initialCapacity, maxCapacity);
-        handedOut.add(buffer);
+        allocated.add(buffer);
         return buffer;
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Timers that run when they are told to. */
+/** Timers that expire only when the test fires them. */
 final class ManualTimers implements Timers {
     private record Pending(long delayMillis, Runnable task) {}
 

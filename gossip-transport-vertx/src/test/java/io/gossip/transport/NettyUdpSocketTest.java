@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** How sockets use the memory of their event loop, of which there is one here. */
+/** Tests how sockets share the buffers of a single event loop. */
 class NettyUdpSocketTest {
     private static final GossipAddress ANY_PORT = GossipAddress.parse("127.0.0.1:0");
 
@@ -52,7 +52,7 @@ class NettyUdpSocketTest {
         }
 
         @Test
-        void givesTheMemoryBackWithTheLastSocketThoughAnotherCouldNotBeOpened() {
+        void freesBuffersWithTheLastSocketAfterFailedOpen() {
             RecordingSocket one = open();
             RecordingSocket other = open();
             ByteBuf incoming = onLoop(OnOneEventLoop::incoming);
@@ -68,7 +68,7 @@ class NettyUdpSocketTest {
         }
 
         @Test
-        @SuppressWarnings("NullAway") // what a caller that is not checked may do
+        @SuppressWarnings("NullAway") // simulates a caller without null checks
         void keepsNoMemoryForADatagramWithoutTarget() {
             RecordingSocket endpoint = open();
             ByteBuf outgoing = onLoop(OnOneEventLoop::outgoing);
@@ -85,14 +85,14 @@ class NettyUdpSocketTest {
             return Waiting.result(Waiting.onContext(vertx, () -> Future.succeededFuture(task.get())));
         }
 
-        // What a datagram would be sent from now, with the bytes of the last one, and no longer held.
+        // Returns the shared send buffer, already released, which still holds the last datagram.
         private static ByteBuf outgoing() {
             ByteBuf buffer = EventLoopBuffers.toSend(new byte[0]);
             buffer.release();
             return buffer;
         }
 
-        // What a datagram would be received into now, with the bytes of the last one, and no longer held.
+        // Returns the shared receive buffer, already released, which still holds the last datagram.
         private static ByteBuf incoming() {
             ByteBuf buffer = EventLoopBuffers.toReceive(UnpooledByteBufAllocator.DEFAULT);
             buffer.release();

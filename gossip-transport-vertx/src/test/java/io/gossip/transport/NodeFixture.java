@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Starts fast nodes, which a stall of the machine does not make dead to one another, and waits for what they see. */
+/** Starts nodes with short intervals and a phi threshold that survives a stalled machine, and waits for their state. */
 final class NodeFixture implements AutoCloseable {
     final Vertx vertx = Vertx.vertx();
     private final Transport transport;
@@ -42,8 +42,8 @@ final class NodeFixture implements AutoCloseable {
                 .setPhiThreshold(1_000);
     }
 
-    /** For tests that wait for the death of others. */
-    GossipNodeOptions hastyOptions(String nodeId, GossipNode... seedNodes) {
+    /** Returns options with the default phi threshold, for tests that wait for a member to be declared dead. */
+    GossipNodeOptions detectingOptions(String nodeId, GossipNode... seedNodes) {
         return options(nodeId, seedNodes).setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD);
     }
 
@@ -91,7 +91,7 @@ final class NodeFixture implements AutoCloseable {
                 .findFirst();
     }
 
-    /** All events from now on, in order. */
+    /** Returns a list that collects all later events, in order. */
     static List<ClusterEvent> events(GossipNode node) {
         List<ClusterEvent> events = new CopyOnWriteArrayList<>();
         node.changeHandler(events::addAll);

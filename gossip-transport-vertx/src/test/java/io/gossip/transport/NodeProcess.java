@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A member in a process of its own, with the default options but for addresses. */
+/** A node in a separate process, with default options apart from its addresses. */
 final class NodeProcess implements AutoCloseable {
     private final Process process;
     final String address;
@@ -24,7 +24,7 @@ final class NodeProcess implements AutoCloseable {
         return start(nodeId, listenAddress, seedNode, "");
     }
 
-    /** With a file of secrets, unless its name is empty. */
+    /** Starts a process with a secret file, unless its name is empty. */
     static NodeProcess start(String nodeId, String listenAddress, String seedNode, String secretFile)
             throws IOException {
         Process process = new ProcessBuilder(
@@ -60,7 +60,7 @@ final class NodeProcess implements AutoCloseable {
         System.out.println(node.listenAddress());
     }
 
-    /** Has it stand still, as a debugger or an overloaded host does. */
+    /** Suspends the process, as a debugger or an overloaded host would. */
     void freeze() throws IOException, InterruptedException {
         Process kill = new ProcessBuilder("kill", "-STOP", Long.toString(process.pid())).start();
         if (kill.waitFor() != 0) {
@@ -73,7 +73,7 @@ final class NodeProcess implements AutoCloseable {
         kill();
     }
 
-    /** SIGKILL; returns when the process is no more. */
+    /** Sends SIGKILL, and returns when the process has ended. */
     void kill() {
         process.destroyForcibly();
         try {

@@ -32,7 +32,7 @@ class NodeStarterTest {
     }
 
     @Test
-    void waitsForItsOwnNameAndLeavesOutWhatItsSocketCannotReach() {
+    void waitsForItsOwnNameAndOmitsUnreachableSeeds() {
         AtomicBoolean asked = new AtomicBoolean();
         HostResolver registersLate = host -> host.equals("late") && !asked.getAndSet(true)
                 ? Future.failedFuture(new UnknownHostException(host))
@@ -59,7 +59,7 @@ class NodeStarterTest {
                 InstantSource.system(),
                 new AddressSelector.Network(resolver, routes),
                 HostEnvironment.NONE,
-                StoreWriter.Patience.usual(Long.MAX_VALUE));
+                StoreWriter.Limits.forHeap(Long.MAX_VALUE));
         return context.call(start::run);
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** What decides when things happen, and how often they are told. */
+/** Tests the scheduling of rounds, the rate limit of log lines, and generated node ids. */
 class PacingTest {
     private static final long INTERVAL = 1_000_000_000;
 
@@ -86,14 +86,14 @@ class PacingTest {
     }
 
     @Test
-    void aMemberWandersThroughAllMomentsByGapsWithinATenthOfTheInterval() {
+    void jitterVisitsAllSlotsAndVariesIntervalByAtMostATenth() {
         RandomGenerator random = new SplittableRandom(7);
         Set<Long> gaps = new HashSet<>();
         Set<Long> moments = new HashSet<>();
-        RoundScheduler.Turn turn = new RoundScheduler.Turn(0, 0, 0);
+        RoundScheduler.Schedule turn = new RoundScheduler.Schedule(0, 0, 0);
         for (int round = 0; round < 10_000; round++) {
-            RoundScheduler.Turn next =
-                    RoundScheduler.Turn.after(turn.dueNanos(), turn.runNanos(), INTERVAL, random.nextDouble());
+            RoundScheduler.Schedule next =
+                    RoundScheduler.Schedule.after(turn.dueNanos(), turn.runNanos(), INTERVAL, random.nextDouble());
             gaps.add(next.runNanos() - turn.runNanos());
             moments.add(next.runNanos() % INTERVAL);
             turn = next;
@@ -104,19 +104,20 @@ class PacingTest {
 
     @Test
     void aChangedIntervalCountsFromARoundThatRanEarlyAndNotFromItsDueTime() {
-        assertThat(RoundScheduler.Turn.after(40_000_000, 100, INTERVAL, 0.5).lastNanos())
+        assertThat(RoundScheduler.Schedule.after(40_000_000, 100, INTERVAL, 0.5).lastNanos())
                 .isEqualTo(100);
-        assertThat(RoundScheduler.Turn.after(-40_000_000, 100, INTERVAL, 0.5).lastNanos())
+        assertThat(RoundScheduler.Schedule.after(-40_000_000, 100, INTERVAL, 0.5)
+                        .lastNanos())
                 .isEqualTo(-40_000_000);
     }
 
     @Test
-    void roundsRunAtTenMomentsOfAnInterval() {
-        assertThat(RoundScheduler.nearestMoment(7 * INTERVAL + 49_000_000, INTERVAL))
+    void roundsRunInTenSlotsPerInterval() {
+        assertThat(RoundScheduler.nearestSlot(7 * INTERVAL + 49_000_000, INTERVAL))
                 .isEqualTo(7 * INTERVAL);
-        assertThat(RoundScheduler.nearestMoment(51_000_000, INTERVAL)).isEqualTo(100_000_000);
-        assertThat(RoundScheduler.nearestMoment(-51_000_000, INTERVAL)).isEqualTo(-100_000_000);
-        assertThat(RoundScheduler.nearestMoment(Long.MAX_VALUE, INTERVAL) - Long.MAX_VALUE)
+        assertThat(RoundScheduler.nearestSlot(51_000_000, INTERVAL)).isEqualTo(100_000_000);
+        assertThat(RoundScheduler.nearestSlot(-51_000_000, INTERVAL)).isEqualTo(-100_000_000);
+        assertThat(RoundScheduler.nearestSlot(Long.MAX_VALUE, INTERVAL) - Long.MAX_VALUE)
                 .isBetween(-50_000_000L, 50_000_000L);
     }
 }

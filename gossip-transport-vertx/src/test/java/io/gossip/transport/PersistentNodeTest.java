@@ -35,17 +35,17 @@ class PersistentNodeTest {
     private final InMemoryNetwork network = new InMemoryNetwork(TestRandom.create());
     private final NodeFixture fixture = new NodeFixture(network.transport(), GossipAddress.parse("127.0.0.1:0"));
     private final BlockingStore store = new BlockingStore();
-    private StoreWriter.Patience patience = StoreWriter.Patience.usual(Long.MAX_VALUE);
+    private StoreWriter.Limits limits = StoreWriter.Limits.forHeap(Long.MAX_VALUE);
 
     @AfterEach
     void close() {
-        store.letOpen();
-        store.letGo();
+        store.unblockOpen();
+        store.unblockAppends();
         fixture.close();
     }
 
     @Test
-    void comesBackWithItsKeysUnderAGreaterGenerationThoughTheClockWasSetBack() {
+    void restoresKeysWithHigherGenerationAfterClockWasSetBack() {
         GossipNode first = start(NOW, Map.of("configured", "1"));
         await(first.withState(state -> state.set("kept", "a")));
         await(first.withState(state -> state.set("kept", "b")));
@@ -68,7 +68,7 @@ class PersistentNodeTest {
     }
 
     @Test
-    void theGenerationIsDurableBeforeTheNodeIsHandedOut() {
+    void generationIsDurableBeforeStartCompletes() {
         GossipNode node = start(NOW, Map.of());
 
         assertThat(store.memory().highestGeneration())
@@ -80,7 +80,7 @@ class PersistentNodeTest {
     @Test
     void acknowledgesAWriteWhenItIsStoredAndStoresAllThatWaitAtOnce() {
         GossipNode node = start(NOW, Map.of());
-        store.hold();
+        store.blockAppends();
         Future<WriteResult> first = node.withState(state -> state.set("first", "1"));
         Optional<String> read = Waiting.result(node.withState(state -> state.get("first")));
         assertThat(read).as("a read does not wait").contains("1");
@@ -93,7 +93,7 @@ class PersistentNodeTest {
         assertThat(first.isComplete() || again.isComplete()).isFalse();
         assertThat(others).noneMatch(Future::isComplete);
 
-        store.letGo();
+        store.unblockAppends();
         others.forEach(Waiting::result);
 
         assertThat(first.isComplete()).isTrue();
@@ -141,13 +141,13 @@ class PersistentNodeTest {
     }
 
     @Test
-    void refusesAStoreOfAnotherNodeAndAUsedGeneration() {
+    void rejectsStoreOfAnotherNodeAndUsedGeneration() {
         Waiting.result(start(NOW, Map.of()).close());
 
         assertThat(Waiting.failure(start(options().setNodeId("someone"), NOW, Map.of())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'someone'")
-                .hasMessageContaining("give it a store of its own");
+                .hasMessageContaining("use another data directory");
         assertThat(Waiting.failure(start(options().setGeneration(5L), NOW, Map.of())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("generation must be greater than " + NOW.toEpochMilli());
@@ -156,13 +156,13 @@ class PersistentNodeTest {
     }
 
     @Test
-    void refusesToStartWhenNoGreaterGenerationIsLeft() {
+    void failsToStartWhenGenerationsAreExhausted() {
         Waiting.result(Waiting.result(start(options().setGeneration(-1L), NOW, Map.of()))
                 .close());
 
         assertThat(Waiting.failure(start(options(), NOW, Map.of())))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("generation 18446744073709551615 was used before and none is greater");
+                .hasMessageContaining("generation 18446744073709551615 was used before and is the maximum");
         assertThat(store.isOpen()).isFalse();
     }
 
@@ -217,7 +217,7 @@ class PersistentNodeTest {
     }
 
     @Test
-    void aRememberedKeyThatIsRefusedNowIsLeftOut() {
+    void skipsPersistedKeyThatExceedsLoweredLimit() {
         GossipNode first = start(NOW, Map.of());
         await(first.withState(state -> state.set("large", "x".repeat(100))));
         await(first.withState(state -> state.set("small", "x")));
@@ -231,13 +231,13 @@ class PersistentNodeTest {
 
     @ParameterizedTest
     @CsvSource({
-        // configured at the start, by a live change, written then, configured at the next start, value after it
-        "a, b, c, b, c", // what was written is the later word
-        "a, b, c, a, a", // the configuration changed once more
+        // configured at the start, reconfigured to, then written, configured at the next start, expected value
+        "a, b, c, b, c", // the write is more recent than the configuration
+        "a, b, c, a, a", // the configuration changed again
         "a, b, b, b, b",
         "a, b, b, a, a"
     })
-    void aLiveChangeOfTheConfigurationIsRemembered(
+    void persistsLiveChangeOfTheConfiguration(
             String atStart, String changed, String written, String atRestart, String expected) {
         GossipNode first = start(NOW, Map.of("k", atStart, "other", "o"));
         await(first.configure(Map.of("k", changed), state -> state.set("k", changed)));
@@ -252,40 +252,40 @@ class PersistentNodeTest {
     }
 
     @Test
-    void doesNotWaitForEverForAStoreThatHangsWhenItIsOpened() {
-        patience = new StoreWriter.Patience(1, 10_000, 5_000, 1 << 20);
-        store.holdTheOpening();
+    void timesOutWhenOpeningTheStoreHangs() {
+        limits = new StoreWriter.Limits(1, 10_000, 5_000, 1 << 20);
+        store.blockOpen();
 
         assertThat(Waiting.failure(start(options(), NOW, Map.of())))
                 .hasMessageStartingWith("the held store has not answered for")
                 .hasMessageContaining("hangs");
 
-        patience = StoreWriter.Patience.usual(Long.MAX_VALUE);
-        store.letOpen();
+        limits = StoreWriter.Limits.forHeap(Long.MAX_VALUE);
+        store.unblockOpen();
         awaitStart();
     }
 
     @Test
-    void doesNotWaitForEverForAStoreThatHangsBeforeTheGenerationIsStored() {
-        patience = new StoreWriter.Patience(1_000, 10_000, 5_000, 1 << 20);
-        store.hold();
+    void timesOutWhenStoringTheGenerationHangs() {
+        limits = new StoreWriter.Limits(1_000, 10_000, 5_000, 1 << 20);
+        store.blockAppends();
 
-        // A machine that stalls may not even open it in time.
+        // On a stalled machine, even opening the store may time out, so the start is retried.
         Waiting.until(
                 fixture.vertx,
                 () -> start(options(), NOW, Map.of()).transform(started -> {
                     assertThat(started.failed()).isTrue();
                     String reason = String.valueOf(started.cause());
                     return Future.succeededFuture(
-                            store.isAppending && reason.contains("the held store has not answered for 1 s"));
+                            store.isAppending && reason.contains("the held store has not responded for 1 s"));
                 }));
 
-        patience = StoreWriter.Patience.usual(Long.MAX_VALUE);
-        store.letGo();
+        limits = StoreWriter.Limits.forHeap(Long.MAX_VALUE);
+        store.unblockAppends();
         awaitStart();
     }
 
-    /** Until those who gave up have given the store back. */
+    /** Retries the start until the failed attempts have released the store. */
     private void awaitStart() {
         Waiting.until(
                 fixture.vertx,
@@ -295,11 +295,11 @@ class PersistentNodeTest {
 
     @Test
     void losesNothingThatWasAcknowledgedWhenKeysComeAndGoWhileTheStoreHangs() {
-        patience = new StoreWriter.Patience(60_000, 1, 60_000, 20_000);
+        limits = new StoreWriter.Limits(60_000, 1, 60_000, 20_000);
         GossipNode node = start(NOW, Map.of("configured", "1"));
         await(node.withState(state -> state.set("acknowledged", "a")));
         await(node.withState(state -> state.set("deleted later", "x")));
-        store.hold();
+        store.blockAppends();
         Future<WriteResult> waits = node.withState(state -> state.set("waits", "w"));
         Waiting.until(
                 fixture.vertx, () -> Future.succeededFuture(node.storeHealth().state() == StoreHealth.State.FAILING));
@@ -316,7 +316,7 @@ class PersistentNodeTest {
                 .isInstanceOf(NotStoredException.class);
         assertThat(waits.isComplete()).isFalse();
 
-        store.letGo();
+        store.unblockAppends();
         await(waits);
         await(node.withState(state -> state.set("after", "b")));
 
@@ -348,9 +348,9 @@ class PersistentNodeTest {
                 transport,
                 store,
                 InstantSource.fixed(now),
-                new AddressSelector.Network(HostResolver.ofTheSystem(context), new FakeNetworkRoutes()),
+                new AddressSelector.Network(HostResolver.system(context), new FakeNetworkRoutes()),
                 HostEnvironment.NONE,
-                patience);
+                limits);
         return context.call(start::run);
     }
 

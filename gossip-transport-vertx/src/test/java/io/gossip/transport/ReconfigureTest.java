@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a running node takes over, what it does not, and that nothing happens halfway. */
+/** Tests which options a running node applies, which need a restart, and that a change is atomic. */
 class ReconfigureTest {
     private static final String LIVE = """
             {"seedNodes":["10.7.0.99:1"],"seedRefreshMillis":5000,"protocolVersion":"v1","gossipIntervalMillis":30,
@@ -30,7 +30,7 @@ class ReconfigureTest {
              "maxMembers":50,"deadNodeMemory":60,"maxEntryBytes":500,"maxStreamBytes":70000,"maxStateBytes":2000000,
              "replyLimitBytes":3000,"plain":"accept"}
             """;
-    private static final String FOR_LIFE = """
+    private static final String NEEDS_RESTART = """
             {"nodeId":"other","generation":7,"listenAddress":"10.7.0.1:9","advertiseAddress":"10.7.0.1:9",
              "clusterId":"other","profile":"jvm","maxDatagramBytes":1400,"receiveBufferBytes":300000,
              "plainSocket":true,"lifeLine":false,"lifeLinePort":9,"expectedMembers":3,"solicitedAnswersOnly":true,"randomSeed":1,
@@ -47,7 +47,7 @@ class ReconfigureTest {
     @TempDir
     Path directory = Path.of("unset");
 
-    private GossipNode startSealed() throws IOException {
+    private GossipNode startEncrypted() throws IOException {
         Path secrets = Files.writeString(directory.resolve("secrets"), "0123456789abcdef0123456789abcdef");
         return fixture.start(fixture.options("n").setSecretFile(secrets.toString()));
     }
@@ -60,13 +60,13 @@ class ReconfigureTest {
     @Test
     void everyOptionIsEitherLiveOrNeedsARestart() {
         Set<String> tested = new LinkedHashSet<>(new JsonObject(LIVE).fieldNames());
-        tested.addAll(new JsonObject(FOR_LIFE).fieldNames());
+        tested.addAll(new JsonObject(NEEDS_RESTART).fieldNames());
         assertThat(tested).containsExactlyInAnyOrderElementsOf(GossipNodeOptions.jsonNames());
     }
 
     @Test
-    void takesEachLiveOptionOverAloneAndTellsIt() throws IOException {
-        GossipNode node = startSealed();
+    void appliesAndReportsEachLiveOption() throws IOException {
+        GossipNode node = startEncrypted();
         for (String name : new JsonObject(LIVE).fieldNames()) {
             Object value = new GossipNodeOptions(new JsonObject(LIVE)).toJson().getValue(name);
             GossipNodeOptions wanted =
@@ -80,11 +80,11 @@ class ReconfigureTest {
     }
 
     @Test
-    void namesWhatNeedsARestartAndLeavesItAsItWas() {
+    void reportsAndKeepsOptionsThatNeedRestart() {
         GossipNode node = fixture.start("n");
         JsonObject before = node.options().toJson();
-        for (String name : new JsonObject(FOR_LIFE).fieldNames()) {
-            Object value = new JsonObject(FOR_LIFE).getValue(name);
+        for (String name : new JsonObject(NEEDS_RESTART).fieldNames()) {
+            Object value = new JsonObject(NEEDS_RESTART).getValue(name);
             GossipNodeOptions wanted = new GossipNodeOptions(before.copy().put(name, value));
             Reconfiguration outcome = Waiting.result(node.reconfigure(wanted));
             assertThat(outcome).as(name).isEqualTo(new Reconfiguration(List.of(), List.of(name)));
@@ -94,7 +94,7 @@ class ReconfigureTest {
     }
 
     @Test
-    void refusesToSpeakOfPlainDatagramsWhereNothingIsSealed() {
+    void rejectsPlaintextPolicyWithoutSecretFile() {
         GossipNode node = fixture.start("n");
         for (PlainDatagrams plain : PlainDatagrams.values()) {
             assertThat(Waiting.failure(node.reconfigure(node.options().setPlain(plain))))
@@ -105,17 +105,17 @@ class ReconfigureTest {
         }
     }
 
-    /** Whoever takes both settings away before the restart must not be cut off from those who send plain datagrams. */
+    /** Removing both settings before the restart must not disconnect the member from those that send plaintext. */
     @Test
-    void plainDatagramsStayAsTheyAreUntilTheRestartThatBeginsOrEndsToSeal() throws IOException {
-        GossipNode sealed = startSealed();
-        Waiting.result(sealed.reconfigure(sealed.options().setPlain(PlainDatagrams.SEND)));
+    void keepsPlaintextPolicyUntilRestartTogglesEncryption() throws IOException {
+        GossipNode encrypted = startEncrypted();
+        Waiting.result(encrypted.reconfigure(encrypted.options().setPlain(PlainDatagrams.SEND)));
         GossipNode open = fixture.start("open");
 
         Reconfiguration restart = new Reconfiguration(List.of(), List.of("secretFile", "plain"));
-        GossipNodeOptions without = sealed.options().setSecretFile(null).setPlain(null);
-        assertThat(Waiting.result(sealed.reconfigure(without))).isEqualTo(restart);
-        assertThat(sealed.options().getPlain()).isEqualTo(PlainDatagrams.SEND);
+        GossipNodeOptions without = encrypted.options().setSecretFile(null).setPlain(null);
+        assertThat(Waiting.result(encrypted.reconfigure(without))).isEqualTo(restart);
+        assertThat(encrypted.options().getPlain()).isEqualTo(PlainDatagrams.SEND);
 
         GossipNodeOptions with = open.options().setSecretFile("secrets").setPlain(PlainDatagrams.SEND);
         assertThat(Waiting.result(open.reconfigure(with))).isEqualTo(restart);
@@ -123,7 +123,7 @@ class ReconfigureTest {
     }
 
     @Test
-    void previewTellsTheSameAndChangesNothing() {
+    void previewReportsTheOutcomeWithoutApplyingIt() {
         GossipNode node = fixture.start("n");
         GossipNodeOptions wanted = node.options().setFanout(9).setClusterId("other");
         assertThat(node.preview(wanted, Map.of("k", "v")))
@@ -132,7 +132,7 @@ class ReconfigureTest {
     }
 
     @Test
-    void aNodeIdOrGenerationLeftOpenIsTheOneInUse() {
+    void unsetNodeIdAndGenerationKeepTheirValues() {
         GossipNode node = fixture.start("n");
         GossipNodeOptions wanted = node.options().setNodeId(null).setGeneration(null);
         assertThat(Waiting.result(node.reconfigure(wanted))).isEqualTo(Reconfiguration.NOTHING);
@@ -149,7 +149,7 @@ class ReconfigureTest {
     }
 
     @Test
-    void optionsThatCanNeverWorkChangeNothing() {
+    void invalidOptionsChangeNothing() {
         GossipNode node = fixture.start("n");
         GossipNodeOptions wanted = node.options().setFanout(9).setAdvertiseAddress("0.0.0.0:1");
         assertThat(Waiting.failure(node.reconfigure(wanted)))

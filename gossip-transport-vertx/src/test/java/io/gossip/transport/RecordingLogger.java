@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what is logged: level and text. */
+/** A logger that records the level and the text of each line. */
 final class RecordingLogger implements System.Logger {
     final List<String> lines = new ArrayList<>();
     Level level = Level.ALL;

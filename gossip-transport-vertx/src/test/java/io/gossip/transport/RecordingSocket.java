@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** An open socket for tests: driven from the test's thread, remembers what arrives and on which context. */
+/** An open socket that the test's thread drives. It records received datagrams and the contexts of its handlers. */
 final class RecordingSocket {
     final GossipSocket socket;
     final BlockingQueue<Datagram> received = new LinkedBlockingQueue<>();

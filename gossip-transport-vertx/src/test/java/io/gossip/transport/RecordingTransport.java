@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A transport that records what goes over the wire. */
+/** A transport that records outgoing datagrams. */
 final class RecordingTransport implements Transport {
-    private static final int MOST = 20_000;
+    private static final int MAX_RECORDED = 20_000;
 
-    private final Transport actual;
+    private final Transport delegate;
     private final ConcurrentLinkedQueue<Sent> recorded = new ConcurrentLinkedQueue<>();
 
     private final AtomicInteger counter = new AtomicInteger();
 
-    /** A datagram on its way. */
+    /** A datagram that was sent. */
     @SuppressWarnings("ArrayRecordComponent")
     record Sent(byte[] datagram, GossipAddress target) {
         boolean contains(String text) {
@@ -27,11 +27,11 @@ final class RecordingTransport implements Transport {
         }
     }
 
-    RecordingTransport(Transport actual) {
-        this.actual = actual;
+    RecordingTransport(Transport delegate) {
+        this.delegate = delegate;
     }
 
-    /** The first of them. */
+    /** Returns the recorded datagrams, which are the first ones up to a limit. */
     List<Sent> recorded() {
         return List.copyOf(recorded);
     }
@@ -43,7 +43,7 @@ final class RecordingTransport implements Transport {
 
     @Override
     public Future<GossipSocket> open(Vertx vertx, GossipAddress listenAddress) {
-        return actual.open(vertx, listenAddress).map(Recording::new);
+        return delegate.open(vertx, listenAddress).map(Recording::new);
     }
 
     private final class Recording extends GossipSocket.Forwarding {
@@ -54,7 +54,7 @@ final class RecordingTransport implements Transport {
 
         @Override
         public Future<Void> send(byte[] datagram, GossipAddress target) {
-            if (counter.incrementAndGet() <= MOST) {
+            if (counter.incrementAndGet() <= MAX_RECORDED) {
                 recorded.add(new Sent(datagram.clone(), target));
             }
             return super.send(datagram, target);

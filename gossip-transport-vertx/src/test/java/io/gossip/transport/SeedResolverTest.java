@@ -23,37 +23,37 @@ class SeedResolverTest {
 
     private final Map<String, Future<List<byte[]>>> answers = new HashMap<>();
     private final List<String> lookups = new ArrayList<>();
-    private @Nullable SeedSourcePoller supplied;
+    private @Nullable SeedSourcePoller seedPoller;
     private final ManualTimers timers = new ManualTimers();
     private final RecordingLogger logger = new RecordingLogger();
-    private final List<Set<GossipAddress>> handedOut = new ArrayList<>();
+    private final List<Set<GossipAddress>> reported = new ArrayList<>();
 
     @Test
     void usesLiteralsAsTheyAreAndNeverLooksAnythingUp() {
         SeedResolver seeds = refresh(60_000, "10.0.0.9:1", "[::1]:2");
-        assertThat(seeds.start(handedOut::add).isComplete()).isTrue();
-        assertThat(handedOut).containsExactly(Set.of(address("10.0.0.9:1"), address("[::1]:2")));
+        assertThat(seeds.start(reported::add).isComplete()).isTrue();
+        assertThat(reported).containsExactly(Set.of(address("10.0.0.9:1"), address("[::1]:2")));
         assertThat(timers.delays()).isEmpty();
     }
 
     @Test
     void makesAllAddressesOfAHostSeedNodes() {
         answer("seed", IP_1, IP_2);
-        refresh(60_000, "10.0.0.9:1", "seed:5").start(handedOut::add);
-        assertThat(handedOut.get(handedOut.size() - 1))
+        refresh(60_000, "10.0.0.9:1", "seed:5").start(reported::add);
+        assertThat(reported.get(reported.size() - 1))
                 .containsExactlyInAnyOrder(address("10.0.0.9:1"), address("10.0.0.1:5"), address("10.0.0.2:5"));
     }
 
     @Test
-    void isReadyForTheFirstRoundOnlyWhenAllNamesWereAnswered() {
+    void startCompletesWhenAllNamesWereLookedUp() {
         Promise<List<byte[]>> slow = Promise.promise();
         answers.put("slow", slow.future());
         answer("seed", IP_1);
-        Future<Void> ready = refresh(60_000, "slow:5", "seed:5").start(handedOut::add);
+        Future<Void> ready = refresh(60_000, "slow:5", "seed:5").start(reported::add);
         assertThat(ready.isComplete()).isFalse();
         slow.fail("timeout");
         assertThat(ready.succeeded()).isTrue();
-        assertThat(handedOut).containsExactly(Set.of(address("10.0.0.1:5")));
+        assertThat(reported).containsExactly(Set.of(address("10.0.0.1:5")));
     }
 
     @Test
@@ -61,7 +61,7 @@ class SeedResolverTest {
         answer("seed", IP_1);
         unknown("late");
         SeedResolver seeds = refresh(60_000, "10.0.0.9:1", "seed:5", "late:5");
-        seeds.start(handedOut::add);
+        seeds.start(reported::add);
         assertThat(seeds.retryUnresolved()).containsExactly("late:5");
 
         answer("late", IP_2);
@@ -73,30 +73,30 @@ class SeedResolverTest {
     }
 
     @Test
-    void keepsTheLastGoodAnswerOfAHostWhoseLookupFails() {
+    void keepsLastAddressesWhenLookupFails() {
         answer("seed", IP_1);
-        refresh(60_000, "seed:5").start(handedOut::add);
+        refresh(60_000, "seed:5").start(reported::add);
         unknown("seed");
         timers.fire();
-        assertThat(handedOut).containsExactly(Set.of(address("10.0.0.1:5")));
+        assertThat(reported).containsExactly(Set.of(address("10.0.0.1:5")));
         answer("seed", IP_2);
         timers.fire();
-        assertThat(handedOut).last().isEqualTo(Set.of(address("10.0.0.2:5")));
+        assertThat(reported).last().isEqualTo(Set.of(address("10.0.0.2:5")));
     }
 
     @Test
-    void goesOverToOtherSeedNodesAndKeepsWhatIsKnownOfThoseThatStay() {
+    void keepsAddressesOfRemainingSeedsAfterChange() {
         answer("stays", IP_1);
         SeedResolver seeds = refresh(60_000, "stays:5", "goes:5");
-        seeds.start(handedOut::add);
+        seeds.start(reported::add);
         unknown("stays");
         answer("comes", IP_2);
         seeds.change(List.of("stays:5", "comes:5", "10.0.0.9:1"), 60_000);
-        assertThat(handedOut)
+        assertThat(reported)
                 .last()
                 .isEqualTo(Set.of(address("10.0.0.1:5"), address("10.0.0.2:5"), address("10.0.0.9:1")));
         seeds.change(List.of("10.0.0.9:1"), 60_000);
-        assertThat(handedOut).last().isEqualTo(Set.of(address("10.0.0.9:1")));
+        assertThat(reported).last().isEqualTo(Set.of(address("10.0.0.9:1")));
     }
 
     @Test
@@ -104,35 +104,35 @@ class SeedResolverTest {
         Promise<List<byte[]>> slow = Promise.promise();
         answers.put("slow", slow.future());
         SeedResolver seeds = refresh(60_000, "slow:5");
-        Future<Void> ready = seeds.start(handedOut::add);
+        Future<Void> ready = seeds.start(reported::add);
         seeds.change(List.of("10.0.0.9:1"), 60_000);
         slow.complete(List.of(IP_1));
         assertThat(ready.succeeded()).isTrue();
-        assertThat(handedOut).last().isEqualTo(Set.of(address("10.0.0.9:1")));
+        assertThat(reported).last().isEqualTo(Set.of(address("10.0.0.9:1")));
     }
 
     @Test
-    void takesAnAnswerWithoutAddressesForAFailure() {
+    void treatsEmptyResultAsFailure() {
         answer("seed", IP_1);
-        refresh(60_000, "seed:5").start(handedOut::add);
+        refresh(60_000, "seed:5").start(reported::add);
         answer("seed");
         timers.fire();
-        assertThat(handedOut).hasSize(1);
+        assertThat(reported).hasSize(1);
         assertThat(logger.lines).hasSize(1);
     }
 
     @Test
     void backsOffFromOneSecondToOneMinuteWhileAlone() {
         unknown("seed");
-        refresh(60_000, "seed:5").start(handedOut::add);
+        refresh(60_000, "seed:5").start(reported::add);
         assertThat(delaysOfNext(8)).containsExactly(1_000L, 2_000L, 4_000L, 8_000L, 16_000L, 32_000L, 60_000L, 60_000L);
     }
 
     @Test
-    void refreshesAtTheGivenPaceAmongOthersAndSoonerWhenAloneAgain() {
+    void refreshesAtTheIntervalAndSoonerWhenAloneAgain() {
         answer("seed", IP_1);
         SeedResolver seeds = refresh(45_000, "seed:5");
-        seeds.start(handedOut::add);
+        seeds.start(reported::add);
         seeds.alone(false);
         timers.fire();
         assertThat(delaysOfNext(3)).containsExactly(45_000L, 45_000L, 45_000L);
@@ -145,7 +145,7 @@ class SeedResolverTest {
     @Test
     void warnsOncePerChangeOfState() {
         unknown("seed");
-        refresh(60_000, "seed:5").start(handedOut::add);
+        refresh(60_000, "seed:5").start(reported::add);
         delaysOfNext(3);
         assertThat(logger.lines).containsExactly("WARNING cannot resolve seed node seed:5, will keep trying: seed");
         answer("seed", IP_1);
@@ -158,7 +158,7 @@ class SeedResolverTest {
         Promise<List<byte[]>> slow = Promise.promise();
         answers.put("seed", slow.future());
         SeedResolver seeds = refresh(60_000, "seed:5");
-        seeds.start(handedOut::add);
+        seeds.start(reported::add);
         seeds.alone(false);
         seeds.alone(true);
         assertThat(timers.delays()).isEmpty();
@@ -166,7 +166,7 @@ class SeedResolverTest {
         seeds.stop();
         slow.complete(List.of(IP_1));
         assertThat(timers.delays()).isEmpty();
-        assertThat(handedOut).isEmpty();
+        assertThat(reported).isEmpty();
     }
 
     @Test
@@ -178,14 +178,14 @@ class SeedResolverTest {
                 Future.succeededFuture(List.of("10.0.0.7:1"))));
         SeedResolver seeds = refresh(60_000, "10.0.0.9:1");
 
-        seeds.start(handedOut::add);
-        assertThat(handedOut)
+        seeds.start(reported::add);
+        assertThat(reported)
                 .last()
                 .isEqualTo(Set.of(address("10.0.0.9:1"), address("10.0.0.8:1"), address("10.0.0.1:5")));
         timers.fire();
-        assertThat(handedOut).last().isEqualTo(Set.of(address("10.0.0.9:1"), address("10.0.0.7:1")));
+        assertThat(reported).last().isEqualTo(Set.of(address("10.0.0.9:1"), address("10.0.0.7:1")));
         seeds.change(List.of(), 60_000);
-        assertThat(handedOut).last().isEqualTo(Set.of(address("10.0.0.7:1")));
+        assertThat(reported).last().isEqualTo(Set.of(address("10.0.0.7:1")));
         assertThat(timers.delays()).hasSize(1);
     }
 
@@ -196,30 +196,30 @@ class SeedResolverTest {
                 Future.failedFuture("down"),
                 Promise.<List<String>>promise().future(),
                 Future.succeededFuture(List.of())));
-        refresh(60_000).start(handedOut::add);
+        refresh(60_000).start(reported::add);
 
         timers.fire();
         timers.fire();
         assertThat(timers.delays()).containsExactly(SeedSourcePoller.TIMEOUT_MILLIS);
         timers.fire();
-        assertThat(handedOut).containsExactly(Set.of(address("10.0.0.8:1")));
+        assertThat(reported).containsExactly(Set.of(address("10.0.0.8:1")));
         assertThat(logger.lines).singleElement().asString().contains("WARNING", "down");
         timers.fire();
-        assertThat(handedOut).last().isEqualTo(Set.of());
+        assertThat(reported).last().isEqualTo(Set.of());
     }
 
     @Test
     void skipsMalformedSeedsOfASource() {
         supply(List.of(Future.succeededFuture(Arrays.asList("no port", null, "10.0.0.7:0", "10.0.0.8:1"))));
 
-        refresh(60_000).start(handedOut::add);
+        refresh(60_000).start(reported::add);
 
-        assertThat(handedOut).containsExactly(Set.of(address("10.0.0.8:1")));
+        assertThat(reported).containsExactly(Set.of(address("10.0.0.8:1")));
         assertThat(logger.lines).singleElement().asString().contains("WARNING", "10.0.0.7:0");
     }
 
     private void supply(List<Future<List<String>>> results) {
-        supplied = new SeedSourcePoller(results.iterator()::next, timers, logger);
+        seedPoller = new SeedSourcePoller(results.iterator()::next, timers, logger);
     }
 
     private SeedResolver refresh(long refreshMillis, String... seedNodes) {
@@ -227,7 +227,7 @@ class SeedResolverTest {
             lookups.add(host);
             return answers.getOrDefault(host, Future.failedFuture(new UnknownHostException(host)));
         };
-        return new SeedResolver(List.of(seedNodes), supplied, resolver, timers, logger, refreshMillis);
+        return new SeedResolver(List.of(seedNodes), seedPoller, resolver, timers, logger, refreshMillis);
     }
 
     private void answer(String host, byte[]... ips) {

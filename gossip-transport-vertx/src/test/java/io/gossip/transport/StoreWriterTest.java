@@ -23,11 +23,11 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of records while the store hangs. */
+/** Tests the handling of records while the store hangs. */
 class StoreWriterTest {
     private static final long LONG_MILLIS = 3_600_000;
     private static final long MUCH = 1 << 30;
-    private static final StoreWriter.Patience PATIENT = patience(LONG_MILLIS, LONG_MILLIS);
+    private static final StoreWriter.Limits NO_TIMEOUTS = limits(LONG_MILLIS, LONG_MILLIS);
 
     private final Vertx vertx = Vertx.vertx();
     private final NodeContext context = NodeContext.create(vertx);
@@ -36,12 +36,12 @@ class StoreWriterTest {
 
     @AfterEach
     void close() {
-        store.letGo();
+        store.unblockAppends();
         Waiting.result(vertx.close());
     }
 
     @Test
-    void ofRecordsThatOverrideEachOtherOnlyTheLastWaits() {
+    void coalescesRecordsWithTheSameSubject() {
         PendingRecords waiting = new PendingRecords(MUCH, List::of);
         waiting.add(new MemberRecord.Configured(Map.of("k", "1")));
         for (int i = 0; i < 1_000; i++) {
@@ -64,10 +64,10 @@ class StoreWriterTest {
     }
 
     @Test
-    void everyoneWhoWaitsForAHungStoreHearsWhenItAnswers() throws IOException {
+    void completesAllWritesWhenHungStoreResponds() throws IOException {
         store.open();
-        StoreWriter writer = new StoreWriter(context, store, logger, PATIENT);
-        store.hold();
+        StoreWriter writer = new StoreWriter(context, store, logger, NO_TIMEOUTS);
+        store.blockAppends();
         List<Future<Void>> all = new ArrayList<>();
         Waiting.result(context.call(() -> {
             for (int i = 0; i < 100; i++) {
@@ -78,39 +78,39 @@ class StoreWriterTest {
         }));
         assertThat(all).noneMatch(Future::isComplete);
 
-        store.letGo();
+        store.unblockAppends();
         all.forEach(Waiting::result);
 
         assertThat(store.memory().keys()).containsExactly(new MemberMemory.Key("k", "99", Optional.empty()));
     }
 
     @Test
-    void aStoreThatDoesNotAnswerIsFailingUntilItDoes() throws IOException {
+    void reportsUnresponsiveStoreAsFailingUntilItResponds() throws IOException {
         store.open();
-        StoreWriter writer = new StoreWriter(context, store, logger, patience(1, LONG_MILLIS));
-        store.hold();
+        StoreWriter writer = new StoreWriter(context, store, logger, limits(1, LONG_MILLIS));
+        store.blockAppends();
         Future<Void> stored = context.call(() -> {
             writer.add(set("k", "v"));
             return writer.durable();
         });
         Waiting.until(vertx, () -> Future.succeededFuture(writer.health().state() == StoreHealth.State.FAILING));
-        assertThat(writer.health().lastError()).get().asString().startsWith("the store has not answered for ");
+        assertThat(writer.health().lastError()).get().asString().startsWith("the store has not responded for ");
 
-        store.letGo();
+        store.unblockAppends();
         Waiting.result(stored);
 
         assertThat(writer.health()).isEqualTo(new StoreHealth(StoreHealth.State.STORING, 0, Optional.empty()));
         assertThat(logger.lines)
                 .containsExactly(
-                        "ERROR the store does not answer, a restart would lose changes from now on; going on without it",
+                        "ERROR the store is not responding; the member keeps running, but a restart would lose new changes. Check the disk",
                         "INFO the store works again, everything is stored");
     }
 
     @Test
-    void closingDoesNotWaitForEverAndTheStoreIsGivenUpWhenItAnswers() throws IOException {
+    void closeTimesOutAndReleasesTheStoreWhenItResponds() throws IOException {
         store.open();
-        StoreWriter writer = new StoreWriter(context, store, logger, patience(LONG_MILLIS, 1));
-        store.hold();
+        StoreWriter writer = new StoreWriter(context, store, logger, limits(LONG_MILLIS, 1));
+        store.blockAppends();
         Waiting.result(context.call(() -> {
             writer.add(set("k", "v"));
             writer.durable();
@@ -119,19 +119,19 @@ class StoreWriterTest {
         }));
         assertThat(store.isOpen()).isTrue();
         assertThat(writer.health().state()).isEqualTo(StoreHealth.State.CLOSED);
-        assertThat(logger.lines).singleElement().asString().contains("1 records behind it");
+        assertThat(logger.lines).singleElement().asString().contains("1 further records");
 
-        store.letGo();
+        store.unblockAppends();
         Waiting.until(vertx, () -> Future.succeededFuture(!store.isOpen()));
 
         assertThat(store.memory().keys()).extracting(MemberMemory.Key::key).containsExactly("k", "behind");
     }
 
     @Test
-    void whatIsUnderWayWaitsAsWell() throws IOException {
+    void countsBatchInProgressAsWaitingBytes() throws IOException {
         store.open();
-        store.hold();
-        StoreWriter writer = new StoreWriter(context, store, logger, PATIENT);
+        store.blockAppends();
+        StoreWriter writer = new StoreWriter(context, store, logger, NO_TIMEOUTS);
         Future<Void> stored = context.call(() -> {
             writer.add(set("k", "v".repeat(10_000)));
             return writer.durable();
@@ -139,48 +139,49 @@ class StoreWriterTest {
         Waiting.until(vertx, () -> Future.succeededFuture(store.isAppending));
         assertThat(writer.health().waitingBytes()).isBetween(10_000L, 11_000L);
 
-        store.letGo();
+        store.unblockAppends();
         Waiting.result(stored);
 
         assertThat(writer.health().waitingBytes()).isZero();
     }
 
     @Test
-    void aStoreThatAnswersAfterItWasGivenUpStaysClosedInSilence() throws IOException {
+    void abandonedStoreStaysClosedWhenItResponds() throws IOException {
         store.open();
-        StoreWriter writer = new StoreWriter(context, store, logger, patience(1, LONG_MILLIS));
-        store.hold();
+        StoreWriter writer = new StoreWriter(context, store, logger, limits(1, LONG_MILLIS));
+        store.blockAppends();
         Future<Void> begun = context.call(() -> {
             writer.add(set("k", "v"));
             return writer.begin();
         });
         Waiting.until(vertx, () -> Future.succeededFuture(writer.health().state() == StoreHealth.State.FAILING));
-        Future<Void> given = context.call(writer::giveUp);
+        Future<Void> given = context.call(writer::abandon);
         Waiting.result(context.call(Future::succeededFuture));
         assertThat(writer.health().state()).isEqualTo(StoreHealth.State.CLOSED);
 
-        store.letGo();
+        store.unblockAppends();
         Waiting.result(given);
         Waiting.result(begun);
 
         assertThat(writer.health().state()).isEqualTo(StoreHealth.State.CLOSED);
         assertThat(logger.lines)
-                .containsExactly("ERROR the store does not answer, waiting for it before the member starts");
+                .containsExactly(
+                        "ERROR the store is not responding, and the member cannot start until it does; check the disk");
     }
 
     @Test
-    void churnOfEverNewKeysIsBoundedAndWhatIsThereInTheEndIsStored() {
+    void boundsKeyChurnAndStoresTheFinalKeys() {
         List<MemberMemory.Key> there = List.of(new MemberMemory.Key("last", "v", Optional.empty()));
         PendingRecords waiting = new PendingRecords(10_000, () -> there);
         waiting.add(new MemberRecord.GenerationUsed(7));
-        long most = 0;
+        long max = 0;
         for (int i = 0; i < 100_000; i++) {
             waiting.add(set("k" + i, "v"));
             waiting.add(new MemberRecord.KeyGone("k" + i));
-            most = Math.max(most, waiting.bytes());
+            max = Math.max(max, waiting.bytes());
         }
 
-        assertThat(most).isBetween(5_000L, 10_000L);
+        assertThat(max).isBetween(5_000L, 10_000L);
         assertThat(waiting.isOverflowing()).isTrue();
         assertThat(waiting.take())
                 .containsExactly(
@@ -192,11 +193,11 @@ class StoreWriterTest {
     }
 
     @Test
-    void whenTooMuchWaitsWritesFailAtOnceAndAreStoredAllTheSame() throws IOException {
+    void fullBacklogFailsWritesButStillStoresThem() throws IOException {
         store.open();
-        store.hold();
+        store.blockAppends();
         StoreWriter writer =
-                new StoreWriter(context, store, logger, new StoreWriter.Patience(LONG_MILLIS, 1, LONG_MILLIS, 10_000));
+                new StoreWriter(context, store, logger, new StoreWriter.Limits(LONG_MILLIS, 1, LONG_MILLIS, 10_000));
         Map<String, String> keys = new LinkedHashMap<>();
         writer.keys(() -> keys.entrySet().stream()
                 .map(entry -> new MemberMemory.Key(entry.getKey(), entry.getValue(), Optional.empty()))
@@ -204,7 +205,7 @@ class StoreWriterTest {
         Future<Void> waited = write(writer, keys, "first");
         Waiting.until(vertx, () -> Future.succeededFuture(writer.health().state() == StoreHealth.State.FAILING));
         for (int i = 0; i < 200; i++) {
-            write(writer, keys, "k" + i); // in order, so the last one finds the store full
+            write(writer, keys, "k" + i); // writes run in order, so the last one finds the backlog full
         }
         assertThat(Waiting.failure(write(writer, keys, "last")))
                 .isInstanceOf(NotStoredException.class)
@@ -215,7 +216,7 @@ class StoreWriterTest {
                 .filteredOn(line -> line.contains("further writes fail"))
                 .hasSize(1);
 
-        store.letGo();
+        store.unblockAppends();
         Waiting.result(waited);
         Waiting.until(vertx, () -> Future.succeededFuture(store.memory().keys().size() == 202));
 
@@ -232,8 +233,8 @@ class StoreWriterTest {
         });
     }
 
-    private static StoreWriter.Patience patience(long batchMillis, long closeMillis) {
-        return new StoreWriter.Patience(LONG_MILLIS, batchMillis, closeMillis, MUCH);
+    private static StoreWriter.Limits limits(long batchMillis, long closeMillis) {
+        return new StoreWriter.Limits(LONG_MILLIS, batchMillis, closeMillis, MUCH);
     }
 
     private static MemberRecord set(String key, String value) {

@@ -4,7 +4,7 @@ package io.gossip.transport;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** The random generator of a test; prints its random seed and takes one back with {@code -Dgossip.randomSeed=N}. */
+/** Creates the random generator of a test. It prints its random seed, which {@code -Dgossip.randomSeed=N} sets. */
 final class TestRandom {
     private TestRandom() {}
 

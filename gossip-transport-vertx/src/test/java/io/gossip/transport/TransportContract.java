@@ -13,20 +13,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link Transport} keeps to; the numbers are those of its contract. */
+/** The tests of the {@link Transport} contract. Each name ends with the number of the rule that it checks. */
 abstract class TransportContract {
     private static final int BURST = 40;
 
     private final Vertx vertx = vertx();
 
-    /** A fresh instance, which the contract closes. */
+    /** Creates the Vert.x instance, which is closed after each test. */
     Vertx vertx() {
         return Vertx.vertx();
     }
 
     abstract Transport transport();
 
-    /** An address of this machine with port 0. */
+    /** Returns a local address with port 0. */
     abstract GossipAddress anyPort();
 
     @SuppressWarnings("NullAway.Init")
@@ -114,7 +114,7 @@ abstract class TransportContract {
     }
 
     @Test
-    void tellsTheSourceSoThatAnAnswerFindsIt_5() {
+    void reportsSourceThatReceivesResponses_5() {
         Waiting.result(one.send(new byte[] {1}, other.address()));
         GossipAddress source = other.next().source();
         assertThat(source).isEqualTo(one.address());
@@ -131,11 +131,11 @@ abstract class TransportContract {
     }
 
     @Test
-    void keepsWorkingAfterASendToNobody_7() {
-        GossipAddress nobody = other.address();
+    void keepsWorkingAfterSendToClosedPort_7() {
+        GossipAddress closedPort = other.address();
         Waiting.result(other.close());
-        Waiting.result(one.send(new byte[] {1}, nobody));
-        Waiting.result(one.send(new byte[] {2}, nobody));
+        Waiting.result(one.send(new byte[] {1}, closedPort));
+        Waiting.result(one.send(new byte[] {2}, closedPort));
         RecordingSocket third = open(transport(), anyPort());
         Waiting.result(third.send(new byte[] {5}, one.address()));
         assertThat(one.next().bytes()).containsExactly(5);
@@ -161,7 +161,7 @@ abstract class TransportContract {
         RecordingSocket again = open(transport(), address);
         Waiting.result(one.send(new byte[] {4}, address));
         while (again.next().bytes()[0] != 4) {
-            // the network may have kept the one before; what matters is that the closed socket hears nothing
+            // the network may still deliver the earlier datagram; only the closed socket must receive nothing
         }
         assertThat(other.received).isEmpty();
         assertThat(other.broken).isEmpty();

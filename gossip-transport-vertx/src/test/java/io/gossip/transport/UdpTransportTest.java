@@ -109,19 +109,20 @@ class UdpTransportTest {
         try (java.net.DatagramSocket plain =
                 new java.net.DatagramSocket(0, java.net.InetAddress.getLoopbackAddress())) {
             plain.setSoTimeout(1_000 * Waiting.TIMEOUT_SECONDS);
-            RecordingSocket ours = RecordingSocket.open(vertx, new UdpTransport(), GossipAddress.parse("127.0.0.1:0"));
+            RecordingSocket socket =
+                    RecordingSocket.open(vertx, new UdpTransport(), GossipAddress.parse("127.0.0.1:0"));
             plain.send(new DatagramPacket(
                     new byte[] {1, 2, 3},
                     3,
                     plain.getLocalAddress(),
-                    ours.address().port()));
-            Datagram datagram = ours.next();
+                    socket.address().port()));
+            Datagram datagram = socket.next();
             assertThat(datagram.bytes()).containsExactly(1, 2, 3);
-            Waiting.result(ours.send(new byte[] {9}, datagram.source()));
+            Waiting.result(socket.send(new byte[] {9}, datagram.source()));
             DatagramPacket answer = new DatagramPacket(new byte[10], 10);
             plain.receive(answer);
             assertThat(answer.getLength()).isOne();
-            assertThat(answer.getPort()).isEqualTo(ours.address().port());
+            assertThat(answer.getPort()).isEqualTo(socket.address().port());
         } finally {
             Waiting.result(vertx.close());
         }
@@ -142,7 +143,7 @@ class UdpTransportTest {
     }
 
     @Test
-    void reportsASocketThatWasClosedBehindItsBackOnce() {
+    void reportsExternallyClosedSocketOnce() {
         Vertx vertx = Vertx.vertx();
         List<Throwable> broken = new CopyOnWriteArrayList<>();
         try {
@@ -164,7 +165,7 @@ class UdpTransportTest {
     }
 
     @Test
-    void takesThePublicSocketOfAVertxWhoseInternalsTurnOutToBeOthers() {
+    void fallsBackToPublicSocketWhenVertxInternalsDiffer() {
         Vertx vertx = Vertx.vertx();
         try {
             GossipSocket socket = Waiting.result(Waiting.onContext(
@@ -175,7 +176,7 @@ class UdpTransportTest {
         }
     }
 
-    /** Its contexts lack a method that is first called when the fast socket is bound. */
+    /** Returns a Vert.x whose contexts lack a method that is first called when the Netty socket is bound. */
     private static Vertx ofAnotherVersion(Vertx vertx) {
         ContextInternal context =
                 like(ContextInternal.class, (ContextInternal) vertx.getOrCreateContext(), "closeFuture", () -> {
@@ -199,7 +200,7 @@ class UdpTransportTest {
     }
 
     @Test
-    void refusesAReceiveBufferThatWouldCutDatagrams() {
+    void rejectsReceiveBufferThatWouldTruncateDatagrams() {
         assertThatThrownBy(() -> new UdpTransport(65_506))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("receiveBufferBytes must be between 65507 and 67108864 bytes, was 65506");

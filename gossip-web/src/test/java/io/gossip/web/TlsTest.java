@@ -254,7 +254,7 @@ class TlsTest {
                     .hasMessageContaining("cannot use the TLS certificate");
         }
         Files.writeString(certificate(), pair.certificate());
-        assertThatThrownBy(() -> WebFixture.await(web.verticle().reloadTls())).hasMessageContaining("was it cut");
+        assertThatThrownBy(() -> WebFixture.await(web.verticle().reloadTls())).hasMessageContaining("looks truncated");
         Files.writeString(certificate(), chain.strip());
         assertThat(WebFixture.await(web.verticle().reloadTls())).isTrue();
     }

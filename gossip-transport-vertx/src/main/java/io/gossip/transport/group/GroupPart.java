@@ -3,27 +3,33 @@ package io.gossip.transport.group;
 
 import io.vertx.core.Future;
 
-/** A node's part in the group that keeps consistent data. <b>Threads:</b> thread-safe. */
+/**
+ * A node's participation in the Raft group that replicates consistent data.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
 public interface GroupPart {
-    /** {@return how the group looks from here} */
+    /** {@return the state of the group as this member sees it} */
     Future<GroupStatus> status();
 
     /**
-     * Makes a new group of this member, which all others join. For an operator, when a majority of the voters is lost for good or the
-     * cluster has two groups; never while the lost ones may live. What was confirmed last may be missing, and locks become free when their leases end.
+     * Bootstraps a new group from this member, which all other members then join. An operator calls this method after
+     * the quorum is permanently lost, or when the cluster has two groups. Never call it while the lost voters may still
+     * be running. The latest acknowledged writes may be lost, and locks are released when their leases expire.
      *
-     * @param allowEmpty whether a member that neither votes nor sees a voter may do it, which drops all data
-     * @return whether this member had maps and counters to go on from; else all begin empty. Fails with {@link
-     *     IllegalStateException} if the group works or has been missed for less than 5 s, if this member has no data while a
-     *     living one has or {@code allowEmpty} is false, or if it has left
+     * @param allowEmpty whether to proceed if this member is not a voter and sees none, which discards all data
+     * @return whether this member had maps and counters to continue from; otherwise they start empty. Fails with
+     *     {@link IllegalStateException} if the group works or has been unavailable for less than 5 s, if this member
+     *     has left, or if it has no data and either a live member has some or {@code allowEmpty} is false
      */
     Future<Boolean> restart(boolean allowEmpty);
 
     /**
-     * Stops the singletons of this member, frees its locks, lets another vote in its place, and takes part no more. Closing the node does that too.
-     * Idempotent.
+     * Leaves the group: stops this member's singletons, releases its locks, and lets another member replace it as a
+     * voter. Closing the node does the same. Idempotent.
      *
-     * @return completes when the group has let it go, has been silent for 3 s, or 25 s after the singletons have stopped
+     * @return completes when the group has removed this member, has not responded for 3 s, or 25 s after the singletons
+     *     have stopped
      */
     Future<Void> leave();
 }

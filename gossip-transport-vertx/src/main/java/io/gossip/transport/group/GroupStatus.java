@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the group that keeps consistent data looks to one member. Immutable.
+ * The state of the Raft group as one member sees it. Immutable.
  *
- * @param group its name; null if the member has found none yet
- * @param leader the node id of who leads; null if nobody does, as far as the member knows
- * @param voters the node ids of who votes. A voter also names those that are lost and not replaced
- * @param isVoter whether this member votes
- * @param isSplit whether there is a second group in the cluster: all operations are refused
- * @param refused how many operations of this member were refused or had no answer
- * @param trouble why operations cannot succeed now, as a sentence; null if they can
+ * @param group the name of the group; null if the member has not found one yet
+ * @param leader the node id of the leader; null if the member knows of none
+ * @param voters the node ids of the voters. On a voter, the list includes lost voters that have not been replaced
+ * @param isVoter whether this member is a voter
+ * @param isSplit whether the cluster has a second group, in which case all operations are rejected
+ * @param refused the number of this member's operations that were rejected or got no response
+ * @param trouble a sentence that explains why operations cannot succeed now; null if they can
  * @param warnings risks that do not stop operations, one sentence each, such as a quorum that lies in one zone
  */
 public record GroupStatus(

@@ -6,29 +6,37 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a node hand its part in consistent data over before it says goodbye. Thread-safe. */
+/**
+ * Makes a node leave the Raft group before it leaves the cluster. Thread-safe.
+ *
+ * @deprecated This class is an implementation detail of {@code GossipNode}, and has no replacement.
+ */
+@Deprecated(since = "0.3.0")
 public final class Handover {
     private final Future<Void> ended;
     private volatile @Nullable GroupPart part;
 
-    /** {@code ended} completes when the node has stopped; then nothing can be handed over any more. */
+    /**
+     * Creates a handover for a node. {@code ended} completes when the node has stopped, after which the group is not
+     * left any more.
+     */
     public Handover(Future<Void> ended) {
         this.ended = ended;
     }
 
-    public void takePart(GroupPart taken) {
-        part = taken;
+    public void takePart(GroupPart current) {
+        part = current;
     }
 
     public Optional<GroupPart> part() {
         return Optional.ofNullable(part);
     }
 
-    /** Says goodbye afterwards, whether the handover succeeded or not. */
-    public Future<Void> before(Supplier<Future<Void>> goodbye) {
-        GroupPart taken = part;
-        return taken == null || ended.isComplete()
-                ? goodbye.get()
-                : taken.leave().transform(left -> goodbye.get());
+    /** Leaves the group, and then leaves the cluster whether or not that succeeded. */
+    public Future<Void> before(Supplier<Future<Void>> leaveCluster) {
+        GroupPart current = part;
+        return current == null || ended.isComplete()
+                ? leaveCluster.get()
+                : current.leave().transform(left -> leaveCluster.get());
     }
 }

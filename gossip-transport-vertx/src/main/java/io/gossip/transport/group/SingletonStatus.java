@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a singleton runs, as one member sees it. Immutable.
+ * The location of a singleton, as one member sees it. Immutable.
  *
  * @param name the name of the singleton
  * @param owner the node id of the member that runs it; null if no instance is known to have started

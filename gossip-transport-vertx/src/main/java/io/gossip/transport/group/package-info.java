@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** What operators see of consistent data, and do to it, without depending on the module that keeps it. */
+/**
+ * The status of the Raft group and of singletons, and operator actions on the group, without a dependency on
+ * {@code gossip-consistent}.
+ */
 @NullMarked
 package io.gossip.transport.group;
 

@@ -2,8 +2,8 @@
 package io.gossip.transport.lifeline;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.node.MailFactory;
 import io.gossip.transport.internal.peer.PeerChannel;
+import io.gossip.transport.internal.peer.PeerChannelFacade;
 
 /**
  * A channel for messages between members on the peer port. Messages to one member arrive in order or are lost.
@@ -16,7 +16,7 @@ import io.gossip.transport.internal.peer.PeerChannel;
 @Deprecated(since = "0.3.0")
 public final class Mail {
     static {
-        MailFactory.install(Mail::new);
+        PeerChannelFacade.install(Mail::new);
     }
 
     /** A handler for received messages. */

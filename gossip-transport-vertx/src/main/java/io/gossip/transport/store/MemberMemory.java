@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a node remembers of its earlier runs.
+ * The persisted state of a node.
  *
- * @param owner whose memory it is; empty if there was no run before
- * @param highestGeneration the greatest generation ever used; empty if there was no run before
- * @param keys its own visible keys, the one written last at the end
- * @param configured the initial keys as they were configured last
- * @param peers members that it knew, the one seen last first
+ * @param owner the node that it belongs to; empty before the first run
+ * @param highestGeneration the highest generation that was ever used; empty before the first run
+ * @param keys the node's own visible keys, in the order in which they were written
+ * @param configured the initial keys as they were last configured
+ * @param peers the members that the node knew, most recently seen first
  */
 public record MemberMemory(
         Optional<Owner> owner,
@@ -24,7 +24,7 @@ public record MemberMemory(
         List<Key> keys,
         Map<String, String> configured,
         List<Peer> peers) {
-    /** The memory before the first run. */
+    /** The state before the first run. */
     public static final MemberMemory NOTHING =
             new MemberMemory(Optional.empty(), Optional.empty(), List.of(), Map.of(), List.of());
 
@@ -34,10 +34,19 @@ public record MemberMemory(
         peers = List.copyOf(peers);
     }
 
-    /** Whose memory it is. */
+    /**
+     * The node that a persisted state belongs to.
+     *
+     * @param clusterId the id of its cluster
+     * @param nodeId its node id
+     */
     public record Owner(String clusterId, String nodeId) {}
 
-    /** A generation (unsigned). */
+    /**
+     * A generation.
+     *
+     * @param value an unsigned number
+     */
     public record Generation(long value) {}
 
     /**
@@ -45,16 +54,16 @@ public record MemberMemory(
      *
      * @param key the key
      * @param value the value
-     * @param collectedSince since when it has been waiting to be collected; empty for a plain value
+     * @param collectedSince the start of its time to live; empty for a value that does not expire
      */
     public record Key(String key, String value, Optional<Instant> collectedSince) {}
 
     /**
      * Another member.
      *
-     * @param nodeId its name
-     * @param address where it gossips
-     * @param lastSeen when it was live
+     * @param nodeId its node id
+     * @param address its gossip address
+     * @param lastSeen when it was last known to be live
      */
     public record Peer(String nodeId, GossipAddress address, Instant lastSeen) {}
 }

@@ -7,29 +7,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One thing to remember. Taking the same records in twice, in order, is the same as once. */
+/** One change to the persisted state. Applying a sequence of records twice has the same result as applying it once. */
 public sealed interface MemberRecord {
-    /** Whose memory this is. */
+    /** Sets the node that the state belongs to. */
     record OwnedBy(MemberMemory.Owner owner) implements MemberRecord {}
 
-    /** A generation is about to be used (unsigned). */
+    /** Records a generation, unsigned, before it is used. */
     record GenerationUsed(long generation) implements MemberRecord {}
 
     /**
-     * One of the node's own keys was set.
+     * Sets one of the node's own keys.
      *
-     * @param key with its value
+     * @param key the key with its value
      */
     record KeySet(MemberMemory.Key key) implements MemberRecord {}
 
-    /** One of the node's own keys was deleted or collected. */
+    /** Removes one of the node's own keys, which was deleted or has expired. */
     record KeyGone(String key) implements MemberRecord {}
 
     /**
-     * The node has no other keys of its own than these: all others are gone. Stands for many {@link KeyGone} when it is not
-     * known any more which.
+     * Removes all of the node's own keys except the given ones. It replaces many {@link KeyGone} records when the
+     * removed keys are no longer known.
      *
-     * @param keys which there still may be
+     * @param keys the keys to keep, if they exist
      */
     record OnlyKeys(Set<String> keys) implements MemberRecord {
         public OnlyKeys {
@@ -37,7 +37,7 @@ public sealed interface MemberRecord {
         }
     }
 
-    /** These are the configured initial keys now. */
+    /** Replaces the configured initial keys. */
     record Configured(Map<String, String> keyValues) implements MemberRecord {
         public Configured {
             keyValues = Collections.unmodifiableMap(new LinkedHashMap<>(keyValues));
@@ -45,9 +45,9 @@ public sealed interface MemberRecord {
     }
 
     /**
-     * These are the members to remember.
+     * Replaces the list of known peers.
      *
-     * @param peers all of them, the one seen last first
+     * @param peers all peers, most recently seen first
      */
     record PeersKnown(List<MemberMemory.Peer> peers) implements MemberRecord {
         public PeersKnown {

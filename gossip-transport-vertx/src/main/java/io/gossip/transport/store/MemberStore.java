@@ -5,43 +5,43 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Keeps what one node remembers across restarts.
+ * Durable storage for the state of one node across restarts.
  *
- * <p>What an implementation promises:
+ * <p>Implementations must keep this contract:
  *
  * <ol>
- *   <li>Who opens it has it alone until it is closed; a second attempt fails with a message that says what to change.
- *   <li>When {@link #append} has returned, its records survive the end of the process and of the machine.
- *   <li>What an interrupted {@code append} leaves behind is a prefix of its records.
- *   <li>Records of an {@code append} that failed are not forgotten while the store is open: the next one that succeeds,
- *       even of an empty list, makes them durable as well.
- *   <li>Damage is no reason to fail: {@link #open} says so in the log and returns what could be read.
- *   <li>It may be opened again after it was closed.
+ * <li>An open store is exclusive. A second attempt to open it fails with a message that says what to change.
+ * <li>When {@link #append} returns, its records survive a crash of the process or the machine.
+ * <li>An interrupted {@code append} leaves a prefix of its records.
+ * <li>The records of a failed {@code append} are retained while the store is open. The next successful call, even with
+ * an empty list, makes them durable too.
+ * <li>Corruption is not an error: {@link #open} logs it and returns what it could read.
+ * <li>A closed store can be opened again.
  * </ol>
  *
- * <p>Its {@code toString()} names it in messages to people.
+ * <p>Error messages use {@code toString()} to name the store.
  *
- * <p><b>Threads:</b> one call at a time, each on a thread that may block; not always the same one.
+ * <p><b>Threads:</b> calls never overlap. Each runs on a thread that may block, but not always on the same one.
  */
 public interface MemberStore {
     /**
-     * Takes possession and reads.
+     * Acquires the store exclusively and reads it.
      *
-     * @return what the last run left
-     * @throws IOException if the store cannot be used, or holds what a later version wrote; with one line that names it and
-     *     says what to change
+     * @return the state that the previous run left
+     * @throws IOException if the store cannot be used, or was written by a later release. The message is one line that
+     *     names the store and says what to change
      */
     MemberMemory open() throws IOException;
 
     /**
-     * Makes records durable, in this order.
+     * Makes records durable, in order.
      *
-     * @param records may be empty; may hold {@link MemberRecord.OnlyKeys}, after many changes waited for the store, which
-     *     {@link MemoryImage#gone} turns into plain records
-     * @throws IOException if they are not durable now
+     * @param records the records, possibly none. After a large backlog they may include {@link MemberRecord.OnlyKeys},
+     *     which {@link MemoryImage#gone} converts to {@link MemberRecord.KeyGone} records
+     * @throws IOException if the records are not durable
      */
     void append(List<MemberRecord> records) throws IOException;
 
-    /** Gives the store up. Does nothing if it is not open. */
+    /** Releases the store. Does nothing if it is not open. */
     void close();
 }

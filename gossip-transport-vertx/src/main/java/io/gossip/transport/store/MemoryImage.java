@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A memory that takes in records: for those who write a store.
+ * A mutable in-memory state to which records are applied. It is a building block for implementations of
+ * {@link MemberStore}.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class MemoryImage {
     private Optional<MemberMemory.Owner> owner = Optional.empty();
@@ -19,13 +20,13 @@ public final class MemoryImage {
     private Map<String, String> configured = Map.of();
     private List<MemberMemory.Peer> peers = List.of();
 
-    /** An image of {@link MemberMemory#NOTHING}. */
+    /** Creates an empty image, which corresponds to {@link MemberMemory#NOTHING}. */
     public MemoryImage() {}
 
     /**
-     * Takes one record in.
+     * Applies a record.
      *
-     * @param record what to remember
+     * @param record the change
      */
     public void add(MemberRecord record) {
         if (record instanceof MemberRecord.OwnedBy owned) {
@@ -49,10 +50,10 @@ public final class MemoryImage {
     }
 
     /**
-     * {@return a {@link MemberRecord.KeyGone} for each key of this image that is not among those, for a store whose form
-     * knows no {@link MemberRecord.OnlyKeys}; to be asked before that record is added}
+     * {@return a {@link MemberRecord.KeyGone} for each key that the record would remove} This serves stores whose
+     * format has no {@link MemberRecord.OnlyKeys}. Call it before adding that record.
      *
-     * @param only which keys there still may be
+     * @param only the keys to keep
      */
     public List<MemberRecord> gone(MemberRecord.OnlyKeys only) {
         return keys.keySet().stream()
@@ -61,12 +62,12 @@ public final class MemoryImage {
                 .toList();
     }
 
-    /** {@return what all records so far come to} */
+    /** {@return the state that results from all records so far} */
     public MemberMemory memory() {
         return new MemberMemory(owner, highestGeneration, List.copyOf(keys.values()), configured, peers);
     }
 
-    /** {@return the fewest records that come to the same} */
+    /** {@return a compacted list of records that produces the same state} */
     public List<MemberRecord> records() {
         List<MemberRecord> records = new ArrayList<>();
         owner.map(MemberRecord.OwnedBy::new).ifPresent(records::add);

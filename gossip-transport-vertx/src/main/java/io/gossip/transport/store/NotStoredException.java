@@ -3,15 +3,15 @@ package io.gossip.transport.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** A change is in effect and spreads, but it could not be stored: a restart might undo it. */
+/** Signals that a change is in effect and is being gossiped, but could not be stored, so a restart might undo it. */
 public final class NotStoredException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * A change that is not durable.
+     * Creates the exception.
      *
-     * @param message one line that says why
-     * @param cause what the store reported; null if it did not answer
+     * @param message one line that gives the reason
+     * @param cause the store's exception; null if the store did not respond
      */
     public NotStoredException(String message, @Nullable Throwable cause) {
         super(message, cause);

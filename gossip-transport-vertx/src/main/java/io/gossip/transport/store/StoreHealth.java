@@ -4,35 +4,38 @@ package io.gossip.transport.store;
 import java.util.Optional;
 
 /**
- * How the store of a node is doing.
+ * The health of a node's store.
  *
- * @param state what it is up to
- * @param failures attempts to store that failed
- * @param lastError one line about the latest failure; empty if there was none
- * @param waitingBytes about how much memory the changes and callers take that wait for the store, with the batch that it
- *     is writing
- * @param refusedWrites writes that failed at once because too much waited
+ * @param state the state of the store
+ * @param failures the number of failed attempts to store
+ * @param lastError a one-line description of the latest failure; empty if there was none
+ * @param waitingBytes the approximate memory of the changes and callers that wait for the store, including the batch in
+ *     progress
+ * @param refusedWrites the number of writes that failed immediately because the backlog was full
  */
 public record StoreHealth(
         State state, long failures, Optional<String> lastError, long waitingBytes, long refusedWrites) {
     /**
-     * A store for which nothing waits.
+     * Creates the health of a store without a backlog.
      *
-     * @param state what it is up to
-     * @param failures attempts to store that failed
-     * @param lastError one line about the latest failure; empty if there was none
+     * @param state the state of the store
+     * @param failures the number of failed attempts to store
+     * @param lastError a one-line description of the latest failure; empty if there was none
      */
     public StoreHealth(State state, long failures, Optional<String> lastError) {
         this(state, failures, lastError, 0, 0);
     }
 
-    /** What a store is up to. */
+    /** The state of a store. */
     public enum State {
-        /** The node has none: nothing survives a restart. */
+        /** The node has no store, so nothing survives a restart. */
         NONE,
-        /** All that was acknowledged is durable. */
+        /** All acknowledged writes are durable. */
         STORING,
-        /** The latest attempt failed, or has not ended for 10 s; the next write, or the next minute, tries again. */
+        /**
+         * The latest attempt failed or has been pending for 10 s. The node retries with the next write, or within a
+         * minute.
+         */
         FAILING,
         /** The node is closed. */
         CLOSED

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** What a node remembers across restarts, and the seam at which a store for it is plugged in. It knows no disk. */
+/**
+ * The persisted state of a node, and the interface for stores that keep it. {@code gossip-persistence} has the
+ * implementation on disk.
+ */
 @NullMarked
 package io.gossip.transport.store;
 

@@ -8,13 +8,13 @@ import io.vertx.core.Promise;
 import io.vertx.core.net.NetSocket;
 
 /**
- * Protects the TCP connections between members, below whatever is said on them. Their users write and read as ever; a connection
- * with somebody who may not take part closes before any of its bytes reach them.
+ * Protects TCP connections between members, below the protocol that they carry. Callers read and write as usual. A
+ * connection with an unauthorized peer is closed before any of its bytes are delivered.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 public interface ConnectionSecurity {
-    /** Of a member without a secret: connections stay as they are. */
+    /** The instance for a member without a secret, which leaves connections unprotected. */
     ConnectionSecurity NONE = new ConnectionSecurity() {
         @Override
         public void outgoing(Channel channel) {}
@@ -23,10 +23,15 @@ public interface ConnectionSecurity {
         public void incoming(Channel channel) {}
     };
 
-    /** Takes a connection that this member opens, on its event loop and before anything is written to it. */
+    /** Protects an outgoing connection. Must be called on its event loop, before anything is written. */
     void outgoing(Channel channel);
 
-    /** The same for a socket of Vert.x, from any thread; {@return that socket, when it may be written to} */
+    /**
+     * Protects an outgoing Vert.x socket. May be called from any thread.
+     *
+     * @param socket a socket to which nothing has been written
+     * @return the same socket, once it may be written to
+     */
     default Future<NetSocket> outgoing(NetSocket socket) {
         Channel channel = NetSockets.channelOf(socket);
         Promise<NetSocket> taken = Promise.promise();
@@ -42,10 +47,15 @@ public interface ConnectionSecurity {
         return taken.future();
     }
 
-    /** Takes a connection that another one has opened, on its event loop and before anything is read from it. */
+    /** Protects an incoming connection. Must be called on its event loop, before anything is read. */
     void incoming(Channel channel);
 
-    /** The same for a socket of Vert.x; {@return that socket} */
+    /**
+     * Protects an incoming Vert.x socket. Must be called on its event loop, before anything is read.
+     *
+     * @param socket the accepted socket
+     * @return the same socket
+     */
     default NetSocket incoming(NetSocket socket) {
         incoming(NetSockets.channelOf(socket));
         return socket;

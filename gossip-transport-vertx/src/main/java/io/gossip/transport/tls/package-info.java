@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * TLS between members that share a secret, for life line, consensus, messages and event bus alike: certificates that each issues
- * itself, and what guards a connection with them. Knows nothing of what is said. For the modules of gossip.
+ * The interface through which liveness connections, Raft, direct messages and the event bus get TLS from the cluster's
+ * shared secret.
  */
 @NullMarked
 package io.gossip.transport.tls;

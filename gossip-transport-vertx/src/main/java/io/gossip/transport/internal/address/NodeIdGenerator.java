@@ -4,10 +4,10 @@ package io.gossip.transport.internal.address;
 import io.gossip.core.identity.GossipAddress;
 import java.util.random.RandomGenerator;
 
-/** Names for nodes that were given none: {@code server:127.0.0.1:10000-calm-otter-sings}. */
+/** Generates readable node ids, such as {@code server:127.0.0.1:10000-calm-otter-sings}. */
 public final class NodeIdGenerator {
-    // 64 of each, so that three draws make 2^18 endings for one address.
-    private static final String[] QUALITIES =
+    // Each list has 64 words, which gives 2^18 suffixes per address.
+    private static final String[] ADJECTIVES =
             words("able amber ample bold brave brief bright brisk calm clear clever cool"
                     + " crisp deep eager early easy even fair fast fine firm fond free fresh gentle glad gold grand green happy hardy"
                     + " jolly keen kind large light lively loyal lucky merry mild neat nimble noble patient plain proud quick quiet"
@@ -17,7 +17,7 @@ public final class NodeIdGenerator {
                     + " crane crow deer dingo dog dove duck eagle eel elk falcon ferret finch fox frog gecko goat goose hare hawk"
                     + " heron horse ibex jay koala lark lemur lion lynx mole moose moth mouse newt orca otter owl panda perch pike"
                     + " puma raven robin seal shrew stork swan tapir tiger trout");
-    private static final String[] DEEDS =
+    private static final String[] VERBS =
             words("acts asks bakes bats bends blinks bows builds calls chats chirps climbs"
                     + " counts dances dares digs dines dives draws drifts drives drums finds flies floats gives glides grins grows"
                     + " hops hums hunts jogs jumps knits laughs leads leaps learns listens looks marches meets naps nods paints"
@@ -29,8 +29,8 @@ public final class NodeIdGenerator {
     private NodeIdGenerator() {}
 
     public static String generate(GossipAddress advertised, RandomGenerator random) {
-        return PREFIX + advertised + "-" + pick(QUALITIES, random) + "-" + pick(ANIMALS, random) + "-"
-                + pick(DEEDS, random);
+        return PREFIX + advertised + "-" + pick(ADJECTIVES, random) + "-" + pick(ANIMALS, random) + "-"
+                + pick(VERBS, random);
     }
 
     /** Returns whether a node id has the form of a generated one. */

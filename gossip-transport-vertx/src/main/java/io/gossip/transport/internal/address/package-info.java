@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The routes and ports of this machine, and the addresses that a node was started with. Internal. */
+/**
+ * The inputs and the result of choosing a node's addresses: network routes, the host environment and the startup
+ * report.
+ */
 @NullMarked
 package io.gossip.transport.internal.address;
 

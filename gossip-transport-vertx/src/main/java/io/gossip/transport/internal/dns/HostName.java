@@ -4,30 +4,30 @@ package io.gossip.transport.internal.dns;
 import java.net.IDN;
 import java.util.regex.Pattern;
 
-/** Names of hosts. People write them in their own script, the DNS and browsers have them in ASCII (RFC 5891). */
+/** Converts internationalized host names to the ASCII form that DNS and browsers use (RFC 5891). */
 public final class HostName {
-    // What the older standard, which the JDK follows, writes in another way than browsers do.
-    private static final Pattern TWO_MEANINGS = Pattern.compile("[\u00df\u1e9e\u03c2\u200c\u200d]");
+    // The characters that IDNA 2003, which the JDK follows, converts differently from browsers.
+    private static final Pattern DEVIATION_CHARACTERS = Pattern.compile("[\u00df\u1e9e\u03c2\u200c\u200d]");
 
     private HostName() {}
 
     /**
-     * Writes a name as the DNS has it.
+     * Converts a name to ASCII.
      *
-     * @param name {@code bücher.example}; one in ASCII is returned as it is
-     * @return {@code xn--bcher-kva.example}
-     * @throws IllegalArgumentException if it has no such form, or not one only; the message says what to write instead
+     * @param name a name such as {@code bücher.example}; an ASCII name is returned unchanged
+     * @return the ASCII form, such as {@code xn--bcher-kva.example}
+     * @throws IllegalArgumentException if the name has no ASCII form or an ambiguous one
      */
     public static String toAscii(String name) {
         if (name.chars().allMatch(c -> c < 0x80)) {
             return name;
         }
         try {
-            if (!TWO_MEANINGS.matcher(name).find()) {
+            if (!DEVIATION_CHARACTERS.matcher(name).find()) {
                 return IDN.toASCII(name);
             }
         } catch (IllegalArgumentException noSuchForm) {
-            // told below
+            // reported below
         }
         throw new IllegalArgumentException("write the name '" + name + "' in ASCII, with xn--");
     }

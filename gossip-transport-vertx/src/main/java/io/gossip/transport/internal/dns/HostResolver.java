@@ -8,13 +8,13 @@ import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.List;
 
-/** Finds the IP addresses of a host. */
+/** Resolves a host name to its IP addresses. */
 @FunctionalInterface
 public interface HostResolver {
-    /** {@return all addresses, 4 or 16 bytes each, at least one; completes on the context of the node} */
+    /** {@return at least one address, of 4 or 16 bytes each} The future completes on the node's context. */
     Future<List<byte[]>> resolve(String host);
 
-    /** {@return the same without addresses that a socket cannot send to; it fails where there are no others} */
+    /** {@return a resolver that omits the addresses that the local socket cannot send to, and fails if none remains} */
     default HostResolver reachableFrom(GossipAddress local) {
         return host -> resolve(host).compose(ips -> {
             List<byte[]> reachable =
@@ -26,7 +26,7 @@ public interface HostResolver {
         });
     }
 
-    /** {@return the same with the addresses that a socket can send to, and so be reached at, before the others} */
+    /** {@return a resolver that lists first the addresses of the IP version that the local socket can use} */
     default HostResolver preferring(GossipAddress local) {
         return host -> resolve(host)
                 .map(ips -> ips.stream()
@@ -34,16 +34,16 @@ public interface HostResolver {
                         .toList());
     }
 
-    // An IPv6 socket that is bound to no address of its own sends to both.
+    // An IPv6 socket on the wildcard address can send to both IP versions.
     private static boolean isReachable(GossipAddress local, byte[] ip) {
         return ip.length == local.ip().length || (local.isIpv6() && local.isWildcard());
     }
 
     /**
-     * The resolver of the JDK, which knows {@code /etc/hosts} and the search list. It blocks, so it runs on a worker
-     * thread.
+     * Returns the JDK's resolver, which honours {@code /etc/hosts} and the search list. It blocks, so it runs on a
+     * worker thread.
      */
-    static HostResolver ofTheSystem(NodeContext context) {
+    static HostResolver system(NodeContext context) {
         SystemResolver resolver = new SystemResolver(System.getProperty(SystemResolver.HOSTS_FILE));
         return host -> context.callBlocking(() -> resolver.resolve(host, System.nanoTime()));
     }

@@ -12,39 +12,40 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Looks a name up until it has an address: platforms register the name of a machine while it starts. Confined.
+ * Retries a lookup until it succeeds, because some platforms register the name of a machine only while it starts.
+ * Confined to the node's context.
  */
 public final class RetryingResolver implements HostResolver {
     private static final long FIRST_RETRY_MILLIS = 1_000;
-    private static final long LONGEST_RETRY_MILLIS = 60_000;
-    private static final int LONGEST_LABEL = 63; // RFC 1035 §2.3.4
+    private static final long MAX_RETRY_MILLIS = 60_000;
+    private static final int MAX_LABEL_LENGTH = 63; // RFC 1035 §2.3.4
 
     private final HostResolver resolver;
-    private final String what;
+    private final String setting;
     private final Timers timers;
     private final Logger logger;
 
-    /** {@code what} says what the names are for. */
-    public RetryingResolver(HostResolver resolver, String what, Timers timers, Logger logger) {
+    /** Creates a resolver. {@code setting} is the name of the setting that holds the host, for the log. */
+    public RetryingResolver(HostResolver resolver, String setting, Timers timers, Logger logger) {
         this.resolver = resolver;
-        this.what = what;
+        this.setting = setting;
         this.timers = timers;
         this.logger = logger;
     }
 
-    /** Fails only for what can never be a name. */
+    /** Resolves the name, and fails only if it can never be valid. */
     @Override
     public Future<List<byte[]>> resolve(String host) {
         return resolver.resolve(host).recover(failure -> {
-            if (Arrays.stream(host.split("\\.", -1)).anyMatch(label -> label.length() > LONGEST_LABEL)) {
+            if (Arrays.stream(host.split("\\.", -1)).anyMatch(label -> label.length() > MAX_LABEL_LENGTH)) {
                 return Future.failedFuture(failure);
             }
             logger.log(
                     Level.WARNING,
-                    "cannot resolve " + what + " " + host + ", the node starts when it can: "
+                    "cannot resolve " + setting + " " + host + ", the node will start once it resolves: "
                             + ErrorText.oneLine(failure));
             Promise<List<byte[]>> found = Promise.promise();
-            retryLater(host, new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS), found);
+            retryLater(host, new Backoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS), found);
             return found.future();
         });
     }

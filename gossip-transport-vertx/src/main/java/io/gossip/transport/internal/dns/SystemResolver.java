@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves host names with the JDK, and gets fresh answers for retries without changing the JVM's DNS cache settings.
+ * Resolves host names with the JDK, and gets fresh results for retries without changing the JVM's DNS cache settings.
  *
- * <p>By default the JVM caches an answer for 30 s and a failure for 10 s. A member that is alone retries its seed names
- * after 1 s, 2 s, 4 s and so on, and would get the cached result each time. The cache settings belong to the application.
- * But the cache is keyed by the exact spelling, whereas DNS ignores case (RFC 4343). A retry therefore also asks for the
- * name with some letters in the other case. The configured spelling is always asked for too, and its addresses come
- * first, so a name service that does distinguish case loses nothing but speed. The JDK's own
- * hosts file ({@code -Djdk.net.hosts.file}) is such a service, so a retry reads that file directly.
+ * <p>By default the JVM caches a result for 30 s and a failure for 10 s. A member that is alone retries its seed names
+ * after 1 s, 2 s, 4 s and so on, and would get the cached result each time. The cache settings belong to the
+ * application. But the cache is keyed by the exact spelling, whereas DNS ignores case (RFC 4343). A retry therefore
+ * also asks for the name with some letters in the other case. The configured spelling is always asked for too, and its
+ * addresses come first, so a name service that does distinguish case loses nothing but speed. The JDK's own hosts file
+ * ({@code -Djdk.net.hosts.file}) is such a service, so a retry reads that file directly.
  *
  * <p><b>Threads:</b> thread-safe. Lookups block.
  */

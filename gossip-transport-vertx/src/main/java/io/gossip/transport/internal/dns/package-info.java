@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Names: those of hosts are looked up, those of nodes made up. Internal. */
+/** Resolution of host names for seeds and advertised addresses. */
 @NullMarked
 package io.gossip.transport.internal.dns;
 

@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Which other members may be running: those that are live, and new ones that are not yet judged. Confined. */
+/**
+ * Tracks the other members that may be running: live ones, and new ones that the failure detector has not judged yet.
+ * Confined to the node's context.
+ */
 public final class ActivePeers {
     private final NodeIdentity self;
 
-    // Sorted, which takes a tenth of the memory of a hash set.
+    // Sorted lists take a tenth of the memory of hash sets.
     private final List<NodeIdentity> live = new ArrayList<>();
     private final List<NodeIdentity> running = new ArrayList<>();
 
@@ -29,12 +32,12 @@ public final class ActivePeers {
                 continue;
             }
             boolean isLive = event instanceof ClusterEvent.MemberAlive;
-            note(live, member, isLive);
-            note(running, member, isLive || event instanceof ClusterEvent.MemberJoined);
+            setMembership(live, member, isLive);
+            setMembership(running, member, isLive || event instanceof ClusterEvent.MemberJoined);
         }
     }
 
-    private static void note(List<NodeIdentity> sorted, NodeIdentity member, boolean belongs) {
+    private static void setMembership(List<NodeIdentity> sorted, NodeIdentity member, boolean belongs) {
         int at = Collections.binarySearch(sorted, member);
         if (belongs && at < 0) {
             sorted.add(-at - 1, member);

@@ -18,30 +18,30 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Shows a member at work: a line of the log for each change of another member (info), for the keys that changed, by name
- * and never by value (debug), and for each datagram that is sent (trace). Confined.
+ * Logs the activity of a node: membership changes at INFO, the names (never the values) of changed keys at DEBUG, and
+ * each outgoing datagram at TRACE. Confined to the node's context.
  *
- * <p>Each line begins with the node id of the member that tells, for several may share a process. Members that have never
- * been live here are told of at debug only: strangers can invent them without end.
+ * <p>Each line starts with the id of the reporting node, because several nodes may share a process. Members that have
+ * never been live are logged only at DEBUG, because an unverified sender can invent any number of them.
  */
 public final class ClusterLog {
-    /** Further changes are only counted, unless debug asks for all: of strangers, some may even come to be live. */
-    private static final int CHANGES_A_MINUTE = 30;
+    /** Further changes are logged only if DEBUG is enabled, because even invented members can become live. */
+    private static final int MAX_CHANGES_PER_MINUTE = 30;
 
-    private static final int KEYS_A_LINE = 20;
+    private static final int MAX_KEYS_PER_LINE = 20;
 
     private final Logger logger;
     private final NodeIdentity self;
     private final LongSupplier nanoTime;
     private final Set<NodeIdentity> neverLive = new HashSet<>();
-    private long minuteBeganNanos;
+    private long minuteStartNanos;
     private int changesThisMinute;
 
     public ClusterLog(Logger logger, NodeIdentity self, LongSupplier nanoTime) {
         this.logger = logger;
         this.self = self;
         this.nanoTime = nanoTime;
-        this.minuteBeganNanos = nanoTime.getAsLong();
+        this.minuteStartNanos = nanoTime.getAsLong();
     }
 
     public void started(String clusterId) {
@@ -52,8 +52,8 @@ public final class ClusterLog {
         write(Level.DEBUG, "stopped");
     }
 
-    /** Tells what one step of the engine came to. */
-    public void stepped(List<Effect> effects) {
+    /** Logs the effects of one step of the engine. */
+    public void logStep(List<Effect> effects) {
         for (Effect effect : effects) {
             if (effect instanceof Effect.Changed changed) {
                 changed(changed.event());
@@ -71,30 +71,32 @@ public final class ClusterLog {
         NodeIdentity member = event.identity();
         if (event instanceof ClusterEvent.MemberJoined) {
             neverLive.add(member);
-            tell(member, "is heard of");
+            logChange(member, "was discovered");
         } else if (event instanceof ClusterEvent.MemberAlive) {
-            tell(member, neverLive.remove(member) ? "joined, is alive" : "is alive again");
+            logChange(member, neverLive.remove(member) ? "joined, is alive" : "is alive again");
         } else if (event instanceof ClusterEvent.MemberDead dead) {
-            tell(
+            logChange(
                     member,
                     "is dead"
                             + (dead.phi().isEmpty()
                                     ? ""
                                     : ", phi " + rounded(dead.phi().getAsDouble())));
         } else if (event instanceof ClusterEvent.MemberLeft) {
-            tell(member, "left");
+            logChange(member, "left");
         } else if (event instanceof ClusterEvent.MemberRemoved) {
-            tell(member, "removed");
+            logChange(member, "removed");
             neverLive.remove(member);
         } else if (event instanceof ClusterEvent.KeysChanged keys) {
             if (keys.reset()) {
                 boolean isEvicted = keys.maxVersion() == 0 && keys.lastGcVersion() == 0;
-                tell(
+                logChange(
                         member,
-                        isEvicted ? "has its keys evicted at the state limit" : "reset, its keys are taken over anew");
+                        isEvicted
+                                ? "has its keys evicted at the state limit"
+                                : "was reset, its keys are fetched again");
             }
             if (logger.isLoggable(Level.DEBUG)) {
-                tellKeys(
+                logKeys(
                         member,
                         keys.changes().stream()
                                 .filter(change -> !ReservedKeys.isSecret(change.key()))
@@ -105,34 +107,34 @@ public final class ClusterLog {
         }
     }
 
-    private void tell(NodeIdentity member, String what) {
+    private void logChange(NodeIdentity member, String change) {
         if (neverLive.contains(member)) {
-            write(Level.DEBUG, member, what);
+            write(Level.DEBUG, member, change);
         } else if (isWithinLimit() || logger.isLoggable(Level.DEBUG)) {
-            write(Level.INFO, member, what);
+            write(Level.INFO, member, change);
         }
     }
 
     private boolean isWithinLimit() {
         long now = nanoTime.getAsLong();
-        if (now - minuteBeganNanos >= TimeUnit.MINUTES.toNanos(1)) {
-            minuteBeganNanos = now;
+        if (now - minuteStartNanos >= TimeUnit.MINUTES.toNanos(1)) {
+            minuteStartNanos = now;
             changesThisMinute = 0;
         }
         changesThisMinute++;
-        if (changesThisMinute == CHANGES_A_MINUTE) {
-            write(Level.INFO, "further changes of members in this minute are told at level debug only");
+        if (changesThisMinute == MAX_CHANGES_PER_MINUTE) {
+            write(Level.INFO, "further changes of members in this minute are logged only at level debug");
         }
-        return changesThisMinute < CHANGES_A_MINUTE;
+        return changesThisMinute < MAX_CHANGES_PER_MINUTE;
     }
 
-    private void tellKeys(NodeIdentity member, List<KeyChange> changes) {
+    private void logKeys(NodeIdentity member, List<KeyChange> changes) {
         if (!changes.isEmpty()) {
             String named = changes.stream()
-                    .limit(KEYS_A_LINE)
+                    .limit(MAX_KEYS_PER_LINE)
                     .map(change -> verb(change.kind()) + " '" + change.key() + "'")
                     .collect(Collectors.joining(", "));
-            String count = changes.size() > KEYS_A_LINE ? changes.size() + " keys, among them: " : "";
+            String count = changes.size() > MAX_KEYS_PER_LINE ? changes.size() + " keys, among them: " : "";
             write(Level.DEBUG, (member.equals(self) ? "" : member + " ") + count + named);
         }
     }
@@ -144,15 +146,15 @@ public final class ClusterLog {
     private static String verb(KeyChange.Kind kind) {
         return switch (kind) {
             case SET -> "set";
-            case DELETE_AFTER_TTL -> "set for a time";
+            case DELETE_AFTER_TTL -> "set with TTL";
             case DELETED -> "deleted";
-            case EXPIRED -> "collected";
+            case EXPIRED -> "expired";
         };
     }
 
-    private void write(Level level, NodeIdentity member, String what) {
+    private void write(Level level, NodeIdentity member, String change) {
         if (logger.isLoggable(level)) {
-            write(level, member + " " + what);
+            write(level, member + " " + change);
         }
     }
 
@@ -162,9 +164,9 @@ public final class ClusterLog {
         }
     }
 
-    /** Why a datagram was not read, in one line. */
+    /** Describes in one line why a datagram was rejected. */
     public static String text(Effect.Refused refused) {
-        return "refused a datagram of " + refused.bytes() + " bytes from " + refused.source() + ": "
+        return "rejected a datagram of " + refused.bytes() + " bytes from " + refused.source() + ": "
                 + refused.malformed().reason() + " (" + refused.malformed().error() + " at byte "
                 + refused.malformed().offset() + ")";
     }

@@ -14,49 +14,50 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Who has yet to answer the goodbye of a node that leaves. Confined. */
+/** Tracks which members have not yet acknowledged this node's graceful leave. Confined to the node's context. */
 public final class LeaveAcknowledgements {
-    private static final int MOST_STREAM_BYTES = 1 << 20;
+    private static final int MAX_STREAM_BYTES = 1 << 20;
 
     private final NodeIdentity self;
-    private final ActivePeers others;
-    private final Set<GossipAddress> unanswered = new HashSet<>();
+    private final ActivePeers peers;
+    private final Set<GossipAddress> pending = new HashSet<>();
 
-    public LeaveAcknowledgements(NodeIdentity self, ActivePeers others) {
+    public LeaveAcknowledgements(NodeIdentity self, ActivePeers peers) {
         this.self = self;
-        this.others = others;
+        this.peers = peers;
     }
 
     public void sent(Effect.Send send) {
         if (send.purpose() == Effect.Purpose.FAREWELL) {
-            unanswered.add(send.target());
+            pending.add(send.target());
         }
     }
 
     /**
-     * A SYN-ACK counts that shows how far its sender knows us: if it does not know yet that we leave, the answer to it says so. In
-     * version 2 not every one does: "nothing differs" may answer a question from before the goodbye.
+     * Counts a SYN-ACK as an acknowledgement if its digest covers this node: if the sender does not know of the leave
+     * yet, this node's ACK carries it. In protocol V2, a SYN-ACK may omit this node, because "nothing differs" can be
+     * the response to a SYN from before the leave.
      */
     public void received(byte[] datagram, GossipAddress source) {
         boolean isSynAck = datagram.length > 3 && datagram[3] == MessageType.SYN_ACK.code();
         if (isSynAck
-                && unanswered.contains(source)
-                && (datagram[2] != ProtocolVersion.V2.code() || namesUs(datagram))) {
-            unanswered.remove(source);
+                && pending.contains(source)
+                && (datagram[2] != ProtocolVersion.V2.code() || digestIncludesSelf(datagram))) {
+            pending.remove(source);
         }
     }
 
-    private boolean namesUs(byte[] datagram) {
-        return new MessageCodec(MOST_STREAM_BYTES, new IdentityTable()).decode(datagram) instanceof Envelope envelope
-                && envelope.message() instanceof Message.SynAck answer
-                && IntStream.range(0, answer.digest().size())
-                        .mapToObj(answer.digest()::identity)
+    private boolean digestIncludesSelf(byte[] datagram) {
+        return new MessageCodec(MAX_STREAM_BYTES, new IdentityTable()).decode(datagram) instanceof Envelope envelope
+                && envelope.message() instanceof Message.SynAck synAck
+                && IntStream.range(0, synAck.digest().size())
+                        .mapToObj(synAck.digest()::identity)
                         .anyMatch(self::equals);
     }
 
-    /** Who has left in the meantime, or has fallen silent before, is not worth waiting for. */
-    public boolean isAnswered() {
-        unanswered.retainAll(others.addresses());
-        return unanswered.isEmpty();
+    /** Returns whether all members have acknowledged, ignoring those that have left or are dead. */
+    public boolean isComplete() {
+        pending.retainAll(peers.addresses());
+        return pending.isEmpty();
     }
 }

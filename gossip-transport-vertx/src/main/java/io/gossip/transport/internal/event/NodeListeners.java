@@ -14,11 +14,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everyone in the application who is told of things. What one of them throws is logged and keeps nothing from the
- * others. Confined; the handlers may be set from any thread.
+ * The application's handlers and observers of a node. An exception in one is logged and does not affect the others.
+ * Confined to the node's context, but handlers may be set from any thread.
  */
 public final class NodeListeners {
-    /** Someone who follows all changes; one and the same handler may follow twice. */
+    /** One registration, which has its own identity so that the same handler can be registered twice. */
     private static final class Observer {
         private final Handler<List<ClusterEvent>> handler;
 
@@ -62,13 +62,13 @@ public final class NodeListeners {
         roundHandler = handler;
     }
 
-    /** Adds an observer of round durations; {@return the action that removes it} */
+    /** Adds an observer of round durations, and returns the action that removes it. */
     public Runnable observeRounds(Handler<Duration> observer) {
         roundObservers.add(observer);
         return () -> roundObservers.remove(observer);
     }
 
-    /** {@return what ends it} */
+    /** Adds an observer of cluster events, and returns the action that removes it. */
     public Runnable observe(Handler<List<ClusterEvent>> handler) {
         Observer observer = new Observer(handler);
         observers.add(observer);
@@ -80,46 +80,46 @@ public final class NodeListeners {
     }
 
     public void changed(List<ClusterEvent> events) {
-        tell("change handler", changeHandler, events);
-        observers.forEach(observer -> tell("observer", observer.handler, events));
-        // The prefix listeners contain exceptions one by one; an error of one ends the event for the rest.
-        events.forEach(event -> tell("key listener", prefixes::dispatch, event));
+        invoke("change handler", changeHandler, events);
+        observers.forEach(observer -> invoke("observer", observer.handler, events));
+        // PrefixListeners catches exceptions per listener. An Error in one listener skips the others for this event.
+        events.forEach(event -> invoke("key listener", prefixes::dispatch, event));
     }
 
     public void liveNodesChanged(List<NodeSnapshot> nodes) {
-        tell("live nodes handler", liveNodesHandler, nodes);
+        invoke("live nodes handler", liveNodesHandler, nodes);
     }
 
     public void catchUpSuggested() {
         Runnable handler = catchUpHandler;
         if (handler != null) {
-            tell("catch-up handler", ignored -> handler.run(), Boolean.TRUE);
+            invoke("catch-up handler", ignored -> handler.run(), Boolean.TRUE);
         }
     }
 
     public void noticed(Effect.Notice notice) {
-        tell("notice handler", noticeHandler, notice);
+        invoke("notice handler", noticeHandler, notice);
     }
 
     public void roundDone(long nanos) {
         Handler<Duration> handler = roundHandler;
         if (handler != null) {
-            tell("round handler", handler, Duration.ofNanos(nanos));
+            invoke("round handler", handler, Duration.ofNanos(nanos));
         }
-        roundObservers.forEach(observer -> tell("round observer", observer, Duration.ofNanos(nanos)));
+        roundObservers.forEach(observer -> invoke("round observer", observer, Duration.ofNanos(nanos)));
     }
 
-    private <E> void tell(String who, @Nullable Handler<E> handler, E event) {
+    private <E> void invoke(String role, @Nullable Handler<E> handler, E event) {
         if (handler != null) {
             try {
                 handler.handle(event);
             } catch (RuntimeException | AssertionError | StackOverflowError failure) {
-                failed(who, failure);
+                failed(role, failure);
             }
         }
     }
 
-    private void failed(String who, Throwable failure) {
-        log.log(Level.ERROR, who, () -> "a " + who + " of the application failed", failure);
+    private void failed(String role, Throwable failure) {
+        log.log(Level.ERROR, role, () -> "the application's " + role + " threw an exception", failure);
     }
 }

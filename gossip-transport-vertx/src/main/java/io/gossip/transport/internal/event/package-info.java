@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Who hears what became of the cluster: the application, the log, and the loop itself. Internal. */
+/** The consumers of cluster events: the application's listeners, the log, and the tracking of a graceful leave. */
 @NullMarked
 package io.gossip.transport.internal.event;
 

@@ -17,135 +17,142 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether the process of a member is gone. Two things prove it:
+ * Verifies whether the process of a suspected member has ended. Either of two findings proves it:
  *
  * <ul>
- *   <li>its port refuses a connection, and it does not answer a SYN either. A firewall refuses as well, so silence alone
- *       does not count, nor refusal alone;
- *   <li>another member answers there that has the same gossip address: a successor.
+ * <li>Its peer port refuses a connection, and it does not respond to a SYN. Neither suffices alone, because a firewall
+ * also refuses connections.
+ * <li>Another member with the same gossip address responds there: a successor.
  * </ul>
  *
- * <p>A refusal may also come from a proxy that has exited, while the member merely pauses. So the first witness accepts a
- * short silence only if the member's UDP port is closed too, and none while the member's own line to us is still in use.
+ * <p>A refused connection may also come from a proxy that has exited while the member is merely paused. So the first
+ * witness accepts a short silence only if the member's UDP port is closed too, and none while the member's own liveness
+ * connection to this node is still in use.
  *
- * <p>All else leaves the verdict to phi: a time-out above all, which is what a frozen process and a cut cable look like.
- * Confined.
+ * <p>All other cases are left to the phi accrual failure detector. That includes timeouts, which is how a frozen
+ * process or a network partition appears. Confined to the node's context.
  */
 final class CrashVerifier {
-    /** Most at one time: a member that lies can name many. */
-    private static final int MOST = 1_000;
+    /** The maximum number of concurrent checks, because a faulty member can report many suspects. */
+    private static final int MAX_CHECKS = 1_000;
 
     private static final long CONNECT_MILLIS = 1_000;
-    private static final long ANSWER_MILLIS = 50;
+    private static final long RESPONSE_MILLIS = 50;
 
-    /** The additional wait if the UDP port is not known to be closed. The verdict still comes within a second. */
+    /** The additional wait if the UDP port is not known to be closed. The result still comes within a second. */
     private static final long PAUSE_MILLIS = 600;
 
-    /** The refusal came from as far away as the answer has to. */
+    /** The wait for a response grows with the round-trip time that the refused connection showed. */
     private static final long ROUND_TRIPS = 3;
 
-    /** A process that ends may close its lines before its port. */
-    private static final int MOST_TRIES = 6;
+    /** Connecting is retried, because an exiting process may close its connections before its port. */
+    private static final int MAX_TRIES = 6;
 
     private static final long FIRST_RETRY_MILLIS = 10;
 
-    /** Who is told of a death; {@code witnessed} if we noticed it ourselves, not because others told us. */
-    interface Verdict {
+    /**
+     * Receives a confirmed crash. {@code witnessed} is true if this node noticed it itself, rather than from another
+     * member's report.
+     */
+    interface CrashListener {
         void gone(NodeIdentity member, boolean witnessed);
     }
 
     private final PeerPortConnection.Network network;
     private final Timers timers;
     private final LongSupplier nanoTime;
-    private final LivenessRing roster;
-    private final Consumer<GossipAddress> asker;
+    private final LivenessRing ring;
+    private final Consumer<GossipAddress> synSender;
     private final Predicate<NodeIdentity> isConnected;
-    private final Verdict verdict;
-    private final Map<NodeIdentity, Inquiry> open = new HashMap<>();
+    private final CrashListener listener;
+    private final Map<NodeIdentity, Check> open = new HashMap<>();
 
-    /** {@code asker} sends a SYN to an address. {@code isConnected} tells whether the line of a member to us is open and in use. */
+    /**
+     * Creates a verifier. {@code synSender} sends a SYN to an address. {@code isConnected} returns whether a member's
+     * liveness connection to this node is open and in use.
+     */
     CrashVerifier(
             PeerPortConnection.Network network,
             Timers timers,
             LongSupplier nanoTime,
-            LivenessRing roster,
-            Consumer<GossipAddress> asker,
+            LivenessRing ring,
+            Consumer<GossipAddress> synSender,
             Predicate<NodeIdentity> isConnected,
-            Verdict verdict) {
+            CrashListener listener) {
         this.network = network;
         this.timers = timers;
         this.nanoTime = nanoTime;
-        this.roster = roster;
-        this.asker = asker;
+        this.ring = ring;
+        this.synSender = synSender;
         this.isConnected = isConnected;
-        this.verdict = verdict;
+        this.listener = listener;
     }
 
-    /** Begins one, unless the member has no line. {@code witnessed}: see {@link Verdict}. */
+    /** Starts a check, unless the member has no liveness port. For {@code witnessed}, see {@link CrashListener}. */
     void begin(NodeIdentity member, boolean witnessed) {
-        Inquiry known = open.get(member);
+        Check known = open.get(member);
         if (known != null) {
             known.witnessed |= witnessed;
             known.isOutdated |= witnessed;
-        } else if (open.size() < MOST) {
-            Inquiry inquiry = new Inquiry(member, witnessed);
-            open.put(member, inquiry);
-            inquiry.connect();
+        } else if (open.size() < MAX_CHECKS) {
+            Check check = new Check(member, witnessed);
+            open.put(member, check);
+            check.connect();
         }
     }
 
-    /** A datagram came from an address. */
-    void heard(GossipAddress source) {
+    /** Records that a datagram has arrived from an address. */
+    void datagramReceived(GossipAddress source) {
         if (!open.isEmpty()) {
             open.values().stream()
-                    .filter(inquiry -> inquiry.member.gossipAddress().equals(source))
-                    .forEach(inquiry -> inquiry.heard = true);
+                    .filter(check -> check.member.gossipAddress().equals(source))
+                    .forEach(check -> check.datagramReceived = true);
         }
     }
 
     void stop() {
-        List.copyOf(open.values()).forEach(Inquiry::end);
+        List.copyOf(open.values()).forEach(Check::end);
     }
 
-    private final class Inquiry implements PeerPortConnection.Owner {
+    private final class Check implements PeerPortConnection.Listener {
         final NodeIdentity member;
         boolean witnessed;
-        /** Whether there was another cause since it began. */
+        /** Whether another reason for suspicion has appeared since the last connection attempt. */
         boolean isOutdated;
 
-        boolean heard;
-        private boolean heardBefore;
+        boolean datagramReceived;
+        private boolean nextDatagramCounts;
         private int tries;
         private long connectNanos;
         private @Nullable PeerPortConnection connection;
         private PeerPortConnection.@Nullable PortProbe probe;
         private TimerHandle timer = TimerHandle.NONE;
 
-        Inquiry(NodeIdentity member, boolean witnessed) {
+        Check(NodeIdentity member, boolean witnessed) {
             this.member = member;
             this.witnessed = witnessed;
         }
 
         void connect() {
-            GossipAddress line = roster.lineOf(member);
-            if (line == null) {
+            GossipAddress address = ring.livenessAddressOf(member);
+            if (address == null) {
                 end();
                 return;
             }
             isOutdated = false;
             tries++;
             connectNanos = nanoTime.getAsLong();
-            connection = network.connect(line, GreetingFrame.Purpose.QUESTION, this);
+            connection = network.connect(address, GreetingFrame.Purpose.IDENTIFY, this);
             timer = timers.setTimer(CONNECT_MILLIS, this::end);
         }
 
         @Override
-        public void greeted(NodeIdentity other) {
+        public void identified(NodeIdentity other) {
             boolean isSuccessor = !other.equals(member) && other.gossipAddress().equals(member.gossipAddress());
             if (isSuccessor) {
                 gone();
             } else if (isOutdated) {
-                again();
+                retry();
             } else {
                 end();
             }
@@ -158,50 +165,50 @@ final class CrashVerifier {
             switch (how) {
                 case REFUSED -> {
                     long refusedMillis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - connectNanos);
-                    if (witnessed) { // otherwise the witness has waited already
+                    if (witnessed) { // otherwise the first witness has already waited
                         probe = network.probe(member.gossipAddress());
                     }
-                    listen(Math.max(ANSWER_MILLIS, ROUND_TRIPS * refusedMillis));
+                    awaitResponse(Math.max(RESPONSE_MILLIS, ROUND_TRIPS * refusedMillis));
                 }
-                case CLOSED -> again();
+                case CLOSED -> retry();
                 case FAILED, RELEASED -> end();
             }
         }
 
-        private void again() {
+        private void retry() {
             release();
-            if (tries < MOST_TRIES) {
+            if (tries < MAX_TRIES) {
                 timer = timers.setTimer(FIRST_RETRY_MILLIS << tries, this::connect);
             } else {
                 end();
             }
         }
 
-        private void listen(long answerMillis) {
-            heard = false;
-            asker.accept(member.gossipAddress());
-            timer = timers.setTimer(answerMillis, () -> judge(answerMillis));
+        private void awaitResponse(long responseMillis) {
+            datagramReceived = false;
+            synSender.accept(member.gossipAddress());
+            timer = timers.setTimer(responseMillis, () -> evaluate(responseMillis));
         }
 
-        private void judge(long answerMillis) {
-            if (roster.hasSuccessor(member)) {
+        private void evaluate(long responseMillis) {
+            if (ring.hasSuccessor(member)) {
                 gone();
-            } else if (!heard) {
-                judgeSilence();
-            } else if (!heardBefore) {
-                heardBefore = true; // its last datagram may have been on its way
-                listen(answerMillis);
+            } else if (!datagramReceived) {
+                evaluateSilence();
+            } else if (!nextDatagramCounts) {
+                nextDatagramCounts = true; // its last datagram may still have been in flight
+                awaitResponse(responseMillis);
             } else {
                 end();
             }
         }
 
-        private void judgeSilence() {
+        private void evaluateSilence() {
             if (!finishProbe()) {
-                heardBefore = true; // nothing that arrives from now on was merely on its way
-                listen(PAUSE_MILLIS);
+                nextDatagramCounts = true; // a datagram that arrives from now on is a real response
+                awaitResponse(PAUSE_MILLIS);
             } else if (isConnected.test(member)) {
-                end(); // if that line closes too, it starts a new inquiry
+                end(); // if that connection closes too, it starts a new check
             } else {
                 gone();
             }
@@ -216,8 +223,8 @@ final class CrashVerifier {
 
         private void gone() {
             end();
-            if (roster.isLive(member)) { // it may have said goodbye meanwhile
-                verdict.gone(member, witnessed);
+            if (ring.isLive(member)) { // it may have left gracefully meanwhile
+                listener.gone(member, witnessed);
             }
         }
 

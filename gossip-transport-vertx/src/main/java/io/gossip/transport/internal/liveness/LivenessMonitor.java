@@ -24,34 +24,38 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows of the death of a process at once: idle TCP connections lead to both neighbours in identity order, and theirs come
- * in. The system closes them when a process ends, whatever it died of.
+ * Detects crashed processes immediately. Each member keeps idle TCP connections to its two neighbours in identity
+ * order, and accepts theirs. The operating system closes these connections when a process ends, whatever the cause.
  *
- * <p>A line that closes is no proof, only a reason to ask ({@link CrashVerifier}). Who finds a member gone tells all others by a key
- * of its own; for them that is a reason to ask, too, and each decides for itself. Confined.
+ * <p>A closed connection is not a proof, but only triggers the {@link CrashVerifier}. A member that confirms a crash
+ * announces it in a reserved key. Every other member then runs its own check, and decides for itself. Confined to the
+ * node's context.
  */
 public final class LivenessMonitor {
     private static final long FIRST_RETRY_MILLIS = 100;
-    private static final long LONGEST_RETRY_MILLIS = 30_000;
+    private static final long MAX_RETRY_MILLIS = 30_000;
 
-    /** Whoever is no member after this time has lost its way; so has a line whose other end vanished without a word. */
+    /**
+     * An incoming connection is closed at this interval unless its peer is a live member. That also removes connections
+     * whose peer vanished without closing them.
+     */
     private static final long REVIEW_MILLIS = 10_000;
 
     /** Far below the idle timeouts of firewalls, NAT and proxies, which start at some tens of seconds. */
     private static final long KEEP_ALIVE_MILLIS = 5_000;
 
-    /** After so many keep-alives without a response, a line is replaced: a firewall may have lost its state. */
+    /** After this many unanswered keep-alives, a connection is replaced, because a firewall may have lost its state. */
     private static final int MAX_UNANSWERED = 2;
 
-    /** All who were told ask at the same port. */
-    private static final int LONGEST_WAIT_MILLIS = 20;
+    /** The maximum random delay before checking a reported crash, because all members connect to the same port. */
+    private static final int MAX_JITTER_MILLIS = 20;
 
-    /** What the line has its node do. */
+    /** The actions that the monitor requests from its node. */
     public interface Node {
         /** Sends a SYN to an address. */
-        void ask(GossipAddress member);
+        void sendSyn(GossipAddress member);
 
-        /** The process of a member is gone. */
+        /** Reports that the process of a member has ended. */
         void gone(NodeIdentity member);
 
         /** Writes a reserved key. */
@@ -63,15 +67,15 @@ public final class LivenessMonitor {
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
     private final Node node;
-    private final LivenessRing roster;
-    private final CrashVerifier inquiries;
-    private final Deque<String> foundGone = new ArrayDeque<>();
-    private final Set<Guest> guests = new HashSet<>();
-    private final Map<NodeIdentity, Line> lines = new HashMap<>();
-    private boolean isBereaved;
+    private final LivenessRing ring;
+    private final CrashVerifier verifier;
+    private final Deque<String> reportedCrashes = new ArrayDeque<>();
+    private final Set<Incoming> incoming = new HashSet<>();
+    private final Map<NodeIdentity, Outgoing> outgoing = new HashMap<>();
+    private boolean neighbourJustCrashed;
     private boolean isStopped;
 
-    /** {@code network} listens already, and is closed with the line. */
+    /** Creates a monitor. {@code network} is already listening, and is closed when the monitor stops. */
     public LivenessMonitor(
             NodeIdentity self,
             PeerPortConnection.Network network,
@@ -84,115 +88,118 @@ public final class LivenessMonitor {
         this.nanoTime = nanoTime;
         this.random = random;
         this.node = node;
-        this.roster = new LivenessRing(self);
-        this.inquiries = new CrashVerifier(network, timers, nanoTime, roster, node::ask, this::isConnected, this::gone);
+        this.ring = new LivenessRing(self);
+        this.verifier =
+                new CrashVerifier(network, timers, nanoTime, ring, node::sendSyn, this::isConnected, this::gone);
     }
 
-    /** Lets others in, and tells them where. */
+    /** Starts to accept connections, and announces the port. */
     public void begin() {
         node.write(ReservedKeys.LIFE_LINE, Integer.toString(network.acceptWith(this::accepted)));
     }
 
-    /** The cluster changed. */
+    /** Checks reported crashes, and updates the connections to the neighbours. */
     public void changed(List<ClusterEvent> events) {
         if (isStopped) {
             return;
         }
-        for (NodeIdentity told : roster.changed(events)) {
-            timers.setTimer(1 + random.nextInt(LONGEST_WAIT_MILLIS), () -> inquire(told, false));
+        for (NodeIdentity reported : ring.changed(events)) {
+            timers.setTimer(1 + random.nextInt(MAX_JITTER_MILLIS), () -> verify(reported, false));
         }
-        Set<NodeIdentity> neighbours = roster.neighbours();
-        lines.values().removeIf(line -> {
-            boolean isOver = !neighbours.contains(line.neighbour);
-            if (isOver) {
-                line.stop(true);
+        Set<NodeIdentity> neighbours = ring.neighbours();
+        outgoing.values().removeIf(link -> {
+            boolean isObsolete = !neighbours.contains(link.neighbour);
+            if (isObsolete) {
+                link.stop(true);
             }
-            return isOver;
+            return isObsolete;
         });
         for (NodeIdentity neighbour : neighbours) {
-            lines.computeIfAbsent(neighbour, added -> new Line(added, isBereaved));
+            outgoing.computeIfAbsent(neighbour, added -> new Outgoing(added, neighbourJustCrashed));
         }
     }
 
-    /** A datagram came from an address. */
-    public void heard(GossipAddress source) {
-        inquiries.heard(source);
+    /** Records that a datagram has arrived from an address. */
+    public void datagramReceived(GossipAddress source) {
+        verifier.datagramReceived(source);
     }
 
-    /** Ends all lines: as the end of the process would, or with a word if the member has left. */
+    /** Closes all connections: with a release frame after a graceful leave, and otherwise as a crash would. */
     public void stop(boolean hasLeft) {
         isStopped = true;
         network.close();
-        inquiries.stop();
-        lines.values().forEach(line -> line.stop(hasLeft));
-        guests.forEach(guest -> guest.stop(hasLeft));
+        verifier.stop();
+        outgoing.values().forEach(link -> link.stop(hasLeft));
+        incoming.forEach(accepted -> accepted.stop(hasLeft));
     }
 
-    private void inquire(NodeIdentity member, boolean witnessed) {
+    private void verify(NodeIdentity member, boolean witnessed) {
         if (!isStopped) {
-            inquiries.begin(member, witnessed);
+            verifier.begin(member, witnessed);
         }
     }
 
-    /** A line without recent keep-alives proves nothing, because its end may have gone unnoticed. */
+    /** A connection without recent keep-alives proves nothing, because its end may have gone unnoticed. */
     private boolean isConnected(NodeIdentity member) {
         long sinceNanos = nanoTime.getAsLong() - TimeUnit.MILLISECONDS.toNanos(MAX_UNANSWERED * KEEP_ALIVE_MILLIS);
-        return guests.stream()
-                .anyMatch(guest -> Objects.equals(member, guest.other) && guest.heardNanos - sinceNanos > 0);
+        return incoming.stream()
+                .anyMatch(accepted ->
+                        Objects.equals(member, accepted.other) && accepted.lastKeepAliveNanos - sinceNanos > 0);
     }
 
     private void gone(NodeIdentity member, boolean witnessed) {
-        // Several may have died together: then the next one behind it refuses, too, and that is no firewall.
-        isBereaved = lines.containsKey(member);
+        // Several members may have crashed together. If the next neighbour refuses too, a firewall is not the likely
+        // cause.
+        neighbourJustCrashed = outgoing.containsKey(member);
         node.gone(member);
-        isBereaved = false;
+        neighbourJustCrashed = false;
         if (witnessed) {
-            foundGone.addFirst(member.toString());
-            if (foundGone.size() > LivenessRing.MOST_NAMED) {
-                foundGone.removeLast();
+            reportedCrashes.addFirst(member.toString());
+            if (reportedCrashes.size() > LivenessRing.MAX_REPORTED) {
+                reportedCrashes.removeLast();
             }
-            node.write(ReservedKeys.GONE, String.join("\n", foundGone));
+            node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));
         }
     }
 
-    /** A connection came in. */
-    PeerPortConnection.Owner accepted(PeerPortConnection connection) {
-        Guest guest = new Guest(connection);
-        guests.add(guest);
-        guest.reviewLater();
-        return guest;
+    /** Takes over an incoming connection. */
+    PeerPortConnection.Listener accepted(PeerPortConnection connection) {
+        Incoming accepted = new Incoming(connection);
+        incoming.add(accepted);
+        accepted.reviewLater();
+        return accepted;
     }
 
-    /** Our line to a neighbour, tried again for as long as it is one. */
-    private final class Line implements PeerPortConnection.Owner {
+    /** The connection to a neighbour, which is reopened for as long as that member is a neighbour. */
+    private final class Outgoing implements PeerPortConnection.Listener {
         final NodeIdentity neighbour;
-        private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS);
-        private boolean isRefusalSuspicious;
+        private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
+        private boolean suspectsOnRefusedConnect;
         private int unanswered;
         private @Nullable PeerPortConnection connection;
         private TimerHandle timer = TimerHandle.NONE;
 
-        Line(NodeIdentity neighbour, boolean isRefusalSuspicious) {
+        Outgoing(NodeIdentity neighbour, boolean suspectsOnRefusedConnect) {
             this.neighbour = neighbour;
-            this.isRefusalSuspicious = isRefusalSuspicious;
+            this.suspectsOnRefusedConnect = suspectsOnRefusedConnect;
             connect();
         }
 
         private void connect() {
-            GossipAddress target = roster.lineOf(neighbour);
+            GossipAddress target = ring.livenessAddressOf(neighbour);
             if (target != null) {
-                connection = network.connect(target, GreetingFrame.Purpose.LINE, this);
+                connection = network.connect(target, GreetingFrame.Purpose.LIVENESS, this);
             }
         }
 
         @Override
-        public void greeted(NodeIdentity other) {
-            isRefusalSuspicious = false;
+        public void identified(NodeIdentity other) {
+            suspectsOnRefusedConnect = false;
             backoff.reset();
             unanswered = 0;
             keepAliveLater();
             if (!other.equals(neighbour)) {
-                inquire(neighbour, true);
+                verify(neighbour, true);
             }
         }
 
@@ -218,11 +225,11 @@ public final class LivenessMonitor {
             connection = null;
             timer.cancel();
             timer = timers.setTimer(backoff.nextMillis(), this::connect);
-            boolean isCause = how == PeerPortConnection.End.CLOSED
-                    || (how == PeerPortConnection.End.REFUSED && isRefusalSuspicious);
-            isRefusalSuspicious = false;
-            if (isCause) {
-                inquire(neighbour, true);
+            boolean isSuspicious = how == PeerPortConnection.End.CLOSED
+                    || (how == PeerPortConnection.End.REFUSED && suspectsOnRefusedConnect);
+            suspectsOnRefusedConnect = false;
+            if (isSuspicious) {
+                verify(neighbour, true);
             }
         }
 
@@ -240,40 +247,40 @@ public final class LivenessMonitor {
         }
     }
 
-    /** The line of somebody else, to us. */
-    private final class Guest implements PeerPortConnection.Owner {
+    /** The connection of another member to this node. */
+    private final class Incoming implements PeerPortConnection.Listener {
         final PeerPortConnection connection;
         private @Nullable NodeIdentity other;
-        private long heardNanos;
+        private long lastKeepAliveNanos;
         private TimerHandle timer = TimerHandle.NONE;
 
-        Guest(PeerPortConnection connection) {
+        Incoming(PeerPortConnection connection) {
             this.connection = connection;
         }
 
         void reviewLater() {
             timer = timers.setTimer(REVIEW_MILLIS, () -> {
-                if (other != null && roster.isLive(other)) {
+                if (other != null && ring.isLive(other)) {
                     reviewLater();
                 } else {
-                    guests.remove(this);
+                    incoming.remove(this);
                     connection.close();
                 }
             });
         }
 
         @Override
-        public void greeted(NodeIdentity other) {
+        public void identified(NodeIdentity other) {
             this.other = other;
-            heardNanos = nanoTime.getAsLong();
+            lastKeepAliveNanos = nanoTime.getAsLong();
         }
 
         @Override
         public void ended(PeerPortConnection.End how) {
             timer.cancel();
-            guests.remove(this);
+            incoming.remove(this);
             if (how == PeerPortConnection.End.CLOSED && other != null) {
-                inquire(other, true);
+                verify(other, true);
             }
         }
 

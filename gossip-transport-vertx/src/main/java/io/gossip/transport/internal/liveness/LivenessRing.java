@@ -17,17 +17,20 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Which live members have a life line, and whom they found gone, as their keys say. Confined. */
+/**
+ * Tracks the live members that announce a liveness port, which form a ring in identity order, and the crashes that they
+ * report. Confined to the node's context.
+ */
 final class LivenessRing {
-    /** Most members that one names in its key, the last first. */
-    static final int MOST_NAMED = 8;
+    /** The maximum number of crashed members that one member lists in its key, latest first. */
+    static final int MAX_REPORTED = 8;
 
     private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
 
     private final NodeIdentity self;
     private final Map<NodeIdentity, Integer> ports = new HashMap<>();
-    /** By who found them. */
-    private final Map<NodeIdentity, Set<String>> foundGone = new HashMap<>();
+    /** The reported crashes, by reporting member. */
+    private final Map<NodeIdentity, Set<String>> reportedCrashes = new HashMap<>();
 
     private final Map<GossipAddress, NodeIdentity> latest = new HashMap<>();
     private final Set<NodeIdentity> live = new HashSet<>();
@@ -38,14 +41,14 @@ final class LivenessRing {
     }
 
     /**
-     * Takes note of what changed; {@return whom live members found gone, of those that we take for live: it matters not what we
-     * hear of first}
+     * Applies cluster events, and returns the live members that another live member has reported as crashed. The order
+     * in which the report and the members' states arrive does not matter.
      */
     Set<NodeIdentity> changed(List<ClusterEvent> events) {
         Set<NodeIdentity> gone = new LinkedHashSet<>();
         for (ClusterEvent event : events) {
             NodeIdentity member = event.identity();
-            if (member.equals(self) || isOfUsersKeys(event)) {
+            if (member.equals(self) || changesOnlyApplicationKeys(event)) {
                 continue;
             }
             if (event instanceof ClusterEvent.KeysChanged keys) {
@@ -56,20 +59,20 @@ final class LivenessRing {
                 live.add(member);
             } else {
                 live.remove(member);
-                // Whose clock was set back comes after one with a greater generation.
+                // After a clock was set back, a successor can have a lower generation than this member.
                 latest.remove(member.gossipAddress(), member);
             }
             if (event instanceof ClusterEvent.MemberRemoved) {
                 ports.remove(member);
-                foundGone.remove(member);
+                reportedCrashes.remove(member);
             }
             if (!live.contains(member) || !ports.containsKey(member)) {
                 reachable.remove(member);
-            } else if (reachable.add(member) && isFoundGone(member)) {
+            } else if (reachable.add(member) && isReportedCrashed(member)) {
                 gone.add(member);
             }
-            Set<String> names = foundGone.get(member);
-            if (names != null && isNewsOfOthers(event) && live.contains(member)) {
+            Set<String> names = reportedCrashes.get(member);
+            if (names != null && mayRevealCrashes(event) && live.contains(member)) {
                 reachable.stream()
                         .filter(other -> names.contains(other.toString()))
                         .forEach(gone::add);
@@ -78,21 +81,21 @@ final class LivenessRing {
         return gone;
     }
 
-    private static boolean isOfUsersKeys(ClusterEvent event) {
+    private static boolean changesOnlyApplicationKeys(ClusterEvent event) {
         return event instanceof ClusterEvent.KeysChanged keys && !keys.reset() && !ReservedKeys.anyIn(keys.changes());
     }
 
-    private boolean isFoundGone(NodeIdentity member) {
-        if (foundGone.isEmpty()) {
+    private boolean isReportedCrashed(NodeIdentity member) {
+        if (reportedCrashes.isEmpty()) {
             return false;
         }
         String name = member.toString();
-        return foundGone.entrySet().stream()
+        return reportedCrashes.entrySet().stream()
                 .anyMatch(found ->
                         live.contains(found.getKey()) && found.getValue().contains(name));
     }
 
-    private static boolean isNewsOfOthers(ClusterEvent event) {
+    private static boolean mayRevealCrashes(ClusterEvent event) {
         return event instanceof ClusterEvent.MemberAlive
                 || (event instanceof ClusterEvent.KeysChanged keys
                         && keys.changes().stream()
@@ -102,7 +105,7 @@ final class LivenessRing {
     private void keysChanged(NodeIdentity member, ClusterEvent.KeysChanged keys) {
         if (keys.reset()) {
             ports.remove(member);
-            foundGone.remove(member);
+            reportedCrashes.remove(member);
         }
         for (KeyChange change : keys.changes()) {
             if (change.key().equals(ReservedKeys.LIFE_LINE)) {
@@ -113,9 +116,9 @@ final class LivenessRing {
                     ports.put(member, port);
                 }
             } else if (change.key().equals(ReservedKeys.GONE)) {
-                foundGone.put(
+                reportedCrashes.put(
                         member,
-                        Set.copyOf(change.value().lines().limit(MOST_NAMED).toList()));
+                        Set.copyOf(change.value().lines().limit(MAX_REPORTED).toList()));
             }
         }
     }
@@ -136,13 +139,13 @@ final class LivenessRing {
         return live.contains(member);
     }
 
-    /** {@return whether a later member is at the same gossip address} */
+    /** {@return whether a member with a higher generation has the same gossip address} */
     boolean hasSuccessor(NodeIdentity member) {
         NodeIdentity there = latest.get(member.gossipAddress());
         return there != null && Long.compareUnsigned(there.generation(), member.generation()) > 0;
     }
 
-    /** {@return the next and the previous in identity order, which is a ring; fewer if there are not as many} */
+    /** {@return the next and the previous member on the ring; fewer if the ring has fewer members} */
     Set<NodeIdentity> neighbours() {
         if (reachable.isEmpty()) {
             return Set.of();
@@ -155,9 +158,9 @@ final class LivenessRing {
         return neighbours;
     }
 
-    /** {@return where the line of a live member ends; null if it has none} */
+    /** {@return the liveness address of a live member, or null if it has none} */
     @Nullable
-    GossipAddress lineOf(NodeIdentity member) {
+    GossipAddress livenessAddressOf(NodeIdentity member) {
         Integer port = reachable.contains(member) ? ports.get(member) : null;
         return port == null ? null : GossipAddress.of(member.gossipAddress().ip(), port);
     }

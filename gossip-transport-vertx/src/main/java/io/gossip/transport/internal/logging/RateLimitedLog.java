@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs at most one line per subject and period, and says how many were left out. Confined; the subjects must be few,
- * for example the constants of an enum.
+ * Logs at most one line per subject and period, and reports how many lines were suppressed. Not thread-safe. The
+ * subjects are never removed, so there must be few of them, such as the constants of an enum.
  */
 public final class RateLimitedLog {
     private static final class Subject {
         private long lastNanos;
-        private long leftOut;
+        private long suppressed;
     }
 
     private final Logger logger;
@@ -38,15 +38,16 @@ public final class RateLimitedLog {
         long now = nanoTime.getAsLong();
         Subject known = subjects.get(subject);
         if (known != null && now - known.lastNanos < periodNanos) {
-            known.leftOut++;
+            known.suppressed++;
             return;
         }
-        long leftOut = known == null ? 0 : known.leftOut;
+        long suppressed = known == null ? 0 : known.suppressed;
         Subject current = new Subject();
         current.lastNanos = now;
         subjects.put(subject, current);
-        String text =
-                leftOut == 0 ? line.get() : line.get() + " (and " + leftOut + " more like it since the last line)";
+        String text = suppressed == 0
+                ? line.get()
+                : line.get() + " (and " + suppressed + " more like it since the last line)";
         if (failure == null) {
             logger.log(level, text);
         } else {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** How failures and the words of strangers read in the log, and how often. Internal. */
+/** The library's loggers, and rate limiting for log lines. */
 @NullMarked
 package io.gossip.transport.internal.logging;
 

@@ -9,61 +9,65 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said on a connection: a word of four letters, the length of what follows (two bytes, big-endian) and the identity
- * of the speaker, laid out as in a datagram. The first word says what the connection is for; the answer repeats it.
+ * The frame with which members identify themselves on the peer port: a tag of four ASCII characters, the length of the
+ * rest (two bytes, big-endian), and the sender's identity in its datagram encoding. The tag of the first frame states
+ * the purpose of the connection, and the response repeats it.
  *
- * @param word its first four bytes
- * @param speaker who says it
+ * @param tag the first four bytes
+ * @param sender the identity that the sender claims
  */
-public record GreetingFrame(int word, NodeIdentity speaker) {
-    /** The length stands behind the word. */
+public record GreetingFrame(int tag, NodeIdentity sender) {
+    /** The length follows the tag. */
     static final int LENGTH_OFFSET = Integer.BYTES;
 
     static final int LENGTH_BYTES = Short.BYTES;
 
     static final int HEAD_BYTES = LENGTH_OFFSET + LENGTH_BYTES;
 
-    /** Node ids of our members have up to 1,024 bytes. */
-    static final int MOST_BYTES = 2_048;
+    /** The maximum size of a frame, which allows for a node id of 1,024 bytes. */
+    static final int MAX_BYTES = 2_048;
 
-    /** What a connection is for. */
+    /** The purpose of a connection or frame. */
     public enum Purpose {
-        /** It stays, and its end tells of the end of a process. */
-        LINE("life"),
-        /** Only to know who is there. */
-        QUESTION("who?"),
-        /** Letters follow, see {@link PeerChannel}. */
-        MAIL("mail"),
+        /** A long-lived connection whose closing reveals the end of a process. */
+        LIVENESS("life"),
+        /** A request for the peer's identity, which also serves as a keep-alive. */
+        IDENTIFY("who?"),
+        /** Messages follow in one direction, see {@link PeerChannel}. */
+        CHANNEL("mail"),
         /** Messages follow in both directions, see {@link PeerStream}. */
         STREAM("data"),
-        /** Said last, by who closes a line and lives, or has said goodbye. */
+        /**
+         * The last frame of a member that closes a liveness connection while it keeps running, or after a graceful
+         * leave.
+         */
         RELEASE("free");
 
-        final int word;
+        final int tag;
 
-        Purpose(String letters) {
-            this.word = Unpooled.wrappedBuffer(letters.getBytes(StandardCharsets.US_ASCII))
+        Purpose(String ascii) {
+            this.tag = Unpooled.wrappedBuffer(ascii.getBytes(StandardCharsets.US_ASCII))
                     .getInt(0);
         }
     }
 
     boolean isFor(Purpose purpose) {
-        return word == purpose.word;
+        return tag == purpose.tag;
     }
 
-    static ByteBuf write(Purpose purpose, NodeIdentity speaker) {
-        byte[] identity = new byte[speaker.wireLength()];
-        speaker.writeTo(identity, 0);
+    static ByteBuf write(Purpose purpose, NodeIdentity sender) {
+        byte[] identity = new byte[sender.wireLength()];
+        sender.writeTo(identity, 0);
         return Unpooled.buffer(HEAD_BYTES + identity.length)
-                .writeInt(purpose.word)
+                .writeInt(purpose.tag)
                 .writeShort(identity.length)
                 .writeBytes(identity);
     }
 
-    /** {@return what a whole frame says; null if it is none} */
+    /** {@return the parsed frame, or null if it is malformed} */
     static @Nullable GreetingFrame read(ByteBuf frame) {
         try {
-            int word = frame.readInt();
+            int tag = frame.readInt();
             frame.skipBytes(LENGTH_BYTES);
             String nodeId = frame.readCharSequence(frame.readUnsignedShortLE(), StandardCharsets.UTF_8)
                     .toString();
@@ -71,7 +75,7 @@ public record GreetingFrame(int word, NodeIdentity speaker) {
             byte[] ip = new byte[frame.readByte() == 6 ? 16 : 4];
             frame.readBytes(ip);
             GossipAddress address = GossipAddress.of(ip, frame.readUnsignedShortLE());
-            return frame.isReadable() ? null : new GreetingFrame(word, new NodeIdentity(nodeId, generation, address));
+            return frame.isReadable() ? null : new GreetingFrame(tag, new NodeIdentity(nodeId, generation, address));
         } catch (IndexOutOfBoundsException | IllegalArgumentException malformed) {
             return null;
         }

@@ -20,8 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One channel of Netty as a connection of the life line; its owner is told on the context. Confined to the event loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that cannot be closed or written to is closed already
+/**
+ * A connection of the peer port on a Netty channel. It exchanges greeting frames, and then either stays a liveness
+ * connection or hands the channel to another protocol. Its listener is called on the node's context. Confined to the
+ * event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
 final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> implements PeerPortConnection {
     /** Takes over a channel on which another protocol follows the greeting. */
     interface Upgrade {
@@ -33,9 +37,9 @@ final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> imp
 
     private final NettyContext context;
     private final NodeIdentity self;
-    private final @Nullable Function<PeerPortConnection, Owner> acceptor;
+    private final @Nullable Function<PeerPortConnection, Listener> acceptor;
     private final Upgrade upgrade;
-    private @Nullable Owner owner;
+    private @Nullable Listener listener;
     private @Nullable Channel channel;
     private End closeReason = End.CLOSED;
     private boolean awaitsKeepAlive;
@@ -44,24 +48,27 @@ final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> imp
     private NettyPeerConnection(
             NettyContext context,
             NodeIdentity self,
-            @Nullable Function<PeerPortConnection, Owner> acceptor,
+            @Nullable Function<PeerPortConnection, Listener> acceptor,
             Upgrade upgrade,
-            @Nullable Owner owner) {
+            @Nullable Listener listener) {
         this.context = context;
         this.self = self;
         this.acceptor = acceptor;
         this.upgrade = upgrade;
-        this.owner = owner;
+        this.listener = listener;
     }
 
-    /** One that we open. */
-    static NettyPeerConnection outgoing(NettyContext context, NodeIdentity self, Owner owner, Upgrade upgrade) {
-        return new NettyPeerConnection(context, self, null, upgrade, owner);
+    /** Creates an outgoing connection. */
+    static NettyPeerConnection outgoing(NettyContext context, NodeIdentity self, Listener listener, Upgrade upgrade) {
+        return new NettyPeerConnection(context, self, null, upgrade, listener);
     }
 
-    /** One that comes in: nobody owns it until it says that it is a line. {@code upgrade} takes it over if messages follow. */
+    /**
+     * Creates an incoming connection. It has no listener until its greeting asks for a liveness connection.
+     * {@code upgrade} takes it over if messages follow.
+     */
     static NettyPeerConnection incoming(
-            NettyContext context, NodeIdentity self, Function<PeerPortConnection, Owner> acceptor, Upgrade upgrade) {
+            NettyContext context, NodeIdentity self, Function<PeerPortConnection, Listener> acceptor, Upgrade upgrade) {
 
         return new NettyPeerConnection(context, self, acceptor, upgrade, null);
     }
@@ -80,37 +87,37 @@ final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> imp
         channel = opened;
         opened.pipeline()
                 .addLast(new LengthFieldBasedFrameDecoder(
-                        GreetingFrame.MOST_BYTES, GreetingFrame.LENGTH_OFFSET, GreetingFrame.LENGTH_BYTES))
+                        GreetingFrame.MAX_BYTES, GreetingFrame.LENGTH_OFFSET, GreetingFrame.LENGTH_BYTES))
                 .addLast(this);
     }
 
-    /** Sends a letter, unless too much waits for the other end to read. */
-    void send(byte[] letter, long mostWaitingBytes) {
+    /** Sends a length-prefixed message, or drops it if the backlog has reached the limit. */
+    void send(byte[] message, long maxBacklogBytes) {
         Channel open = channel;
         ChannelOutboundBuffer waiting = open == null ? null : open.unsafe().outboundBuffer();
-        if (open != null && waiting != null && waiting.totalPendingWriteBytes() < mostWaitingBytes) {
+        if (open != null && waiting != null && waiting.totalPendingWriteBytes() < maxBacklogBytes) {
             open.writeAndFlush(Unpooled.wrappedBuffer(
-                    Unpooled.buffer(Integer.BYTES).writeInt(letter.length), Unpooled.wrappedBuffer(letter)));
+                    Unpooled.buffer(Integer.BYTES).writeInt(message.length), Unpooled.wrappedBuffer(message)));
         }
     }
 
-    boolean hasOwner() {
-        return owner != null;
+    boolean hasListener() {
+        return listener != null;
     }
 
-    /** What came of the attempt to connect; {@code failure} is null if it did. */
+    /** Handles the result of the connection attempt. {@code failure} is null on success. */
     void attempted(@Nullable Throwable failure, GreetingFrame.Purpose purpose) {
         Channel connected = channel;
         if (failure == null && connected != null) {
-            connected.writeAndFlush(words(purpose));
+            connected.writeAndFlush(greeting(purpose));
         } else {
-            end(isRefusal(failure) ? End.REFUSED : End.FAILED);
+            end(isConnectionRefused(failure) ? End.REFUSED : End.FAILED);
         }
     }
 
-    // The text is in the language of the system; what else the JDK tells by this very class is a time-out of the
-    // system, and ours is shorter.
-    private static boolean isRefusal(@Nullable Throwable failure) {
+    // The message is localized, so only the type can be used. The JDK also uses this type for the system's connect
+    // timeout, but the timeout of PeerPort expires first.
+    private static boolean isConnectionRefused(@Nullable Throwable failure) {
         return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }
 
@@ -122,26 +129,26 @@ final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> imp
         } else if (frame.isFor(GreetingFrame.Purpose.RELEASE)) {
             closeReason = End.RELEASED;
         } else if (acceptor == null && frame.isFor(GreetingFrame.Purpose.STREAM)) {
-            handOver(handler, GreetingFrame.Purpose.STREAM, frame.speaker());
+            handOver(handler, GreetingFrame.Purpose.STREAM, frame.sender());
         } else if (acceptor == null) {
             awaitsKeepAlive = false;
-            greeted(frame.speaker());
-        } else if (frame.isFor(GreetingFrame.Purpose.QUESTION)) {
-            handler.writeAndFlush(words(GreetingFrame.Purpose.QUESTION));
-            if (owner != null) {
+            identified(frame.sender());
+        } else if (frame.isFor(GreetingFrame.Purpose.IDENTIFY)) {
+            handler.writeAndFlush(greeting(GreetingFrame.Purpose.IDENTIFY));
+            if (listener != null) {
                 answeredKeepAliveNanos = System.nanoTime();
-                greeted(frame.speaker());
+                identified(frame.sender());
             }
-        } else if (frame.isFor(GreetingFrame.Purpose.LINE) && owner == null) {
-            handler.writeAndFlush(words(GreetingFrame.Purpose.LINE));
-            owner = acceptor.apply(this);
-            greeted(frame.speaker());
-        } else if (frame.isFor(GreetingFrame.Purpose.MAIL) && owner == null) {
-            handler.writeAndFlush(words(GreetingFrame.Purpose.MAIL));
-            handOver(handler, GreetingFrame.Purpose.MAIL, frame.speaker());
-        } else if (frame.isFor(GreetingFrame.Purpose.STREAM) && owner == null) {
-            handler.writeAndFlush(words(GreetingFrame.Purpose.STREAM));
-            handOver(handler, GreetingFrame.Purpose.STREAM, frame.speaker());
+        } else if (frame.isFor(GreetingFrame.Purpose.LIVENESS) && listener == null) {
+            handler.writeAndFlush(greeting(GreetingFrame.Purpose.LIVENESS));
+            listener = acceptor.apply(this);
+            identified(frame.sender());
+        } else if (frame.isFor(GreetingFrame.Purpose.CHANNEL) && listener == null) {
+            handler.writeAndFlush(greeting(GreetingFrame.Purpose.CHANNEL));
+            handOver(handler, GreetingFrame.Purpose.CHANNEL, frame.sender());
+        } else if (frame.isFor(GreetingFrame.Purpose.STREAM) && listener == null) {
+            handler.writeAndFlush(greeting(GreetingFrame.Purpose.STREAM));
+            handOver(handler, GreetingFrame.Purpose.STREAM, frame.sender());
         } else {
             handler.close();
         }
@@ -168,60 +175,63 @@ final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> imp
         if (cause instanceof IOException && isProvoked && closeReason == End.CLOSED) {
             closeReason = End.FAILED;
         }
-        handler.close(); // a reset, or bytes that are none of ours
+        handler.close(); // a reset, or bytes of another protocol
     }
 
-    private ByteBuf words(GreetingFrame.Purpose purpose) {
+    private ByteBuf greeting(GreetingFrame.Purpose purpose) {
         return GreetingFrame.write(purpose, self);
     }
 
-    private void greeted(NodeIdentity other) {
-        tell(told -> told.greeted(other));
+    private void identified(NodeIdentity other) {
+        deliver(target -> target.identified(other));
     }
 
     private void end(End how) {
-        tell(told -> {
-            owner = null;
-            told.ended(how);
+        deliver(target -> {
+            listener = null;
+            target.ended(how);
         });
     }
 
-    private interface News {
-        void tell(Owner owner);
+    private interface Event {
+        void deliver(Listener listener);
     }
 
-    private void tell(News news) {
+    private void deliver(Event event) {
         context.runOnContext(ignored -> {
-            Owner current = owner;
+            Listener current = listener;
             if (current != null) {
-                news.tell(current);
+                event.deliver(current);
             }
         });
     }
 
     @Override
     public void close() {
-        owner = null;
+        listener = null;
         if (channel != null) {
             channel.close();
         }
     }
 
-    /** Every release answers {@link GreetingFrame.Purpose#QUESTION} on an open line, so keep-alives need no new frame. */
+    /**
+     * Sends an identity request. Every release responds to one on a liveness connection, so keep-alives need no new
+     * frame.
+     */
     @Override
     public void keepAlive() {
         if (channel != null) {
             awaitsKeepAlive = true;
-            channel.writeAndFlush(words(GreetingFrame.Purpose.QUESTION));
+            channel.writeAndFlush(greeting(GreetingFrame.Purpose.IDENTIFY));
         }
     }
 
     @Override
     public void release() {
-        owner = null;
+        listener = null;
         Channel open = channel;
         if (open != null && open.isActive()) {
-            open.writeAndFlush(words(GreetingFrame.Purpose.RELEASE)).addListener(ChannelFutureListener.CLOSE);
+            open.writeAndFlush(greeting(GreetingFrame.Purpose.RELEASE)).addListener(ChannelFutureListener.CLOSE);
         } else if (open != null) {
             open.close();
         }

@@ -21,41 +21,42 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Letters of any size from member to member, over the TCP port of the life line. Those to one member arrive in order, or are
- * lost: who needs an answer asks again. Each direction has a connection of its own, opened with the first letter.
+ * A best-effort channel for large messages between members, on the peer port. Messages to one member arrive in order or
+ * are lost, so a sender that needs a response must retry. Each direction has its own connection, which the first
+ * message opens.
  *
- * <p>Confined to the context of the node.
+ * <p><b>Threads:</b> confined to the node's context.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that cannot be closed or written to is closed already
+@SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
 public final class PeerChannel {
-    /** More than any letter has. */
-    static final int MOST_BYTES = 128 << 20;
+    /** The maximum size of a message. */
+    static final int MAX_BYTES = 128 << 20;
 
-    /** So much may wait for a member that does not read; what is sent then is lost. */
-    private static final int MOST_WAITING_BYTES = 32 << 20;
+    /** The maximum backlog for a member that does not read. Further messages are dropped. */
+    private static final int MAX_BACKLOG_BYTES = 32 << 20;
 
-    /** Memory that a letter takes beside its bytes, roughly. */
-    private static final int LETTER_COSTS = 64;
+    /** The approximate memory of a queued message apart from its bytes. */
+    private static final int MESSAGE_OVERHEAD_BYTES = 64;
 
     /**
-     * After a cut, TCP waits up to minutes before it tries again. So who has not been heard of for this time gets a new connection
-     * with the next letter.
+     * After a network partition, TCP may wait minutes before it retransmits. So the next message to a member that has
+     * been silent for this long opens a new connection.
      */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** Who reads the letters. */
+    /** A handler for received messages. */
     public interface Receiver {
-        /** {@code sender} is who the other end says it is. */
-        void received(NodeIdentity sender, byte[] letter);
+        /** Handles a message. {@code sender} is the identity that the other end claims. */
+        void received(NodeIdentity sender, byte[] message);
     }
 
     private final NettyContext context;
     private final LongSupplier nanoTime;
     private final PeerPortConnection.Network network;
-    private final Receiver reader;
+    private final Receiver receiver;
     private final int port;
-    private final Map<NodeIdentity, Outbox> boxes = new HashMap<>();
-    private final Map<NodeIdentity, Long> heardNanos = new HashMap<>();
+    private final Map<NodeIdentity, Outbox> outboxes = new HashMap<>();
+    private final Map<NodeIdentity, Long> lastReceivedNanos = new HashMap<>();
     private final Set<Channel> incoming = new HashSet<>();
     private boolean isClosed;
 
@@ -63,49 +64,49 @@ public final class PeerChannel {
             NettyContext context,
             LongSupplier nanoTime,
             PeerPortConnection.Network network,
-            Receiver reader,
+            Receiver receiver,
             int port) {
         this.context = context;
         this.nanoTime = nanoTime;
         this.network = network;
-        this.reader = reader;
+        this.receiver = receiver;
         this.port = port;
     }
 
-    /** {@return the port at which letters come in} */
+    /** {@return the port on which this member receives messages} */
     public int port() {
         return port;
     }
 
-    /** Sends a letter to the port of another member. */
-    public void send(NodeIdentity target, int targetPort, byte[] letter) {
+    /** Sends a message to the peer port of another member. */
+    public void send(NodeIdentity target, int targetPort, byte[] message) {
         if (isClosed) {
             return;
         }
-        Outbox box = boxes.get(target);
+        Outbox outbox = outboxes.get(target);
         long nowNanos = nanoTime.getAsLong();
-        if (box == null || box.isLost(nowNanos, heardNanos.getOrDefault(target, box.openedNanos))) {
-            if (box != null) {
-                box.close();
+        if (outbox == null || outbox.isStale(nowNanos, lastReceivedNanos.getOrDefault(target, outbox.openedNanos))) {
+            if (outbox != null) {
+                outbox.close();
             }
-            boxes.values().removeIf(other -> other.isClosed); // members come and go
-            heardNanos.keySet().retainAll(boxes.keySet());
-            box = new Outbox(target, nowNanos);
-            boxes.put(target, box);
+            outboxes.values().removeIf(other -> other.isClosed); // drops the entries of former members
+            lastReceivedNanos.keySet().retainAll(outboxes.keySet());
+            outbox = new Outbox(target, nowNanos);
+            outboxes.put(target, outbox);
             GossipAddress address = GossipAddress.of(target.gossipAddress().ip(), targetPort);
-            box.connection = network.connect(address, GreetingFrame.Purpose.MAIL, box);
+            outbox.connection = network.connect(address, GreetingFrame.Purpose.CHANNEL, outbox);
         }
-        box.send(letter);
+        outbox.send(message);
     }
 
     void close() {
         isClosed = true;
-        boxes.values().forEach(Outbox::close);
-        boxes.clear();
+        outboxes.values().forEach(Outbox::close);
+        outboxes.clear();
         List.copyOf(incoming).forEach(Channel::close);
     }
 
-    /** Letters come in on a channel from now on. */
+    /** Starts to read messages from an incoming connection. */
     void receive(Channel channel, NodeIdentity sender) {
         if (isClosed) {
             channel.close();
@@ -114,13 +115,13 @@ public final class PeerChannel {
         incoming.add(channel);
         channel.closeFuture().addListener(closed -> incoming.remove(channel));
         channel.pipeline()
-                .addLast(new LengthFieldBasedFrameDecoder(MOST_BYTES, 0, Integer.BYTES, 0, Integer.BYTES))
+                .addLast(new LengthFieldBasedFrameDecoder(MAX_BYTES, 0, Integer.BYTES, 0, Integer.BYTES))
                 .addLast(new SimpleChannelInboundHandler<ByteBuf>() {
                     @Override
                     protected void channelRead0(ChannelHandlerContext handler, ByteBuf bytes) {
                         context.emit(ByteBufUtil.getBytes(bytes), read -> {
-                            heardNanos.put(sender, nanoTime.getAsLong());
-                            reader.received(sender, read);
+                            lastReceivedNanos.put(sender, nanoTime.getAsLong());
+                            receiver.received(sender, read);
                         });
                     }
 
@@ -131,8 +132,8 @@ public final class PeerChannel {
                 });
     }
 
-    /** The connection to one member; keeps the letters until it stands. */
-    private static final class Outbox implements PeerPortConnection.Owner {
+    /** The connection to one member, which queues messages until it is established. */
+    private static final class Outbox implements PeerPortConnection.Listener {
         final NodeIdentity target;
         final long openedNanos;
         private final List<byte[]> waiting = new ArrayList<>();
@@ -149,18 +150,18 @@ public final class PeerChannel {
             this.openedNanos = openedNanos;
         }
 
-        boolean isLost(long nowNanos, long heardNanos) {
-            return isClosed || nowNanos - Math.max(openedNanos, heardNanos) > SILENCE_NANOS;
+        boolean isStale(long nowNanos, long lastReceivedNanos) {
+            return isClosed || nowNanos - Math.max(openedNanos, lastReceivedNanos) > SILENCE_NANOS;
         }
 
         @Override
-        public void greeted(NodeIdentity other) {
-            if (other.equals(target) && connection instanceof NettyPeerConnection wire) {
-                open = wire;
+        public void identified(NodeIdentity other) {
+            if (other.equals(target) && connection instanceof NettyPeerConnection established) {
+                open = established;
                 waiting.forEach(this::send);
                 waiting.clear();
             } else {
-                close(); // a successor has no use for them
+                close(); // the messages are not meant for a successor at that address
             }
         }
 
@@ -170,15 +171,15 @@ public final class PeerChannel {
             waiting.clear();
         }
 
-        void send(byte[] letter) {
-            NettyPeerConnection wire = open;
-            if (wire == null) {
-                if (!isClosed && waitingBytes < MOST_WAITING_BYTES) {
-                    waiting.add(letter);
-                    waitingBytes += letter.length + LETTER_COSTS;
+        void send(byte[] message) {
+            NettyPeerConnection established = open;
+            if (established == null) {
+                if (!isClosed && waitingBytes < MAX_BACKLOG_BYTES) {
+                    waiting.add(message);
+                    waitingBytes += message.length + MESSAGE_OVERHEAD_BYTES;
                 }
             } else {
-                wire.send(letter, MOST_WAITING_BYTES);
+                established.send(message, MAX_BACKLOG_BYTES);
             }
         }
 

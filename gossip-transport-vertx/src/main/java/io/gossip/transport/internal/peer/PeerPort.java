@@ -23,23 +23,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TCP port of a node, and its connections to those of others, on the event loop of the node. They are channels of Netty, and
- * not sockets of Vert.x, so that the metrics and limits of an application know nothing of them. Confined.
+ * The TCP port of a node, and its connections to the peer ports of other members. They are Netty channels rather than
+ * Vert.x sockets, so that the application's metrics and limits do not apply to them. Confined to the node's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that cannot be closed or written to is closed already
+@SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
 public final class PeerPort implements PeerPortConnection.Network {
-    /** Two lines are usual; after a death all members may ask the same one. Those that bring letters do not count. */
-    private static final int MOST_ACCEPTED = 256;
+    /**
+     * The maximum number of incoming connections, not counting channels and streams. Two are usual, but after a crash
+     * all members may probe the same port.
+     */
+    private static final int MAX_ACCEPTED = 256;
 
-    /** Shorter than what any system waits for. */
+    /** Shorter than the connect timeout of any operating system. */
     private static final int CONNECT_MILLIS = 1_000;
 
     private static final long GREETING_SECONDS = 10;
 
-    /** Owns the lines of others where there is no life line; they were told of none. */
-    private static final PeerPortConnection.Owner NOBODY = new PeerPortConnection.Owner() {
+    /**
+     * The listener for incoming liveness connections if this node has that feature disabled, and so has not invited
+     * any.
+     */
+    private static final PeerPortConnection.Listener IGNORE = new PeerPortConnection.Listener() {
         @Override
-        public void greeted(NodeIdentity other) {}
+        public void identified(NodeIdentity other) {}
 
         @Override
         public void ended(PeerPortConnection.End how) {}
@@ -48,12 +54,12 @@ public final class PeerPort implements PeerPortConnection.Network {
     private final NettyContext context;
     private final NodeIdentity self;
     private final ConnectionSecurity security;
-    private @Nullable Channel listener;
-    private @Nullable Function<PeerPortConnection, PeerPortConnection.Owner> acceptor;
-    private @Nullable PeerChannel mail;
+    private @Nullable Channel serverChannel;
+    private @Nullable Function<PeerPortConnection, PeerPortConnection.Listener> acceptor;
+    private @Nullable PeerChannel messages;
     private PeerStreams.@Nullable Acceptor streams;
-    /** The oldest first. */
-    private final Set<Channel> guests = new LinkedHashSet<>();
+    /** The incoming connections that count towards the limit, oldest first. */
+    private final Set<Channel> accepted = new LinkedHashSet<>();
 
     private PeerPort(NettyContext context, NodeIdentity self, ConnectionSecurity security) {
         this.context = context;
@@ -61,7 +67,7 @@ public final class PeerPort implements PeerPortConnection.Network {
         this.security = security;
     }
 
-    /** Listens, on the event loop of the current context (port 0 for any free one). */
+    /** Binds the port on the event loop of the current context. Port 0 binds any free port. */
     public static Future<PeerPort> open(
             Vertx vertx, NodeIdentity self, GossipAddress address, ConnectionSecurity security) {
         NettyContext context = NettyContext.current(vertx);
@@ -81,7 +87,7 @@ public final class PeerPort implements PeerPortConnection.Network {
                 .bind(socketAddress(address))
                 .addListener((io.netty.channel.ChannelFuture bound) -> {
                     if (bound.isSuccess()) {
-                        port.listener = bound.channel();
+                        port.serverChannel = bound.channel();
                         opened.complete(port);
                     } else {
                         opened.fail(bound.cause());
@@ -90,31 +96,33 @@ public final class PeerPort implements PeerPortConnection.Network {
         return opened.future();
     }
 
-    /** {@return the port that was really bound; 0 if it is closed} */
+    /** {@return the port that was actually bound, or 0 if it is closed} */
     public int number() {
-        return listener != null && listener.localAddress() instanceof InetSocketAddress bound ? bound.getPort() : 0;
+        return serverChannel != null && serverChannel.localAddress() instanceof InetSocketAddress bound
+                ? bound.getPort()
+                : 0;
     }
 
     @Override
-    public int acceptWith(Function<PeerPortConnection, PeerPortConnection.Owner> function) {
+    public int acceptWith(Function<PeerPortConnection, PeerPortConnection.Listener> function) {
         acceptor = function;
         return number();
     }
 
-    /** Lets letters in from now on, and sends ours. */
-    public PeerChannel openChannel(PeerChannel.Receiver reader) {
+    /** Opens the message channel, and starts to accept connections for it. */
+    public PeerChannel openChannel(PeerChannel.Receiver receiver) {
         if (acceptor == null) {
-            acceptor = line -> NOBODY;
+            acceptor = liveness -> IGNORE;
         }
-        PeerChannel opened = new PeerChannel(context, System::nanoTime, this, reader, number());
-        mail = opened;
+        PeerChannel opened = new PeerChannel(context, System::nanoTime, this, receiver, number());
+        messages = opened;
         return opened;
     }
 
-    /** Accepts streams from now on. Their acceptor closes them before the node stops. */
+    /** Starts to accept streams. Their acceptor closes them before the node stops. */
     public PeerStreams openStreams(PeerStreams.Acceptor streamAcceptor) {
         if (acceptor == null) {
-            acceptor = line -> NOBODY;
+            acceptor = liveness -> IGNORE;
         }
         streams = streamAcceptor;
         return new PeerStreams() {
@@ -137,62 +145,68 @@ public final class PeerPort implements PeerPortConnection.Network {
 
     private void receive(GreetingFrame.Purpose purpose, Channel channel, NodeIdentity sender) {
         PeerStreams.Acceptor streamAcceptor = streams;
-        if (purpose == GreetingFrame.Purpose.MAIL && mail != null) {
-            guests.remove(channel);
-            mail.receive(channel, sender);
+        if (purpose == GreetingFrame.Purpose.CHANNEL && messages != null) {
+            accepted.remove(channel);
+            messages.receive(channel, sender);
         } else if (purpose == GreetingFrame.Purpose.STREAM && streamAcceptor != null) {
-            guests.remove(channel);
+            accepted.remove(channel);
             context.dispatch(new PeerStream(channel, context), stream -> streamAcceptor.opened(sender, stream, false));
         } else {
             channel.close();
         }
     }
 
-    /** {@return whether another guest fits; the oldest that is no line gives way, lest silent sockets keep members out} */
-    private boolean makeRoom() {
-        if (guests.size() >= MOST_ACCEPTED) {
-            guests.stream().filter(guest -> !isLine(guest)).findFirst().ifPresent(oldest -> {
-                guests.remove(oldest); // with TLS, closing takes a while
-                oldest.close();
-            });
+    /**
+     * {@return whether another connection fits} At the limit, the oldest one that is not a liveness connection is
+     * closed, so that idle sockets cannot lock members out.
+     */
+    private boolean ensureCapacity() {
+        if (accepted.size() >= MAX_ACCEPTED) {
+            accepted.stream()
+                    .filter(incoming -> !isLivenessConnection(incoming))
+                    .findFirst()
+                    .ifPresent(oldest -> {
+                        accepted.remove(oldest); // with TLS, closing takes a while
+                        oldest.close();
+                    });
         }
-        return guests.size() < MOST_ACCEPTED;
+        return accepted.size() < MAX_ACCEPTED;
     }
 
-    private static boolean isLine(Channel guest) {
-        NettyPeerConnection wire = guest.pipeline().get(NettyPeerConnection.class);
-        return wire != null && wire.hasOwner();
+    private static boolean isLivenessConnection(Channel incoming) {
+        NettyPeerConnection connection = incoming.pipeline().get(NettyPeerConnection.class);
+        return connection != null && connection.hasListener();
     }
 
     private void accept(Channel channel) {
-        Function<PeerPortConnection, PeerPortConnection.Owner> current = acceptor;
-        if (current == null || !makeRoom()) {
+        Function<PeerPortConnection, PeerPortConnection.Listener> current = acceptor;
+        if (current == null || !ensureCapacity()) {
             channel.close();
             return;
         }
-        guests.add(channel);
-        channel.closeFuture().addListener(closed -> guests.remove(channel));
-        NettyPeerConnection wire = NettyPeerConnection.incoming(context, self, current, this::receive);
-        wire.addTo(channel);
+        accepted.add(channel);
+        channel.closeFuture().addListener(closed -> accepted.remove(channel));
+        NettyPeerConnection connection = NettyPeerConnection.incoming(context, self, current, this::receive);
+        connection.addTo(channel);
         security.incoming(channel);
         var deadline = channel.eventLoop()
                 .schedule(
                         () -> {
-                            if (!wire.hasOwner() && guests.contains(channel)) {
+                            if (!connection.hasListener() && accepted.contains(channel)) {
                                 channel.close();
                             }
                         },
                         GREETING_SECONDS,
                         TimeUnit.SECONDS);
-        // It would keep the connection in memory, and through it a node that is closed.
+        // A pending timer would keep the connection in memory, and through it a closed node.
         channel.closeFuture().addListener(closed -> deadline.cancel(false));
     }
 
     @Override
     public PeerPortConnection connect(
-            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Owner owner) {
+            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener) {
         return open(
-                NettyPeerConnection.outgoing(context, self, owner, (other, channel, peer) -> channel.close()),
+                NettyPeerConnection.outgoing(context, self, listener, (other, channel, peer) -> channel.close()),
                 target,
                 purpose);
     }
@@ -202,29 +216,30 @@ public final class PeerPort implements PeerPortConnection.Network {
         return UdpPortProbe.start(socketAddress(target));
     }
 
-    private PeerPortConnection open(NettyPeerConnection wire, GossipAddress target, GreetingFrame.Purpose purpose) {
+    private PeerPortConnection open(
+            NettyPeerConnection connection, GossipAddress target, GreetingFrame.Purpose purpose) {
         new Bootstrap()
                 .group(context.eventLoop())
                 .channelFactory(context.tcpChannelFactory())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .option(ChannelOption.SO_KEEPALIVE, true)
-                .handler(wire.initializer(security))
+                .handler(connection.initializer(security))
                 .connect(socketAddress(target))
-                .addListener(connected -> wire.attempted(connected.cause(), purpose));
-        return wire;
+                .addListener(connected -> connection.attempted(connected.cause(), purpose));
+        return connection;
     }
 
-    /** The port is free when the event loop comes around again. */
+    /** Closes the port, which becomes free in the next iteration of the event loop. */
     @Override
     public void close() {
         acceptor = null;
         streams = null;
-        if (mail != null) {
-            mail.close();
+        if (messages != null) {
+            messages.close();
         }
-        if (listener != null) {
-            listener.close();
-            listener = null;
+        if (serverChannel != null) {
+            serverChannel.close();
+            serverChannel = null;
         }
     }
 

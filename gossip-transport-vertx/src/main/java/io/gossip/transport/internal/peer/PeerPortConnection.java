@@ -5,35 +5,40 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.function.Function;
 
-/** A TCP connection between two members. Confined. */
+/** A TCP connection between the peer ports of two members. Confined to the node's context. */
 public interface PeerPortConnection {
-    /** Closes it as the end of the process would. Its owner hears no more. */
+    /** Closes the connection as a crash would. Its listener gets no further events. */
     void close();
 
-    /** Closes it with a word, so that the other end sees no death in it. Its owner hears no more. */
+    /**
+     * Closes the connection with a release frame, so that the peer does not suspect a crash. Its listener gets no
+     * further events.
+     */
     void release();
 
-    /** Asks the other end to identify itself again, which keeps firewalls and proxies from dropping an idle connection. */
+    /** Asks the peer to identify itself again, which keeps firewalls and proxies from dropping an idle connection. */
     void keepAlive();
 
-    /** Who is told what comes of a connection, on the context of the node. */
-    interface Owner {
-        /** The other end says who it is: at first, and with each keep-alive. */
-        void greeted(NodeIdentity other);
+    /** Receives the events of a connection, on the node's context. */
+    interface Listener {
+        /** Reports the identity of the peer, after connecting and with each keep-alive. */
+        void identified(NodeIdentity other);
 
-        /** There is no connection, or no longer. */
+        /** Reports that the connection could not be opened or has ended. */
         void ended(End how);
     }
 
-    /** Why there is none. */
+    /** The reason why a connection could not be opened or has ended. */
     enum End {
-        /** Nobody listens there: the system of the other end says so. */
+        /** The peer's operating system reported that no process listens on the port. */
         REFUSED,
-        /** It could not be opened for another reason, or a keep-alive provoked a reset. That says nothing of the other end. */
+        /**
+         * Connecting failed for another reason, or a keep-alive provoked a reset. This is no evidence about the peer.
+         */
         FAILED,
-        /** It was closed, or broke. */
+        /** The connection was closed or broke. */
         CLOSED,
-        /** The other end had no more use for it. */
+        /** The peer closed the connection deliberately. */
         RELEASED
     }
 
@@ -43,18 +48,20 @@ public interface PeerPortConnection {
         boolean finish();
     }
 
-    /** Opens connections. */
+    /** Opens and accepts connections. {@link PeerPort} implements it, and tests replace it. */
     interface Network {
-        /** Connects later, says who we are and what for; {@code owner} hears of it, never before this method has returned. */
-        PeerPortConnection connect(GossipAddress target, GreetingFrame.Purpose purpose, Owner owner);
+        /**
+         * Connects asynchronously and sends the greeting. The listener is never called before this method has returned.
+         */
+        PeerPortConnection connect(GossipAddress target, GreetingFrame.Purpose purpose, Listener listener);
 
         /** Starts a test of a UDP port. The caller must finish it. */
         PortProbe probe(GossipAddress target);
 
-        /** Lets others in from now on; {@return the port at which} */
-        int acceptWith(Function<PeerPortConnection, Owner> acceptor);
+        /** Starts to accept liveness connections, and returns the port number. */
+        int acceptWith(Function<PeerPortConnection, Listener> acceptor);
 
-        /** Lets nobody in any more. */
+        /** Stops accepting connections. */
         void close();
     }
 }

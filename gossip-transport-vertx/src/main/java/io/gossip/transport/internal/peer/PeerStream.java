@@ -21,12 +21,12 @@ import java.nio.ByteBuffer;
  *
  * <p><b>Threads:</b> confined to the context of the node. No method calls the listener before it returns.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that cannot be closed or written to is closed already
+@SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
 public final class PeerStream {
     /** The maximum size of a message. */
     public static final int MAX_MESSAGE_BYTES = 10 << 20;
 
-    /** Only a peer that ignores flow control can make this much wait. */
+    /** Only a peer that ignores flow control can cause a backlog of this size. */
     private static final int MAX_UNSENT_BYTES = 32 << 20;
 
     /** After a partition TCP retries only after minutes, so a silent connection is closed and then replaced. */

@@ -7,8 +7,8 @@ import io.gossip.transport.internal.vertx.NettyContext;
 import io.netty.channel.Channel;
 
 /** One attempt to open a {@link PeerStream}, which reports its result exactly once. Confined to the context of the node. */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that cannot be closed is closed already
-final class PeerStreamAttempt implements PeerPortConnection.Owner, NettyPeerConnection.Upgrade {
+@SuppressWarnings("FutureReturnValueIgnored") // closing fails only if the channel is already closed
+final class PeerStreamAttempt implements PeerPortConnection.Listener, NettyPeerConnection.Upgrade {
     /** A proxy may accept the connection and then forward nothing. */
     private static final long GREETING_TIMEOUT_MILLIS = 10_000;
 
@@ -43,7 +43,7 @@ final class PeerStreamAttempt implements PeerPortConnection.Owner, NettyPeerConn
     }
 
     @Override
-    public void greeted(NodeIdentity other) {
+    public void identified(NodeIdentity other) {
         // The response has another purpose than the request, so the attempt runs into its timeout.
     }
 

@@ -27,8 +27,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one running node remembers: a reader of its changes that hands on to the store what a restart would need.
- * Confined, except {@link #health} and {@link #formerlyConfigured}.
+ * Follows the events of a running node, and passes to the store what the node needs after a restart. Confined to the
+ * node's context, except for {@link #health} and {@link #formerlyConfigured}.
  */
 public final class NodePersistence {
     private static final Duration PEERS_REFRESH = Duration.ofMinutes(1);
@@ -39,7 +39,7 @@ public final class NodePersistence {
     private final InstantSource clock;
     private final StoreWriter writer;
     private final PersistedPeers peers;
-    private final Map<String, String> formerlyConfigured; // constant
+    private final Map<String, String> formerlyConfigured; // never changes
     private final Map<String, String> configured;
     private Instant peersStored = Instant.MIN;
 
@@ -59,9 +59,9 @@ public final class NodePersistence {
         this.configured = new LinkedHashMap<>(configured);
     }
 
-    /** Looks for so many former members in a round, each for so many rounds. */
-    public void lookFor(int fanout, long patienceRounds) {
-        peers.settings(fanout, patienceRounds);
+    /** Sets how many persisted peers are contacted per round, and for how many rounds. */
+    public void configureRejoin(int fanout, long retentionRounds) {
+        peers.configure(fanout, retentionRounds);
     }
 
     public Map<String, String> formerlyConfigured() {
@@ -73,9 +73,9 @@ public final class NodePersistence {
     }
 
     /**
-     * {@return completes when what a command did is durable, at once if it wrote nothing}
+     * {@return a future that completes when the writes of a command are durable, or immediately if it wrote nothing}
      *
-     * @param changes what is configured otherwise now; null for a key that no longer is
+     * @param changes the changed configuration, with null for a key that is no longer configured
      */
     public Future<Void> stored(boolean wroteKeys, Map<String, @Nullable String> changes) {
         if (!changes.isEmpty()) {
@@ -105,10 +105,10 @@ public final class NodePersistence {
         }
     }
 
-    // Versions are left out: the next generation numbers its keys anew. To go on as the same one would take every last
-    // write to be on the disk, for a version that is lost would be used twice.
+    // Versions are not stored, because the next generation numbers its keys again. Continuing the same generation would
+    // require every write to be on disk, or a lost version would be used twice.
     private void record(KeyChange change) {
-        if (isRemembered(change.key(), form)) {
+        if (isPersisted(change.key(), form)) {
             writer.add(
                     switch (change.kind()) {
                         case SET -> set(change, Optional.empty());
@@ -118,8 +118,8 @@ public final class NodePersistence {
         }
     }
 
-    /** What the node itself writes, it writes anew at each start. */
-    private static boolean isRemembered(String key, SignatureForm form) {
+    /** Reserved keys and the signature are not persisted, because the node writes them at each start. */
+    private static boolean isPersisted(String key, SignatureForm form) {
         return !ReservedKeys.isReserved(key) && !key.equals(form.key());
     }
 
@@ -127,32 +127,34 @@ public final class NodePersistence {
         return new MemberRecord.KeySet(new MemberMemory.Key(change.key(), change.value(), collectedSince));
     }
 
-    /** To be called in each round; {@return where else to send a SYN} */
+    /**
+     * Updates the stored peers if that is due, and returns further addresses to send a SYN to. Called once per round.
+     */
     public List<GossipAddress> roundDone() {
-        List<GossipAddress> wanted = peers.toLookFor();
+        List<GossipAddress> wanted = peers.toContact();
         Instant now = clock.instant();
-        Duration age = Duration.between(peersStored, now).abs(); // the clock may be set back
+        Duration age = Duration.between(peersStored, now).abs(); // the wall clock may be set back
         if (age.compareTo(PEERS_REFRESH) >= 0 || (peers.isChanged() && age.compareTo(PEERS_PAUSE) >= 0)) {
-            notePeers(now);
+            storePeers(now);
         }
         return wanted;
     }
 
     public Future<Void> close() {
-        notePeers(clock.instant());
+        storePeers(clock.instant());
         return writer.close();
     }
 
-    private void notePeers(Instant now) {
+    private void storePeers(Instant now) {
         peersStored = now;
-        writer.add(new MemberRecord.PeersKnown(peers.toRemember(now)));
-        writer.storeSoon(); // nobody waits for it; a failure is logged and counted
+        writer.add(new MemberRecord.PeersKnown(peers.toPersist(now)));
+        writer.storeSoon(); // no caller waits; a failure is logged and counted
     }
 
     /**
-     * {@return the visible keys as a store would remember them, the one written last at the end}
+     * {@return the node's visible keys in their persisted form, in the order in which they were written}
      *
-     * <p>Since when one waits to be collected is not known to a calendar, so it gets its whole time from now on.
+     * <p>The engine does not know the wall-clock time at which a time to live began, so it restarts now.
      */
     public static List<MemberMemory.Key> keys(Gossiper engine, NodeIdentity self, Instant now) {
         List<KeyMutation> visible = Objects.requireNonNull(
@@ -161,7 +163,7 @@ public final class NodePersistence {
                 "reading does not fail");
         return visible.stream()
                 .filter(entry ->
-                        isRemembered(entry.key(), engine.config().signatures().form()))
+                        isPersisted(entry.key(), engine.config().signatures().form()))
                 .sorted(Comparator.comparing(KeyMutation::version, Long::compareUnsigned))
                 .map(entry -> new MemberMemory.Key(
                         entry.key(),

@@ -13,21 +13,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that wait for a store, as few as come to the same: of those that override each other only the last one is kept.
- * If even these are more than a limit, because ever new keys come and go while the store hangs, the ones about keys are
- * let go, and all keys that there are when the store answers take their place. Confined.
+ * The records that wait for the store, coalesced so that only the last one per subject is kept. If many different keys
+ * change while the store hangs, they can still exceed the limit. The key records are then dropped, and replaced by all
+ * current keys when the store responds. Confined to the node's context.
  */
 public final class PendingRecords {
-    /** What a record takes besides its text: objects, references, two texts. */
+    /** The approximate memory of a record apart from its characters: objects, references and two strings. */
     private static final int RECORD_BYTES = 160;
 
     private final long limitBytes;
     private final Supplier<List<MemberMemory.Key>> allKeys;
-    /** By the name of the key if it is about one, else by its class. */
+    /** Indexed by key name for key records, and by class for other records. */
     private final Map<Object, MemberRecord> records = new LinkedHashMap<>();
 
     private long keyBytes;
-    private boolean keysLetGo;
+    private boolean isOverflowing;
 
     public PendingRecords(long limitBytes, Supplier<List<MemberMemory.Key>> allKeys) {
         this.limitBytes = limitBytes;
@@ -36,16 +36,16 @@ public final class PendingRecords {
 
     public void add(MemberRecord record) {
         Object subject = subject(record);
-        if (keysLetGo && subject instanceof String) {
+        if (isOverflowing && subject instanceof String) {
             return;
         }
-        keyBytes -= keyBytes(records.remove(subject)); // what was written last stands at the end
+        keyBytes -= keyBytes(records.remove(subject)); // moves the latest write to the end
         records.put(subject, record);
         keyBytes += keyBytes(record);
         if (keyBytes > limitBytes) {
             records.keySet().removeIf(String.class::isInstance);
             keyBytes = 0;
-            keysLetGo = true;
+            isOverflowing = true;
         }
     }
 
@@ -66,40 +66,40 @@ public final class PendingRecords {
     }
 
     public boolean isEmpty() {
-        return records.isEmpty() && !keysLetGo;
+        return records.isEmpty() && !isOverflowing;
     }
 
-    /** Whether records about keys were let go, and further ones are, until the next {@link #take}. */
+    /** Returns whether key records are being dropped, which lasts until the next {@link #take}. */
     public boolean isOverflowing() {
-        return keysLetGo;
+        return isOverflowing;
     }
 
     public int size() {
         return records.size();
     }
 
-    /** {@return an estimate of the memory that records about keys take} */
+    /** {@return an estimate of the memory that the key records take} */
     public long bytes() {
         return keyBytes;
     }
 
-    /** {@return all records, which wait no longer} */
+    /** Removes and returns all records. */
     public List<MemberRecord> take() {
         MemberRecord configured = records.remove(MemberRecord.Configured.class);
         List<MemberRecord> batch = new ArrayList<>(records.values());
-        if (keysLetGo) {
+        if (isOverflowing) {
             List<MemberMemory.Key> all = allKeys.get();
             all.forEach(key -> batch.add(new MemberRecord.KeySet(key)));
-            // Behind them, for a part of all this may be stored.
+            // This record follows the keys, because only a prefix of the batch may be stored.
             batch.add(new MemberRecord.OnlyKeys(
                     all.stream().map(MemberMemory.Key::key).collect(Collectors.toSet())));
         }
         if (configured != null) {
-            batch.add(configured); // last: if only a part is stored, the configuration must be found changed once more
+            batch.add(configured); // last, so that after a partial write the configuration still counts as changed
         }
         records.clear();
         keyBytes = 0;
-        keysLetGo = false;
+        isOverflowing = false;
         return batch;
     }
 }

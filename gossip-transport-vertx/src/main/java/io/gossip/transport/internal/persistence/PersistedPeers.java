@@ -15,20 +15,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The members that this node has met, in this run or an earlier one, as far as they are worth remembering; and those of
- * them that it should look for. They are asked, not trusted like seed nodes: an old address may belong to someone else
- * by now. Confined.
+ * The peers that this node has seen in this run or an earlier one, and which of them to contact in order to rejoin the
+ * cluster. They are not treated as seed nodes, because an old address may now belong to another process. Confined to
+ * the node's context.
  */
 public final class PersistedPeers {
-    /** Any one of them is enough to find the others again. */
-    public static final int MOST = 32;
+    /** The maximum number of persisted peers. Any one of them is enough to rejoin. */
+    public static final int MAX_PEERS = 32;
 
-    /** While others are live, the missing ones are only looked for now and then. */
-    private static final int ROUNDS_BETWEEN_LOOKS = 10;
+    /** While other members are live, missing peers are contacted only once in this many rounds. */
+    private static final int ROUNDS_BETWEEN_CONTACTS = 10;
 
     private final NodeIdentity self;
     private int fanout;
-    private long patienceRounds;
+    private long retentionRounds;
     private final Map<GossipAddress, Peer> known = new LinkedHashMap<>();
     private final Map<GossipAddress, NodeIdentity> live = new LinkedHashMap<>();
     private final Deque<GossipAddress> missing = new ArrayDeque<>();
@@ -36,59 +36,61 @@ public final class PersistedPeers {
     private long rounds;
     private boolean changed;
 
-    /** Forgets who did not come back within {@code patienceRounds} although there are others. */
-    public PersistedPeers(NodeIdentity self, int fanout, long patienceRounds, List<Peer> remembered) {
+    /**
+     * Creates the list. While other members are live, a peer that stays missing for {@code retentionRounds} is dropped.
+     */
+    public PersistedPeers(NodeIdentity self, int fanout, long retentionRounds, List<Peer> persisted) {
         this.self = self;
         this.fanout = fanout;
-        this.patienceRounds = patienceRounds;
-        for (Peer peer : remembered) {
-            if (!peer.address().equals(self.gossipAddress()) && known.size() < MOST) {
+        this.retentionRounds = retentionRounds;
+        for (Peer peer : persisted) {
+            if (!peer.address().equals(self.gossipAddress()) && known.size() < MAX_PEERS) {
                 known.put(peer.address(), peer);
                 missing.add(peer.address());
             }
         }
     }
 
-    /** From now on asks so many at once, and is patient for so long. */
-    public void settings(int newFanout, long newPatienceRounds) {
+    /** Changes how many peers are contacted per round, and for how many rounds. */
+    public void configure(int newFanout, long newRetentionRounds) {
         fanout = newFanout;
-        patienceRounds = newPatienceRounds;
+        retentionRounds = newRetentionRounds;
     }
 
     public void changed(List<ClusterEvent> events, Instant now) {
         for (ClusterEvent event : events) {
             NodeIdentity member = event.identity();
             if (member.nodeId().equals(self.nodeId())) {
-                continue; // an earlier run of this very node
+                continue; // an earlier run of this node
             }
             if (event instanceof ClusterEvent.MemberAlive) {
-                met(member);
+                peerAlive(member);
             } else if (!(event instanceof ClusterEvent.MemberJoined || event instanceof ClusterEvent.KeysChanged)) {
-                lost(member, now);
+                peerLost(member, now);
             }
         }
     }
 
-    private void met(NodeIdentity member) {
+    private void peerAlive(NodeIdentity member) {
         live.put(member.gossipAddress(), member);
         missing.remove(member.gossipAddress());
-        changed |= !known.containsKey(member.gossipAddress()) && known.size() < MOST;
+        changed |= !known.containsKey(member.gossipAddress()) && known.size() < MAX_PEERS;
     }
 
-    private void lost(NodeIdentity member, Instant now) {
-        // The address may be that of a later generation, which lives on.
+    private void peerLost(NodeIdentity member, Instant now) {
+        // The address may now belong to a later generation, which is still live.
         if (live.remove(member.gossipAddress(), member)) {
             known.put(member.gossipAddress(), new Peer(member.nodeId(), member.gossipAddress(), now));
             changed = true;
         }
     }
 
-    /** Whom to send a SYN in this round, besides those that the engine chose. */
-    public List<GossipAddress> toLookFor() {
+    /** Returns the addresses to send a SYN to in this round, in addition to those that the engine chose. */
+    public List<GossipAddress> toContact() {
         boolean alone = live.isEmpty();
         if (alone && !wasAlone) {
             missing.clear();
-            missing.addAll(known.keySet()); // lost again: begin anew
+            missing.addAll(known.keySet()); // alone again, so start over
             rounds = 0;
         }
         wasAlone = alone;
@@ -96,15 +98,15 @@ public final class PersistedPeers {
         if (alone) {
             return next(fanout);
         }
-        if (rounds > patienceRounds) {
-            giveUp();
+        if (rounds > retentionRounds) {
+            dropMissing();
         }
-        return rounds % ROUNDS_BETWEEN_LOOKS == 0 ? next(1) : List.of();
+        return rounds % ROUNDS_BETWEEN_CONTACTS == 0 ? next(1) : List.of();
     }
 
-    private List<GossipAddress> next(int most) {
+    private List<GossipAddress> next(int max) {
         List<GossipAddress> chosen = new ArrayList<>();
-        for (int i = Math.min(most, missing.size()); i > 0; i--) {
+        for (int i = Math.min(max, missing.size()); i > 0; i--) {
             GossipAddress next = missing.remove();
             missing.add(next);
             chosen.add(next);
@@ -112,18 +114,21 @@ public final class PersistedPeers {
         return chosen;
     }
 
-    private void giveUp() {
+    private void dropMissing() {
         changed |= known.keySet().removeAll(missing);
         missing.clear();
     }
 
-    /** Whether someone is worth remembering who was not at the latest {@link #toRemember}. */
+    /** Returns whether the list has changed since the last {@link #toPersist}. */
     public boolean isChanged() {
         return changed;
     }
 
-    /** Those seen last; of the live ones those first that are remembered already, so that the list changes little. */
-    public List<Peer> toRemember(Instant now) {
+    /**
+     * Returns the most recently seen peers. Live peers that are already persisted come first, which keeps the list
+     * stable.
+     */
+    public List<Peer> toPersist(Instant now) {
         Map<GossipAddress, Peer> chosen = new LinkedHashMap<>();
         for (GossipAddress address : known.keySet()) {
             NodeIdentity member = live.get(address);
@@ -132,14 +137,14 @@ public final class PersistedPeers {
             }
         }
         live.values().stream()
-                .limit(2L * MOST)
+                .limit(2L * MAX_PEERS)
                 .forEach(member -> chosen.putIfAbsent(
                         member.gossipAddress(), new Peer(member.nodeId(), member.gossipAddress(), now)));
         known.values().stream()
                 .filter(peer -> !live.containsKey(peer.address()))
                 .sorted(Comparator.comparing(Peer::lastSeen).reversed())
                 .forEach(peer -> chosen.put(peer.address(), peer));
-        List<Peer> peers = chosen.values().stream().limit(MOST).toList();
+        List<Peer> peers = chosen.values().stream().limit(MAX_PEERS).toList();
         known.clear();
         peers.forEach(peer -> known.put(peer.address(), peer));
         missing.retainAll(known.keySet());

@@ -13,12 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * With which keys a node starts, from what it remembers and what is configured now. The rule: a configured key whose
- * configuration has changed since the last start is as configured, any other key is as it was when the node stopped.
+ * The keys with which a node starts, merged from its persisted state and its current configuration. A key whose
+ * configured value has changed since the last start gets that value. Any other key keeps the state that it had when the
+ * node stopped.
  *
- * @param initial keys for which the configuration decides, in its order
- * @param restored keys for which the memory decides, in the order in which they were written
- * @param records what is to be durable before anyone hears of the new generation
+ * @param initial the keys that the configuration decides, in its order
+ * @param restored the keys that the persisted state decides, in the order in which they were written
+ * @param records the records that must be durable before the new generation is announced
  */
 public record RestorePlan(Map<String, String> initial, List<MemberMemory.Key> restored, List<MemberRecord> records) {
     public static RestorePlan of(
@@ -39,12 +40,12 @@ public record RestorePlan(Map<String, String> initial, List<MemberMemory.Key> re
         records.add(new MemberRecord.GenerationUsed(self.generation()));
         List<MemberMemory.Key> restored = new ArrayList<>();
         for (MemberMemory.Key key : memory.keys()) {
-            if (isOver(key, grace, now) || isWithdrawn(key, memory.configured(), configured)) {
+            if (isExpired(key, grace, now) || isWithdrawn(key, memory.configured(), configured)) {
                 records.add(new MemberRecord.KeyGone(key.key()));
             } else if (!initial.containsKey(key.key())) {
                 restored.add(key);
                 if (key.collectedSince().isPresent()) {
-                    // It gets a whole grace period of this run, which a restart in the meantime must not cut short.
+                    // The key gets a full grace period in this run, which another restart must not shorten.
                     records.add(
                             new MemberRecord.KeySet(new MemberMemory.Key(key.key(), key.value(), Optional.of(now))));
                 }
@@ -52,20 +53,20 @@ public record RestorePlan(Map<String, String> initial, List<MemberMemory.Key> re
         }
         initial.forEach((key, value) ->
                 records.add(new MemberRecord.KeySet(new MemberMemory.Key(key, value, Optional.empty()))));
-        // Last: a start that is interrupted before this must find the configuration changed once more.
+        // This record goes last, so that after an interrupted start the configuration still counts as changed.
         records.add(new MemberRecord.Configured(configured));
         return new RestorePlan(initial, restored, records);
     }
 
-    private static boolean isOver(MemberMemory.Key key, Duration grace, Instant now) {
+    private static boolean isExpired(MemberMemory.Key key, Duration grace, Instant now) {
         return key.collectedSince()
                 .map(since -> !now.isBefore(since.plus(grace)))
                 .orElse(false);
     }
 
-    // It was there because it was configured, and it no longer is.
+    // The key existed only because it was configured, and it no longer is.
     private static boolean isWithdrawn(
-            MemberMemory.Key key, Map<String, String> formerly, Map<String, String> configured) {
-        return !configured.containsKey(key.key()) && key.value().equals(formerly.get(key.key()));
+            MemberMemory.Key key, Map<String, String> previous, Map<String, String> configured) {
+        return !configured.containsKey(key.key()) && key.value().equals(previous.get(key.key()));
     }
 }

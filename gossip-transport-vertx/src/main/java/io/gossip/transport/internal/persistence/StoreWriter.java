@@ -24,25 +24,29 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands records to a store, one batch at a time: whatever is written while the disk is busy makes the next batch, so
- * that all who wait share one flush. Confined, except {@link #health}; the store is only touched by worker threads.
+ * Writes records to a store with group commit: all records that arrive while the disk is busy form the next batch, and
+ * share one flush. Confined to the node's context, except for {@link #health}. Only worker threads call the store.
  *
- * <p>A write that cannot be stored fails, but stays in effect: were it refused, a member with a broken disk could not
- * even say that it is overloaded or withdraws its service.
+ * <p>A write that cannot be stored fails its future, but stays in effect. If it were rejected, a member with a broken
+ * disk could not even report that it is overloaded, or withdraw its service.
  */
 public final class StoreWriter {
     /**
-     * What a store that does not answer may cost: how long to wait for it at the start, until it is called failing, and at
-     * the end; and how many bytes may wait for it.
+     * The limits for an unresponsive store.
+     *
+     * @param startMillis the timeout for each step of the start
+     * @param batchMillis the time after which a pending batch marks the store as failing
+     * @param closeMillis the timeout for closing
+     * @param waitingBytes the maximum size of the backlog
      */
-    public record Patience(long startMillis, long batchMillis, long closeMillis, long waitingBytes) {
-        private static final long LEAST_WAITING_BYTES = 1L << 20;
-        private static final long MOST_WAITING_BYTES = 16L << 20;
-        private static final int HEAP_SHARE = 32;
+    public record Limits(long startMillis, long batchMillis, long closeMillis, long waitingBytes) {
+        private static final long MIN_WAITING_BYTES = 1L << 20;
+        private static final long MAX_WAITING_BYTES = 16L << 20;
+        private static final int HEAP_DIVISOR = 32;
 
-        public static Patience usual(long heapBytes) {
-            long waitingBytes = Math.max(LEAST_WAITING_BYTES, Math.min(MOST_WAITING_BYTES, heapBytes / HEAP_SHARE));
-            return new Patience(30_000, 10_000, 5_000, waitingBytes);
+        public static Limits forHeap(long heapBytes) {
+            long waitingBytes = Math.max(MIN_WAITING_BYTES, Math.min(MAX_WAITING_BYTES, heapBytes / HEAP_DIVISOR));
+            return new Limits(30_000, 10_000, 5_000, waitingBytes);
         }
     }
 
@@ -50,27 +54,27 @@ public final class StoreWriter {
     private static final long LOG_PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /**
-     * What a caller who waits takes, about: a future, what it was made of, and what listens to it. Callers count, for
-     * one who sets the same key again and again without waiting leaves one record and any number of futures.
+     * The approximate memory of one waiting caller: its future and listeners. Callers count towards the backlog,
+     * because repeated writes to one key leave one record but any number of futures.
      */
     private static final int WAITER_BYTES = 512;
 
-    /** A store that works may fall behind this much further for a moment, when very much is written at once. */
-    private static final int MOMENTARILY = 4;
+    /** A responsive store may exceed the backlog limit by this factor during a burst of writes. */
+    private static final int BURST_FACTOR = 4;
 
     private final NodeContext context;
     private final MemberStore store;
     private final Logger logger;
-    private final RateLimitedLog limited;
-    private final Patience patience;
+    private final RateLimitedLog rateLimitedLog;
+    private final Limits limits;
     private final PendingRecords waiting;
     private Supplier<List<MemberMemory.Key>> allKeys = List::of;
-    private @Nullable Future<Void> underWay;
-    private long bytesUnderWay;
+    private @Nullable Future<Void> batchInProgress;
+    private long batchBytes;
     private Promise<Void> next;
-    private long waiters; // for the next batch
-    private boolean beginning;
-    private boolean hangs;
+    private long waiters; // callers that wait for the next batch
+    private boolean isStarting;
+    private boolean hasTimedOut;
     private State state = State.STORING;
     private long failures;
     private Optional<String> lastError = Optional.empty();
@@ -78,43 +82,43 @@ public final class StoreWriter {
     private volatile @Nullable Long overdueSinceNanos;
     private volatile StoreHealth health = new StoreHealth(State.STORING, 0, Optional.empty());
 
-    public StoreWriter(NodeContext context, MemberStore store, Logger logger, Patience patience) {
+    public StoreWriter(NodeContext context, MemberStore store, Logger logger, Limits limits) {
         this.context = context;
         this.store = store;
         this.logger = logger;
-        this.limited = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
-        this.patience = patience;
-        this.waiting = new PendingRecords(patience.waitingBytes(), () -> allKeys.get());
+        this.rateLimitedLog = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.limits = limits;
+        this.waiting = new PendingRecords(limits.waitingBytes(), () -> allKeys.get());
         this.next = context.promise();
     }
 
-    /** Says where to find all keys as they are, for the case that too many of their changes wait. */
+    /** Sets the source of all current keys, which replace the pending changes if there are too many. */
     public void keys(Supplier<List<MemberMemory.Key>> source) {
         allKeys = source;
     }
 
-    /** Opens the store; fails if that takes too long, and has it closed should it answer later. */
+    /** Opens the store. Fails on a timeout, and then closes the store if it opens later. */
     public Future<MemberMemory> open() {
         Future<MemberMemory> opening = context.callBlocking(store::open);
-        return inTime(opening).onFailure(failed -> opening.onSuccess(late -> release()));
+        return withStartTimeout(opening).onFailure(failed -> opening.onSuccess(late -> release()));
     }
 
-    /** Stores what is known at the start; fails if that takes too long. */
+    /** Stores the records of the start. Fails on a timeout. */
     public Future<Void> begin() {
-        beginning = true;
-        return inTime(stored()).onComplete(begun -> beginning = false);
+        isStarting = true;
+        return withStartTimeout(stored()).onComplete(begun -> isStarting = false);
     }
 
-    private <T extends @Nullable Object> Future<T> inTime(Future<T> answer) {
-        return answer.timeout(patience.startMillis(), TimeUnit.MILLISECONDS).recover(failure -> {
+    private <T extends @Nullable Object> Future<T> withStartTimeout(Future<T> result) {
+        return result.timeout(limits.startMillis(), TimeUnit.MILLISECONDS).recover(failure -> {
             if (!(failure instanceof TimeoutException)) {
                 return Future.failedFuture(failure);
             }
-            hangs = true;
-            return Future.failedFuture(new IOException(store + " has not answered for "
-                    + TimeUnit.MILLISECONDS.toSeconds(patience.startMillis())
-                    + " s: the disk or the network file system under it hangs. Mend or mount it anew, or start without"
-                    + " a data directory, which begins without the keys that are remembered there"));
+            hasTimedOut = true;
+            return Future.failedFuture(new IOException(store + " has not responded for "
+                    + TimeUnit.MILLISECONDS.toSeconds(limits.startMillis())
+                    + " s: its disk or network file system hangs. Check the disk or mount, or start without"
+                    + " a data directory (stored keys will not be loaded)"));
         });
     }
 
@@ -124,23 +128,23 @@ public final class StoreWriter {
     }
 
     /**
-     * Completes when everything added so far is durable; fails if it is not, and at once if too much waits already. What
-     * was added is stored all the same, as soon as the store answers.
+     * Returns a future that completes when everything added so far is durable. It fails if storing fails, and
+     * immediately if the backlog is full. The records are still stored once the store responds.
      */
     public Future<Void> durable() {
-        return underWay != null && isFull() ? refused() : stored();
+        return batchInProgress != null && isFull() ? rejectWrite() : stored();
     }
 
-    /** Has everything added so far stored, now or later; for those who need not know. */
+    /** Stores everything added so far, now or with the next batch, without reporting the result. */
     public void storeSoon() {
-        if (underWay == null) {
+        if (batchInProgress == null) {
             writeBatch();
         }
     }
 
-    // Even if nothing was added: what was stored before may be gone, as the store will find.
+    // Appends even if nothing was added, so that the store notices if its earlier data has disappeared.
     private Future<Void> stored() {
-        if (underWay == null) {
+        if (batchInProgress == null) {
             return writeBatch();
         }
         waiters++;
@@ -148,50 +152,51 @@ public final class StoreWriter {
         return next.future();
     }
 
-    // What is under way does not count: it was within the limit, or is what the node has anyway.
-    private long bytesBehind() {
+    // The batch in progress does not count: it was within the limit, or holds keys that the node has anyway.
+    private long backlogBytes() {
         return waiting.bytes() + waiters * WAITER_BYTES;
     }
 
     private boolean isFull() {
         return overdueSinceNanos == null
-                ? bytesBehind() >= MOMENTARILY * patience.waitingBytes()
-                : bytesBehind() >= patience.waitingBytes() || waiting.isOverflowing();
+                ? backlogBytes() >= BURST_FACTOR * limits.waitingBytes()
+                : backlogBytes() >= limits.waitingBytes() || waiting.isOverflowing();
     }
 
-    private Future<Void> refused() {
-        String reason =
-                "the store does not keep up, as much waits for it as may (" + patience.waitingBytes() + " bytes)";
-        limited.log(
+    private Future<Void> rejectWrite() {
+        String reason = "the store does not keep up, and its backlog is full (" + limits.waitingBytes() + " bytes)";
+        rateLimitedLog.log(
                 Level.ERROR,
                 "full",
-                () -> reason + "; further writes fail until it does. They are in effect, and are stored then");
+                () -> reason
+                        + "; further writes fail until it catches up. They stay in effect and are stored then. Check the disk");
         refusedWrites++;
         publishHealth();
         return Future.failedFuture(new NotStoredException(NOT_STORED + reason, null));
     }
 
     private Future<Void> writeBatch() {
-        bytesUnderWay = bytesBehind();
+        batchBytes = backlogBytes();
         waiters = 0;
         List<MemberRecord> batch = waiting.take();
         Promise<Void> done = next;
         next = context.promise();
-        underWay = done.future();
+        batchInProgress = done.future();
         long startNanos = System.nanoTime();
-        TimerHandle watch = context.setTimer(patience.batchMillis(), () -> overdue(startNanos));
+        TimerHandle watch = context.setTimer(limits.batchMillis(), () -> overdue(startNanos));
         Future<Void> append = context.callBlocking(() -> {
             store.append(batch);
             return null;
         });
-        append.onComplete(answer -> {
+        append.onComplete(result -> {
             watch.cancel();
-            underWay = null;
-            bytesUnderWay = 0;
-            answered(answer.cause());
-            // First, for a quick worker may have the next batch done within the call, and acknowledgements keep order.
-            settle(done, answer.cause());
-            if (underWay == null && (waiters > 0 || !waiting.isEmpty())) {
+            batchInProgress = null;
+            batchBytes = 0;
+            batchFinished(result.cause());
+            // This comes first, because a fast worker may finish the next batch within the call, and acknowledgements
+            // must stay in order.
+            settle(done, result.cause());
+            if (batchInProgress == null && (waiters > 0 || !waiting.isEmpty())) {
                 writeBatch();
             }
         });
@@ -208,16 +213,16 @@ public final class StoreWriter {
 
     private void overdue(long sinceNanos) {
         overdueSinceNanos = sinceNanos;
-        if (state != State.CLOSED) { // else who closes has said so
+        if (state != State.CLOSED) { // otherwise close() has logged it
             logger.log(
                     Level.ERROR,
-                    beginning
-                            ? "the store does not answer, waiting for it before the member starts"
-                            : "the store does not answer, a restart would lose changes from now on; going on without it");
+                    isStarting
+                            ? "the store is not responding, and the member cannot start until it does; check the disk"
+                            : "the store is not responding; the member keeps running, but a restart would lose new changes. Check the disk");
         }
     }
 
-    private void answered(@Nullable Throwable failure) {
+    private void batchFinished(@Nullable Throwable failure) {
         boolean wasFailing = state == State.FAILING || (overdueSinceNanos != null && state == State.STORING);
         overdueSinceNanos = null;
         if (failure != null) {
@@ -233,9 +238,7 @@ public final class StoreWriter {
         failures++;
         lastError = Optional.of(reason);
         if (state != State.FAILING) {
-            logger.log(
-                    Level.ERROR,
-                    "cannot store keys, a restart would lose changes from now on; will try again: " + reason);
+            logger.log(Level.ERROR, "cannot store keys, so a restart would lose new changes; will retry: " + reason);
         }
         if (state != State.CLOSED) {
             state = State.FAILING;
@@ -243,28 +246,29 @@ public final class StoreWriter {
     }
 
     /**
-     * Stores what is left and gives the store up, whatever comes of it. Does not wait for ever for a store that hangs: that
-     * one is given up when it answers.
+     * Stores the remaining records and closes the store, even if storing fails. After a timeout, the future completes,
+     * and the store is closed when it responds.
      */
     public Future<Void> close() {
         return stored().transform(last -> release())
-                .timeout(patience.closeMillis(), TimeUnit.MILLISECONDS)
+                .timeout(limits.closeMillis(), TimeUnit.MILLISECONDS)
                 .otherwise(late -> {
                     logger.log(
                             Level.ERROR,
-                            "the store does not answer, stopping without it; what may be lost is the batch under way and "
-                                    + waiting.size() + " records behind it. The store stays in use until it answers");
+                            "the store is not responding, stopping without it; the batch in progress and "
+                                    + waiting.size()
+                                    + " further records may be lost. The store stays locked until it responds");
                     becomeClosed();
                     return null;
                 });
     }
 
-    /** Gives the store up when it has answered what it was asked; a start that failed because it hangs does not wait. */
-    public Future<Void> giveUp() {
+    /** Closes the store after its pending operation, for a failed start. Does not wait if the store has timed out. */
+    public Future<Void> abandon() {
         becomeClosed();
-        Future<Void> asked = underWay == null ? Future.succeededFuture() : underWay;
-        Future<Void> released = asked.transform(answered -> release());
-        return hangs ? Future.succeededFuture() : released;
+        Future<Void> pending = batchInProgress == null ? Future.succeededFuture() : batchInProgress;
+        Future<Void> released = pending.transform(batchFinished -> release());
+        return hasTimedOut ? Future.succeededFuture() : released;
     }
 
     private Future<Void> release() {
@@ -283,21 +287,21 @@ public final class StoreWriter {
     }
 
     private void publishHealth() {
-        health = new StoreHealth(state, failures, lastError, bytesUnderWay + bytesBehind(), refusedWrites);
+        health = new StoreHealth(state, failures, lastError, batchBytes + backlogBytes(), refusedWrites);
     }
 
     public StoreHealth health() {
-        StoreHealth told = health;
+        StoreHealth published = health;
         Long since = overdueSinceNanos;
-        if (since == null || told.state() == State.CLOSED) {
-            return told;
+        if (since == null || published.state() == State.CLOSED) {
+            return published;
         }
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - since);
         return new StoreHealth(
                 State.FAILING,
-                told.failures(),
-                Optional.of("the store has not answered for " + seconds + " s"),
-                told.waitingBytes(),
-                told.refusedWrites());
+                published.failures(),
+                Optional.of("the store has not responded for " + seconds + " s"),
+                published.waitingBytes(),
+                published.refusedWrites());
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** What a node remembers across restarts, and how it comes to the store and back. Internal. */
+/** Persistence of a node's keys, generation and peers: writing them to the store, and restoring them at the start. */
 @NullMarked
 package io.gossip.transport.internal.persistence;
 

@@ -15,8 +15,9 @@ import java.util.HexFormat;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The certificate authority that follows from a secret and a cluster id: every member that has both can act as it. Its certificates
- * name nobody, since whoever connects is shown one, and never expire, since clocks need not agree. Immutable.
+ * The certificate authority that is derived from a secret and a cluster id, so that every member with both can act as
+ * it. Its certificates contain no member name, because any client that connects sees one. They never expire, because
+ * clocks need not agree. Immutable.
  */
 final class CertificateAuthority {
     private static final String ED25519 = "Ed25519";
@@ -45,7 +46,10 @@ final class CertificateAuthority {
         return Ed25519.pair(drawn);
     }
 
-    /** {@return the serial number of the certificate for a key, in hex}; nobody can tell it without the secret */
+    /**
+     * {@return the serial number of the certificate for a key, in hexadecimal} It cannot be computed without the
+     * secret.
+     */
     String serial(PublicKey key) {
         return HexFormat.of().formatHex(derive(key.getEncoded(), "gossip certificate of "), 0, SERIAL_BYTES);
     }
@@ -67,11 +71,11 @@ final class CertificateAuthority {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(signed));
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("who has made the key can sign with it", e);
+            throw new AssertionError("signing with a generated Ed25519 key cannot fail", e);
         }
     }
 
-    /** {@return whether a certificate says that it is one of this authority}; true or not */
+    /** {@return whether a certificate names this authority as its issuer} The signature is not checked. */
     boolean isNamedBy(X509Certificate certificate) {
         return certificate.getIssuerX500Principal().equals(name);
     }

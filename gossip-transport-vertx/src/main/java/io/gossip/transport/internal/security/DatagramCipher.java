@@ -12,38 +12,42 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals and opens with the secrets of one cluster. Each start of a member has keys of its own, so that its counter alone makes
- * every nonce new. Confined, and always opens on the same thread: a cipher belongs to one.
+ * Encrypts and decrypts datagrams with AES-256-GCM. Each session (one run of a member) has its own keys, so its counter
+ * alone makes every nonce unique. Not thread-safe. It must always decrypt on the same thread, because cached ciphers
+ * are shared per thread.
  */
 final class DatagramCipher {
-    /** So many known starts keep a cipher, which takes some 2 kB. Who has to give it back gets another one when it speaks. */
-    private static final int MOST_KEPT = 2_048;
+    /**
+     * The maximum number of sessions with a cached cipher, which takes about 2 kB. An evicted one is recreated on
+     * demand.
+     */
+    private static final int MAX_CACHED = 2_048;
 
     private static final String AES = "AES";
     private static final String PURPOSE = "gossip datagram of ";
 
     private final byte[] purpose;
     private final Random128 self;
-    private final Cipher forAnyKey = SessionCipher.newCipher();
-    private final Deque<PeerSession> keepers = new ArrayDeque<>();
+    private final Cipher scratchCipher = SessionCipher.newCipher();
+    private final Deque<PeerSession> cachedSessions = new ArrayDeque<>();
     private List<SharedSecret> secrets;
-    private SessionCipher sealing;
+    private SessionCipher encryptor;
     private long counter;
 
-    /** {@code self} is drawn anew at each start; of the secrets the first seals. */
+    /** Creates a cipher. {@code self} is the random id of this session, and the first secret encrypts. */
     DatagramCipher(String clusterId, Random128 self, List<SharedSecret> secrets) {
         this.purpose = (PURPOSE + clusterId).getBytes(StandardCharsets.UTF_8);
         this.self = self;
         this.secrets = List.copyOf(secrets);
-        this.sealing = keyed(secrets.get(0), self, SessionCipher.newCipher());
+        this.encryptor = keyed(secrets.get(0), self, SessionCipher.newCipher());
     }
 
-    /** The counter goes on, for a secret may come back. */
-    void rotateKeys(List<SharedSecret> others) {
-        secrets = List.copyOf(others);
-        sealing = keyed(secrets.get(0), self, SessionCipher.newCipher());
-        keepers.forEach(keeper -> keeper.cipher = null);
-        keepers.clear();
+    /** Switches to other secrets. The counter is not reset, because an earlier secret may be used again. */
+    void rotateKeys(List<SharedSecret> newSecrets) {
+        secrets = List.copyOf(newSecrets);
+        encryptor = keyed(secrets.get(0), self, SessionCipher.newCipher());
+        cachedSessions.forEach(cached -> cached.cipher = null);
+        cachedSessions.clear();
     }
 
     boolean knows(int secret) {
@@ -60,67 +64,68 @@ final class DatagramCipher {
     }
 
     byte[] encrypt(byte kind, byte[] content) {
-        EncryptionHeader header = new EncryptionHeader(kind, sealing.secret(), self, ++counter);
-        byte[] sealed = new byte[EncryptionHeader.BYTES + content.length + EncryptionHeader.TAG_BYTES];
-        header.writeTo(sealed);
+        EncryptionHeader header = new EncryptionHeader(kind, encryptor.secret(), self, ++counter);
+        byte[] encrypted = new byte[EncryptionHeader.BYTES + content.length + EncryptionHeader.TAG_BYTES];
+        header.writeTo(encrypted);
         try {
-            Cipher cipher = sealing.cipher();
-            cipher.init(Cipher.ENCRYPT_MODE, sealing.key(), header.nonce());
-            cipher.updateAAD(sealed, 0, EncryptionHeader.BYTES);
-            cipher.doFinal(content, 0, content.length, sealed, EncryptionHeader.BYTES);
-            return sealed;
+            Cipher cipher = encryptor.cipher();
+            cipher.init(Cipher.ENCRYPT_MODE, encryptor.key(), header.nonce());
+            cipher.updateAAD(encrypted, 0, EncryptionHeader.BYTES);
+            cipher.doFinal(content, 0, content.length, encrypted, EncryptionHeader.BYTES);
+            return encrypted;
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("a new nonce and enough room", e);
+            throw new AssertionError("encryption cannot fail with a new nonce and a large enough buffer", e);
         }
     }
 
     /**
-     * {@return what is sealed in bytes that are long enough; null if that was not done by who says so}
+     * {@return the plaintext of a datagram that has at least a header and a tag; null if authentication fails}
      *
-     * @param sender the start that the header names; null if it is not known. Nothing is kept for those: who forges, or plays what
-     *     was recorded, may name any
+     * @param sender the session that the header names, or null if it is not verified. Nothing is cached for those,
+     *     because a forged or replayed datagram can name any session
      */
-    byte @Nullable [] open(EncryptionHeader header, byte[] sealed, @Nullable PeerSession sender) {
+    byte @Nullable [] decrypt(EncryptionHeader header, byte[] encrypted, @Nullable PeerSession sender) {
         SessionCipher kept = sender == null ? null : sender.cipher;
         if (kept != null && kept.secret() == header.secret()) {
-            return openWith(kept, header, sealed); // none is kept beyond a change of the secrets
+            return decryptWith(
+                    kept, header, encrypted); // a key rotation clears the cache, so this secret is still valid
         }
         SharedSecret secret = find(header.secret());
         if (secret == null) {
             return null;
         }
-        SessionCipher opening = keyed(secret, header.start(), forAnyKey);
-        byte[] content = openWith(opening, header, sealed);
+        SessionCipher decryptor = keyed(secret, header.session(), scratchCipher);
+        byte[] content = decryptWith(decryptor, header, encrypted);
         if (sender != null && content != null) {
-            keep(sender, opening.ofThread());
+            cache(sender, decryptor.sharedOnThread());
         }
         return content;
     }
 
-    private static byte @Nullable [] openWith(SessionCipher opening, EncryptionHeader header, byte[] sealed) {
+    private static byte @Nullable [] decryptWith(SessionCipher decryptor, EncryptionHeader header, byte[] encrypted) {
         try {
-            Cipher cipher = opening.cipher();
-            cipher.init(Cipher.DECRYPT_MODE, opening.key(), header.nonce());
-            cipher.updateAAD(sealed, 0, EncryptionHeader.BYTES);
-            return cipher.doFinal(sealed, EncryptionHeader.BYTES, sealed.length - EncryptionHeader.BYTES);
+            Cipher cipher = decryptor.cipher();
+            cipher.init(Cipher.DECRYPT_MODE, decryptor.key(), header.nonce());
+            cipher.updateAAD(encrypted, 0, EncryptionHeader.BYTES);
+            return cipher.doFinal(encrypted, EncryptionHeader.BYTES, encrypted.length - EncryptionHeader.BYTES);
         } catch (AEADBadTagException forged) {
             return null;
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("nothing but the tag can be wrong", e);
+            throw new AssertionError("only the authentication tag can be invalid", e);
         }
     }
 
-    private void keep(PeerSession sender, SessionCipher cipher) {
+    private void cache(PeerSession sender, SessionCipher cipher) {
         if (sender.cipher == null) {
-            keepers.addLast(sender);
+            cachedSessions.addLast(sender);
         }
         sender.cipher = cipher;
-        if (keepers.size() > MOST_KEPT) {
-            keepers.removeFirst().cipher = null;
+        if (cachedSessions.size() > MAX_CACHED) {
+            cachedSessions.removeFirst().cipher = null;
         }
     }
 
-    private SessionCipher keyed(SharedSecret secret, Random128 start, Cipher cipher) {
-        return new SessionCipher(secret.number(), cipher, new SecretKeySpec(secret.key(start.bytes(), purpose), AES));
+    private SessionCipher keyed(SharedSecret secret, Random128 session, Cipher cipher) {
+        return new SessionCipher(secret.number(), cipher, new SecretKeySpec(secret.key(session.bytes(), purpose), AES));
     }
 }

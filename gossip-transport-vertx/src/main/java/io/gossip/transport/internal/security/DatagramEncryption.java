@@ -10,183 +10,185 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals what one start of a member says, and opens what others do. What it seals nobody can read, change or play a second time who
- * does not know the secret.
+ * Encrypts the datagrams of one session (one run of a member), and decrypts those of other sessions. Without the
+ * secret, they cannot be read, modified or replayed.
  *
- * <p>The first message of a start that is not known may be an old one, and one that comes from elsewhere than before may have been
- * said to somebody else. It waits while its sender is asked for a number there, and counts when that was answered; both know each
- * other then. The layout stands in {@code docs/reference/protocol.md}.
+ * <p>The first message of an unknown session may be a replay, and a message from a new source address may have been
+ * meant for another member. Such a message is held while a challenge is sent to its source, and is delivered when the
+ * correct response arrives. The same exchange verifies this session to the peer. {@code docs/reference/protocol.md}
+ * specifies the format.
  *
- * <p><b>Threads:</b> confined; {@link #open} to the same thread for life.
+ * <p><b>Threads:</b> not thread-safe. {@link #decrypt} must always be called on the same thread.
  */
 public final class DatagramEncryption {
-    /** So many bytes are added to each message. */
+    /** The number of bytes that encryption adds to each message. */
     public static final int BYTES = EncryptionHeader.BYTES + EncryptionHeader.TAG_BYTES;
 
     private static final byte MESSAGE = 0;
     private static final byte GREETING = 1;
 
-    /** More than any cluster has members; each takes some 150 bytes. */
-    private static final int MOST_STARTS = 16_384;
+    /** More than any cluster has members. Each session takes about 150 bytes. */
+    private static final int MAX_SESSIONS = 16_384;
 
-    private static final int MOST_HELD_BYTES = 1 << 20;
+    private static final int MAX_UNVERIFIED_BYTES = 1 << 20;
 
-    private static final int MOST_TARGETS = 8;
+    private static final int MAX_TARGETS = 8;
     private static final int WARM_UP_ROUNDS = 2_000;
 
-    /** Who is told what came of a datagram. */
-    public interface Outlet {
-        /** A member says something. */
-        void opened(byte[] message, GossipAddress source);
+    /** Receives the results of decrypting a datagram. */
+    public interface Sink {
+        /** Delivers an authenticated message. */
+        void decrypted(byte[] message, GossipAddress source);
 
-        /** This has to be sent as it is. */
-        void send(byte[] sealed, GossipAddress target);
+        /** Sends an already encrypted challenge or response. */
+        void send(byte[] encrypted, GossipAddress target);
 
-        /** It was dropped. */
-        void refused(DatagramRejection why);
+        /** Reports that the datagram was dropped. */
+        void rejected(DatagramRejection reason);
     }
 
-    private final DatagramCipher ciphers;
+    private final DatagramCipher cipher;
     private final Random128 self;
-    private final PeerSessions known;
-    private final UnverifiedMessages held = new UnverifiedMessages(MOST_HELD_BYTES);
+    private final PeerSessions sessions;
+    private final UnverifiedMessages unverified = new UnverifiedMessages(MAX_UNVERIFIED_BYTES);
     private final List<GossipAddress> lastTargets = new ArrayList<>();
     private byte @Nullable [] lastMessage;
-    private byte[] lastSealed = {};
+    private byte[] lastEncrypted = {};
 
     /**
-     * The seal of one start.
+     * Starts a session.
      *
-     * @param clusterId members of another cluster cannot open what it seals
-     * @param secrets at least one: the first seals, all open
-     * @param random must not be foreseeable
+     * @param clusterId an input of the key derivation, so that members of another cluster cannot decrypt
+     * @param secrets at least one; the first encrypts, and all decrypt
+     * @param random a cryptographically secure generator
      */
     public DatagramEncryption(String clusterId, List<SharedSecret> secrets, RandomGenerator random) {
-        this(clusterId, secrets, random, MOST_STARTS);
+        this(clusterId, secrets, random, MAX_SESSIONS);
     }
 
-    DatagramEncryption(String clusterId, List<SharedSecret> secrets, RandomGenerator random, int mostStarts) {
+    DatagramEncryption(String clusterId, List<SharedSecret> secrets, RandomGenerator random, int maxSessions) {
         this.self = Random128.of(random);
-        this.ciphers = new DatagramCipher(clusterId, self, secrets);
-        this.known = new PeerSessions(mostStarts, random);
+        this.cipher = new DatagramCipher(clusterId, self, secrets);
+        this.sessions = new PeerSessions(maxSessions, random);
     }
 
     /**
-     * Has the JVM compile what seals and opens. The first datagrams would take a hundred times as long as later ones. Blocks for
-     * some 100 ms, the first time.
+     * Makes the JVM compile the encryption code. Otherwise the first datagrams would take a hundred times as long as
+     * later ones. The first call blocks for about 100 ms.
      */
     public static void warmUp() {
         SecureRandom random = new SecureRandom();
-        DatagramCipher ciphers =
+        DatagramCipher cipher =
                 new DatagramCipher("", Random128.of(random), List.of(SharedSecret.of(SharedSecret.create(random))));
         PeerSession sender = new PeerSession(Random128.NONE, 0, GossipAddress.of(new byte[Integer.BYTES], 0));
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-            byte[] sealed = ciphers.encrypt(MESSAGE, new byte[EncryptionHeader.BYTES]);
-            ciphers.open(EncryptionHeader.read(sealed), sealed, sender);
+            byte[] encrypted = cipher.encrypt(MESSAGE, new byte[EncryptionHeader.BYTES]);
+            cipher.decrypt(EncryptionHeader.read(encrypted), encrypted, sender);
         }
     }
 
-    /** Goes over to other secrets: the first seals, all open. */
+    /** Switches to other secrets. The first encrypts, and all decrypt. */
     public void rotateKeys(List<SharedSecret> secrets) {
-        ciphers.rotateKeys(secrets);
+        cipher.rotateKeys(secrets);
         lastMessage = null;
     }
 
-    /** {@return whether a datagram says that it is sealed} */
+    /** {@return whether a datagram starts with the magic number of an encrypted one} */
     public static boolean isEncrypted(byte[] datagram) {
-        return EncryptionHeader.isAt(datagram);
+        return EncryptionHeader.hasMagic(datagram);
     }
 
-    /** {@return the name of the secret that a sealed datagram was sealed with, as it says} */
+    /** {@return the name of the secret that the header of an encrypted datagram claims} */
     public static String secretOf(byte[] datagram) {
         return SharedSecret.name(EncryptionHeader.read(datagram).secret());
     }
 
-    /** {@return a message, sealed} */
+    /** {@return the encrypted message} */
     public byte[] encrypt(byte[] message) {
-        return ciphers.encrypt(MESSAGE, message);
+        return cipher.encrypt(MESSAGE, message);
     }
 
     /**
-     * {@return a message, sealed for a target} The SYN of a round and a push go to several, one after the other: these get the same
-     * bytes, each of them once. The message must not be changed afterwards.
+     * {@return the encrypted message for a target} The SYN of a round and an eager push go to several targets in a row.
+     * They share one ciphertext, which no target gets twice. The caller must not change the message afterwards.
      */
     public byte[] encrypt(byte[] message, GossipAddress target) {
-        if (message != lastMessage || lastTargets.size() == MOST_TARGETS || lastTargets.contains(target)) {
-            lastSealed = encrypt(message);
+        if (message != lastMessage || lastTargets.size() == MAX_TARGETS || lastTargets.contains(target)) {
+            lastEncrypted = encrypt(message);
             lastMessage = message;
             lastTargets.clear();
         }
         lastTargets.add(target);
-        return lastSealed;
+        return lastEncrypted;
     }
 
-    /** Opens a datagram that {@linkplain #isEncrypted is sealed}. */
-    public void open(byte[] datagram, GossipAddress source, Outlet outlet) {
+    /** Decrypts a datagram that {@linkplain #isEncrypted is encrypted}. */
+    public void decrypt(byte[] datagram, GossipAddress source, Sink sink) {
         if (datagram.length < BYTES) {
-            outlet.refused(DatagramRejection.NOT_OPENED);
+            sink.rejected(DatagramRejection.NOT_OPENED);
             return;
         }
         EncryptionHeader header = EncryptionHeader.read(datagram);
-        PeerSession sender = known.find(header.start());
-        // Looked at before it is opened, so that the processor waits for this and for the cipher at the same time.
-        boolean isKnownThere = sender != null && sender.source.equals(source);
-        boolean cameBefore = sender != null && !sender.counters.isNew(header.counter());
-        byte[] content = ciphers.open(header, datagram, sender);
+        PeerSession sender = sessions.find(header.session());
+        // These fields are read before decryption, so that the cache misses for the session and the cipher overlap.
+        boolean isVerifiedSource = sender != null && sender.source.equals(source);
+        boolean isReplay = sender != null && !sender.replayWindow.isNew(header.counter());
+        byte[] content = cipher.decrypt(header, datagram, sender);
         if (content == null) {
-            outlet.refused(
-                    ciphers.knows(header.secret()) ? DatagramRejection.NOT_OPENED : DatagramRejection.UNKNOWN_SECRET);
-        } else if (cameBefore || header.start().equals(self)) {
-            outlet.refused(DatagramRejection.REPLAYED);
-        } else if (header.kind() == MESSAGE && sender != null && isKnownThere) {
-            said(sender, header.counter(), content, source, outlet);
+            sink.rejected(
+                    cipher.knows(header.secret()) ? DatagramRejection.NOT_OPENED : DatagramRejection.UNKNOWN_SECRET);
+        } else if (isReplay || header.session().equals(self)) {
+            sink.rejected(DatagramRejection.REPLAYED);
+        } else if (header.kind() == MESSAGE && sender != null && isVerifiedSource) {
+            deliver(sender, header.counter(), content, source, sink);
         } else if (header.kind() == MESSAGE) {
-            held.add(new UnverifiedMessages.Message(header.start(), header.counter(), content, source));
-            outlet.send(greeting(known.number(header.start(), source), Random128.NONE), source);
+            unverified.add(new UnverifiedMessages.Message(header.session(), header.counter(), content, source));
+            sink.send(greeting(sessions.challengeFor(header.session(), source), Random128.NONE), source);
         } else if (header.kind() == GREETING && content.length == 2 * Random128.BYTES) {
-            greeted(header, sender, ByteBuffer.wrap(content), source, outlet);
+            handleGreeting(header, sender, ByteBuffer.wrap(content), source, sink);
         } else {
-            outlet.refused(DatagramRejection.NOT_OPENED); // of a later release
+            sink.rejected(DatagramRejection.NOT_OPENED); // a kind of datagram from a later release
         }
     }
 
-    private static void said(PeerSession sender, long counter, byte[] content, GossipAddress source, Outlet outlet) {
-        if (sender.counters.take(counter)) {
-            outlet.opened(content, source);
+    private static void deliver(PeerSession sender, long counter, byte[] content, GossipAddress source, Sink sink) {
+        if (sender.replayWindow.markSeen(counter)) {
+            sink.decrypted(content, source);
         } else {
-            outlet.refused(DatagramRejection.REPLAYED);
+            sink.rejected(DatagramRejection.REPLAYED);
         }
     }
 
-    /** {@code sender} is null if it is not known yet. */
-    private void greeted(
+    /** Handles a challenge, a response or both. {@code sender} is null if the session is not verified yet. */
+    private void handleGreeting(
             EncryptionHeader header,
             @Nullable PeerSession sender,
             ByteBuffer content,
             GossipAddress source,
-            Outlet outlet) {
-        Random128 asked = Random128.read(content);
-        Random128 answered = Random128.read(content);
+            Sink sink) {
+        Random128 challenge = Random128.read(content);
+        Random128 response = Random128.read(content);
         if (sender != null) {
-            sender.counters.take(header.counter());
+            sender.replayWindow.markSeen(header.counter());
         }
-        Random128 number = known.number(header.start(), source);
-        PeerSession met = answered.equals(number) ? known.met(header.start(), header.counter(), source) : null;
-        if (!asked.equals(Random128.NONE)) {
-            boolean isKnownThere = met != null || (sender != null && sender.source.equals(source));
-            outlet.send(greeting(isKnownThere ? Random128.NONE : number, asked), source);
+        Random128 expected = sessions.challengeFor(header.session(), source);
+        PeerSession verified =
+                response.equals(expected) ? sessions.verified(header.session(), header.counter(), source) : null;
+        if (!challenge.equals(Random128.NONE)) {
+            boolean isVerifiedSource = verified != null || (sender != null && sender.source.equals(source));
+            sink.send(greeting(isVerifiedSource ? Random128.NONE : expected, challenge), source);
         }
-        if (met != null) {
-            for (UnverifiedMessages.Message message : held.take(header.start(), source)) {
-                said(met, message.counter(), message.content(), source, outlet);
+        if (verified != null) {
+            for (UnverifiedMessages.Message message : unverified.take(header.session(), source)) {
+                deliver(verified, message.counter(), message.content(), source, sink);
             }
         }
     }
 
-    /** Questions are answered for whoever knows the secret: an answer helps nobody but who asked. */
-    private byte[] greeting(Random128 asked, Random128 answered) {
+    /** Builds a greeting. Any authenticated challenge gets a response, because it is useful only to the challenger. */
+    private byte[] greeting(Random128 challenge, Random128 response) {
         ByteBuffer content = ByteBuffer.allocate(2 * Random128.BYTES);
-        return ciphers.encrypt(
-                GREETING, answered.writeTo(asked.writeTo(content)).array());
+        return cipher.encrypt(
+                GREETING, response.writeTo(challenge.writeTo(content)).array());
     }
 }

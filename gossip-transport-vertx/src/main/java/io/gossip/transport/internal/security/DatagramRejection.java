@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-/** Why a datagram was dropped before anybody read it. */
+/** The reason why the encryption layer dropped a datagram. The names appear in health reports and meters. */
 public enum DatagramRejection {
-    /** It is not sealed. */
+    /** The datagram is not encrypted. */
     PLAIN,
-    /** It is sealed with a secret that we do not have. */
+    /** The datagram is encrypted with a secret that this node does not have. */
     UNKNOWN_SECRET,
-    /** It does not open: it is damaged or forged, or of another cluster. */
+    /** Authentication failed: the datagram is corrupt, forged or from another cluster. */
     NOT_OPENED,
-    /** It came before, or is too old to tell. */
+    /** The datagram was received before, or is too old for the replay window. */
     REPLAYED
 }

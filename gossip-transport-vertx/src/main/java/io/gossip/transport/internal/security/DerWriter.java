@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Writes the few values of ASN.1 that a certificate is made of (X.690). The JDK reads certificates but has no public way to make
- * one, and Bouncy Castle would add 10 MB to each application.
+ * Writes the few ASN.1 values that a certificate needs, in DER (X.690). The JDK can parse certificates but has no
+ * public API to create one, and Bouncy Castle would add 10 MB to each application.
  */
 final class DerWriter {
     private static final int INTEGER = 0x02;
@@ -58,7 +58,7 @@ final class DerWriter {
         ByteArrayOutputStream value = new ByteArrayOutputStream();
         value.write(tag);
         int length = content.size();
-        if (length > 0xff) { // nothing here comes near 64 kB
+        if (length > 0xff) { // two length bytes suffice, since no value comes near 64 kB
             value.write(LONG_FORM | 2);
             value.write(length >> Byte.SIZE);
         } else if (length >= LONG_FORM) {

@@ -7,13 +7,14 @@ import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.spec.NamedParameterSpec;
 
-/** Keys of Ed25519 from given bytes. */
+/** Derives Ed25519 key pairs from given private bytes. */
 public final class Ed25519 {
     private Ed25519() {}
 
-    /** {@return the pair whose private key is these 32 bytes} */
+    /** {@return the key pair whose private key is these 32 bytes} */
     public static KeyPair pair(byte[] privateBytes) {
-        // The JDK computes a public key only for a private one that it has drawn itself.
+        // The JDK computes a public key only while it generates a pair, so the generator is given these bytes as its
+        // randomness.
         SecureRandom given = new SecureRandom() {
             private static final long serialVersionUID = 1L;
 

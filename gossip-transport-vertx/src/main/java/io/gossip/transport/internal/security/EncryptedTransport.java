@@ -20,22 +20,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Another transport whose datagrams are sealed on the way. It belongs to one start of one node, whatever sockets that opens, and is
- * confined to its context, except {@link #refused()}.
+ * A decorator that encrypts and authenticates the datagrams of another transport. It belongs to one run of one node,
+ * across all sockets that the node opens. Confined to the node's context, except for {@link #rejectionCounts()}.
  */
 public final class EncryptedTransport implements Transport {
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private final Transport actual;
-    private final DatagramEncryption seal;
+    private final Transport delegate;
+    private final DatagramEncryption encryption;
     private final RateLimitedLog log;
-    private final Map<DatagramRejection, LongAdder> refused = Stream.of(DatagramRejection.values())
-            .collect(Collectors.toUnmodifiableMap(why -> why, why -> new LongAdder()));
+    private final Map<DatagramRejection, LongAdder> rejections = Stream.of(DatagramRejection.values())
+            .collect(Collectors.toUnmodifiableMap(reason -> reason, reason -> new LongAdder()));
     private PlainDatagrams plain;
 
-    public EncryptedTransport(Transport actual, DatagramEncryption seal, PlainDatagrams plain, Logger logger) {
-        this.actual = actual;
-        this.seal = seal;
+    public EncryptedTransport(Transport delegate, DatagramEncryption encryption, PlainDatagrams plain, Logger logger) {
+        this.delegate = delegate;
+        this.encryption = encryption;
         this.plain = plain;
         this.log = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
     }
@@ -44,9 +44,9 @@ public final class EncryptedTransport implements Transport {
         plain = value;
     }
 
-    /** {@return how many datagrams were dropped, by the reason}; from any thread */
-    public Map<String, Long> refused() {
-        return refused.entrySet().stream()
+    /** {@return the number of dropped datagrams by reason} May be called from any thread. */
+    public Map<String, Long> rejectionCounts() {
+        return rejections.entrySet().stream()
                 .collect(Collectors.toMap(
                         count -> count.getKey().name(),
                         count -> count.getValue().sum()));
@@ -54,86 +54,92 @@ public final class EncryptedTransport implements Transport {
 
     @Override
     public Future<GossipSocket> open(Vertx vertx, GossipAddress listenAddress) {
-        return actual.open(vertx, listenAddress).map(SealedSocket::new);
+        return delegate.open(vertx, listenAddress).map(EncryptedSocket::new);
     }
 
     @Override
     public boolean hasTcp() {
-        return actual.hasTcp();
+        return delegate.hasTcp();
     }
 
     @Override
     public int payloadBytes(int datagramBytes) {
-        return actual.payloadBytes(datagramBytes) - DatagramEncryption.BYTES;
+        return delegate.payloadBytes(datagramBytes) - DatagramEncryption.BYTES;
     }
 
-    private void refuse(DatagramRejection why, Datagram datagram) {
-        Objects.requireNonNull(refused.get(why)).increment();
-        // Networks double datagrams, that is no news.
-        log.log(why == DatagramRejection.REPLAYED ? Level.DEBUG : Level.WARNING, why, () -> text(why, datagram));
+    private void reject(DatagramRejection reason, Datagram datagram) {
+        Objects.requireNonNull(rejections.get(reason)).increment();
+        // Networks duplicate datagrams, so a replay does not deserve a warning.
+        log.log(
+                reason == DatagramRejection.REPLAYED ? Level.DEBUG : Level.WARNING,
+                reason,
+                () -> text(reason, datagram));
     }
 
-    private static String text(DatagramRejection why, Datagram datagram) {
-        return "refused a datagram of " + datagram.bytes().length + " bytes from " + datagram.source() + ": "
-                + switch (why) {
-                    case PLAIN -> "it is not sealed; a member without the secret cannot join";
+    private static String text(DatagramRejection reason, Datagram datagram) {
+        return "rejected a datagram of " + datagram.bytes().length + " bytes from " + datagram.source() + ": "
+                + switch (reason) {
+                    case PLAIN ->
+                        "it is not encrypted; give the sender the secret file, or set plain=accept during a rollout";
                     case UNKNOWN_SECRET ->
-                        "it is sealed with the secret " + DatagramEncryption.secretOf(datagram.bytes())
-                                + ", which this member does not have";
-                    case NOT_OPENED -> "it is damaged or forged, or of another cluster with the same secret";
-                    case REPLAYED -> "it came before";
+                        "it is encrypted with the secret " + DatagramEncryption.secretOf(datagram.bytes())
+                                + ", which this member does not have; compare the secret files";
+                    case NOT_OPENED ->
+                        "authentication failed; it is corrupt or forged, or from another cluster with the same secret";
+                    case REPLAYED -> "it is a duplicate or a replay";
                 };
     }
 
-    private final class SealedSocket extends GossipSocket.Forwarding {
-        private Handler<Datagram> owner = datagram -> {};
+    private final class EncryptedSocket extends GossipSocket.Forwarding {
+        private Handler<Datagram> receiver = datagram -> {};
 
-        SealedSocket(GossipSocket socket) {
+        EncryptedSocket(GossipSocket socket) {
             super(socket);
         }
 
         @Override
         public Future<Void> send(byte[] datagram, GossipAddress target) {
-            return super.send(plain == PlainDatagrams.SEND ? datagram : seal.encrypt(datagram, target), target);
+            return super.send(plain == PlainDatagrams.SEND ? datagram : encryption.encrypt(datagram, target), target);
         }
 
         @Override
         public GossipSocket datagramHandler(Handler<Datagram> handler) {
-            owner = handler;
+            receiver = handler;
             return super.datagramHandler(this::received);
         }
 
         private void received(Datagram datagram) {
             if (DatagramEncryption.isEncrypted(datagram.bytes())) {
-                seal.open(datagram.bytes(), datagram.source(), new Opening(datagram));
+                encryption.decrypt(datagram.bytes(), datagram.source(), new DecryptionResult(datagram));
             } else if (plain == PlainDatagrams.REFUSE) {
-                refuse(DatagramRejection.PLAIN, datagram);
+                reject(DatagramRejection.PLAIN, datagram);
             } else {
-                owner.handle(datagram);
+                receiver.handle(datagram);
             }
         }
 
-        /** What comes of one datagram. */
-        private final class Opening implements DatagramEncryption.Outlet {
+        /** Receives the result of decrypting one datagram. */
+        private final class DecryptionResult implements DatagramEncryption.Sink {
             private final Datagram datagram;
 
-            Opening(Datagram datagram) {
+            DecryptionResult(Datagram datagram) {
                 this.datagram = datagram;
             }
 
             @Override
-            public void opened(byte[] message, GossipAddress source) {
-                owner.handle(new Datagram(message, source));
+            public void decrypted(byte[] message, GossipAddress source) {
+                receiver.handle(new Datagram(message, source));
             }
 
             @Override
-            public void send(byte[] sealed, GossipAddress target) {
-                SealedSocket.super.send(sealed, target); // who is not reached is asked again
+            public void send(byte[] encrypted, GossipAddress target) {
+                EncryptedSocket.super.send(
+                        encrypted, target); // if it is lost, the next message triggers another challenge
             }
 
             @Override
-            public void refused(DatagramRejection why) {
-                refuse(why, datagram);
+            public void rejected(DatagramRejection reason) {
+                reject(reason, datagram);
             }
         }
     }

@@ -5,24 +5,24 @@ import java.nio.ByteBuffer;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * What stands before sealed bytes. Everybody can read it, and nobody can change it.
+ * The header of an encrypted datagram. It is authenticated, but not encrypted.
  *
- * @param kind what the bytes are
- * @param secret number of the secret that they are sealed with
- * @param start drawn by the sender when it started
- * @param counter of all that it has sealed since
+ * @param kind the type of the content: a message or a greeting
+ * @param secret the number that identifies the secret
+ * @param session the random id that the sender chose at its start
+ * @param counter the number of datagrams that the session has encrypted, including this one
  */
-record EncryptionHeader(byte kind, int secret, Random128 start, long counter) {
+record EncryptionHeader(byte kind, int secret, Random128 session, long counter) {
     static final int BYTES = 2 + 1 + Integer.BYTES + Random128.BYTES + Long.BYTES;
     static final int TAG_BYTES = 16;
 
-    /** The second half of what {@link #isAt} looks for is no version byte of a plain datagram. */
-    private static final short SEALED = 0x5ea1;
+    /** The first two bytes of an encrypted datagram, which no plaintext datagram starts with. */
+    private static final short MAGIC = 0x5ea1;
 
     private static final int NONCE_BYTES = 12;
 
-    static boolean isAt(byte[] datagram) {
-        return datagram.length > 1 && ByteBuffer.wrap(datagram).getShort() == SEALED;
+    static boolean hasMagic(byte[] datagram) {
+        return datagram.length > 1 && ByteBuffer.wrap(datagram).getShort() == MAGIC;
     }
 
     static EncryptionHeader read(byte[] datagram) {
@@ -32,11 +32,11 @@ record EncryptionHeader(byte kind, int secret, Random128 start, long counter) {
     }
 
     void writeTo(byte[] datagram) {
-        start.writeTo(ByteBuffer.wrap(datagram).putShort(SEALED).put(kind).putInt(secret))
+        session.writeTo(ByteBuffer.wrap(datagram).putShort(MAGIC).put(kind).putInt(secret))
                 .putLong(Long.reverseBytes(counter));
     }
 
-    /** Never the same twice for one key: that is of one start. */
+    /** Returns the nonce. It is unique per key, because a key belongs to one session. */
     GCMParameterSpec nonce() {
         byte[] nonce = ByteBuffer.allocate(NONCE_BYTES)
                 .putInt(0)

@@ -7,11 +7,12 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 
 /**
- * Stops reading from who has sent more than any handshake takes, until that is done. Netty keeps all that comes while another thread
- * computes. It is no fault: a client is done first, and may send at once. Confined to the event loop of the channel.
+ * Pauses reading from a peer that has sent more than any handshake needs, until the handshake is complete. Netty would
+ * otherwise buffer without limit while another thread computes. Reaching the limit is not an error, because a client
+ * finishes first and may send data immediately. Confined to the channel's event loop.
  */
 final class HandshakeReadLimit extends ChannelDuplexHandler {
-    static final int MOST_BYTES = 32 << 10;
+    static final int MAX_BYTES = 32 << 10;
 
     private final Channel channel;
     private long bytes;
@@ -46,6 +47,6 @@ final class HandshakeReadLimit extends ChannelDuplexHandler {
     }
 
     private boolean isReached() {
-        return bytes > MOST_BYTES;
+        return bytes > MAX_BYTES;
     }
 }

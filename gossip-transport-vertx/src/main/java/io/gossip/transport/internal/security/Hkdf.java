@@ -6,14 +6,14 @@ import java.util.Arrays;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Keys from a secret, by HKDF with SHA-256 (RFC 5869). */
+/** Key derivation with HKDF and SHA-256 (RFC 5869). */
 final class Hkdf {
     private static final String HMAC = "HmacSHA256";
     private static final int HASH_BYTES = 32;
 
     private Hkdf() {}
 
-    /** {@return the first 32 bytes for a purpose}; an empty salt is none */
+    /** {@return the first 32 bytes of output for a purpose} An empty salt means no salt. */
     static byte[] derive(byte[] secret, byte[] salt, byte[] purpose) {
         byte[] extracted = mac(salt.length == 0 ? new byte[HASH_BYTES] : salt).doFinal(secret);
         byte[] firstBlock = Arrays.copyOf(purpose, purpose.length + 1);

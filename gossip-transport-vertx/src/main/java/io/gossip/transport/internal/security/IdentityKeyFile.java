@@ -18,19 +18,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the file of an identity key says: a private key of Ed25519, in PEM as openssl writes it, or its 32 bytes in hexadecimal or
- * base64.
+ * The content of an identity key file: an Ed25519 private key, either in PEM as OpenSSL writes it, or as 32 bytes in
+ * hexadecimal or base64.
  *
- * @param warning what its owner should change about the file
+ * @param warning a problem with the file that its owner should fix
  */
 public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
     private static final Pattern PEM = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----");
 
     /**
-     * Reads a file. Blocks.
+     * Reads and parses a file. Blocks.
      *
-     * @throws IOException if it cannot be read; the message names it
-     * @throws IllegalArgumentException if its content will not do, or others may change it; the message names it, and quotes nothing
+     * @throws IOException if the file cannot be read; the message names it
+     * @throws IllegalArgumentException if the content is invalid or the file is world-writable; the message names the
+     *     file and never quotes its content
      */
     public static IdentityKeyFile read(Path file) throws IOException {
         PrivateFile content = PrivateFile.read(file, "the identity key");
@@ -38,7 +39,7 @@ public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
                 Ed25519.pair(privateBytes(file, content.text().strip())), content.warning());
     }
 
-    /** Writes a new key into a new file that only its owner may read. Blocks. */
+    /** Generates a key and writes it to a new file that only its owner can read. Blocks. */
     public static void create(Path file) throws IOException {
         byte[] bytes = new byte[32];
         new SecureRandom().nextBytes(bytes);
@@ -61,7 +62,7 @@ public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
         }
         Matcher pem = PEM.matcher(text);
         if (!pem.find()) {
-            throw new IllegalArgumentException(file + " " + whatElse(text));
+            throw new IllegalArgumentException(file + " " + describeInvalidContent(text));
         }
         try {
             var encoded = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem.group(1)));
@@ -69,19 +70,19 @@ public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
                     .getBytes()
                     .orElseThrow();
         } catch (GeneralSecurityException | IllegalArgumentException another) {
-            throw new IllegalArgumentException(file + " holds a key that is damaged, or not one of Ed25519", another);
+            throw new IllegalArgumentException(file + " holds a corrupt key, or not an Ed25519 key", another);
         }
     }
 
-    private static String whatElse(String text) {
+    private static String describeInvalidContent(String text) {
         if (text.contains("BEGIN ENCRYPTED")) {
-            return "has a password: 'openssl pkey' writes the key without it";
+            return "has a password: remove it with 'openssl pkey'";
         }
         if (text.contains("BEGIN PRIVATE KEY")) {
-            return "has no line that ends its key, was it cut?";
+            return "looks truncated: it has no END PRIVATE KEY line";
         }
         return text.contains("BEGIN PUBLIC KEY")
-                ? "holds a public key, name the private one"
-                : "holds no Ed25519 key in PEM (PKCS #8), hexadecimal or base64: 'gossip identity new FILE' makes one";
+                ? "holds a public key; use the file of the private key"
+                : "holds no Ed25519 key in PEM (PKCS #8), hexadecimal or base64: 'gossip identity new FILE' generates one";
     }
 }

@@ -91,7 +91,7 @@ final class KeyRotationWatcher {
         String reason = ErrorText.oneLine(failure);
         if (!reason.equals(lastFailure)) {
             lastFailure = reason;
-            logger.log(Level.WARNING, "the secrets stay as they are: " + reason);
+            logger.log(Level.WARNING, "cannot reload the secret file, keeping the current secrets: " + reason);
         }
     }
 }

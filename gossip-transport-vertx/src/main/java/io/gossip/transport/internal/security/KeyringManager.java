@@ -139,7 +139,8 @@ public final class KeyringManager {
         if (Collections.disjoint(changed.secrets(), previous)) {
             logger.log(
                     Level.WARNING,
-                    "no secret in " + file + " is one that was there before: who has only those is cut off");
+                    "all secrets in " + file
+                            + " were replaced at once: members that have only the old ones are disconnected");
         }
         encryption.rotateKeys(changed.secrets());
         tls.rotateKeys(credentials);
@@ -156,9 +157,12 @@ public final class KeyringManager {
     private void announce() {
         String line = switch (plain) {
             case REFUSE ->
-                "datagrams are sealed: " + describeSecrets() + "; nobody else can join, nor can Rust members";
-            case ACCEPT -> "datagrams are sealed: " + describeSecrets() + "; plain ones are taken, too";
-            case SEND -> "datagrams are not sealed yet, but both kinds are taken; later " + describeSecrets();
+                "encryption is on: " + describeSecrets()
+                        + "; members without a secret, including Rust members, cannot join";
+            case ACCEPT -> "encryption is on: " + describeSecrets() + "; unencrypted traffic is also accepted";
+            case SEND ->
+                "outgoing traffic is not encrypted yet (plain=send), and both kinds are accepted; later "
+                        + describeSecrets();
         };
         logger.log(Level.INFO, line);
         String names = content.secrets().stream().map(SharedSecret::name).collect(Collectors.joining(","));
@@ -180,6 +184,6 @@ public final class KeyringManager {
     private String describeSecrets() {
         List<SharedSecret> secrets = content.secrets();
         String others = secrets.stream().skip(1).map(SharedSecret::name).collect(Collectors.joining(", "));
-        return secrets.get(0).name() + " seals" + (others.isEmpty() ? "" : ", " + others + " opens, too");
+        return secrets.get(0).name() + " encrypts" + (others.isEmpty() ? "" : ", " + others + " also decrypts");
     }
 }

@@ -4,24 +4,26 @@ package io.gossip.transport.internal.security;
 import io.gossip.core.identity.GossipAddress;
 import org.jspecify.annotations.Nullable;
 
-/** A start of another member that has shown that it is alive: all that is looked up for each of its datagrams. Confined. */
+/**
+ * The verified session of another member, with everything that is looked up for each of its datagrams. Not thread-safe.
+ */
 final class PeerSession {
-    /** The half of its number that it is not found by. */
+    /** The half of the session id that is not the map key. */
     final long last;
 
-    final ReplayWindow counters;
+    final ReplayWindow replayWindow;
 
-    /** Where it has answered last. */
+    /** The address from which the peer last responded to a challenge. */
     GossipAddress source;
 
-    /** Opens what it seals; null if it has to be made, or made again. */
+    /** The cached cipher for its datagrams; null if it has not been created or was evicted. */
     @Nullable
     SessionCipher cipher;
 
-    /** {@code counter} and {@code source} are those by which it has shown that. */
-    PeerSession(Random128 start, long counter, GossipAddress source) {
-        this.last = start.last();
-        this.counters = new ReplayWindow(counter);
+    /** Creates a session from the counter and the source of the response that verified it. */
+    PeerSession(Random128 session, long counter, GossipAddress source) {
+        this.last = session.last();
+        this.replayWindow = new ReplayWindow(counter);
         this.source = source;
     }
 }

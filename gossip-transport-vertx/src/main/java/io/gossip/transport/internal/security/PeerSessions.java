@@ -13,65 +13,66 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which starts of members have shown that they are alive, each with the counters it has used.
+ * The bounded table of verified peer sessions, each with its replay window.
  *
- * <p>Others are asked for a number that follows from their start, their address and what only we know, so that nothing has to be kept of a
- * question. Whoever answers with it speaks now: with each start that is forgotten all numbers change, and what was recorded before
- * proves nothing any more. Confined.
+ * <p>An unverified session gets a challenge, which is an HMAC of its id and address under a local random key. So no
+ * state is kept per challenge, as with SYN cookies. A correct response proves that the peer is active now: the key
+ * changes whenever a session is evicted, which invalidates all recorded responses. Not thread-safe.
  */
 final class PeerSessions {
-    private final int most;
+    private final int maxSessions;
     private final RandomGenerator random;
 
-    /** By the first half of their numbers: a map of objects would have each datagram wait for memory twice more. */
-    private final LongObjectMap<PeerSession> starts = new LongObjectHashMap<>();
+    /** Indexed by the first half of the session id. Object keys would cost two more cache misses per datagram. */
+    private final LongObjectMap<PeerSession> sessions = new LongObjectHashMap<>();
 
     private final Deque<Long> byAge = new ArrayDeque<>();
-    private Mac numbers;
+    private Mac challengeMac;
 
-    PeerSessions(int most, RandomGenerator random) {
-        this.most = most;
+    PeerSessions(int maxSessions, RandomGenerator random) {
+        this.maxSessions = maxSessions;
         this.random = random;
-        this.numbers = numbers(random);
+        this.challengeMac = challengeMac(random);
     }
 
-    /** {@return null if a start is not known} */
+    /** {@return the session, or null if it is not verified} */
     @Nullable
-    PeerSession find(Random128 start) {
-        PeerSession found = starts.get(start.first());
-        return found != null && found.last == start.last() ? found : null;
+    PeerSession find(Random128 session) {
+        PeerSession found = sessions.get(session.first());
+        return found != null && found.last == session.last() ? found : null;
     }
 
-    /** {@return what to ask a start for that seems to be at an address} */
-    Random128 number(Random128 start, GossipAddress source) {
-        numbers.update(start.bytes());
-        return Random128.read(ByteBuffer.wrap(numbers.doFinal(source.toString().getBytes(StandardCharsets.US_ASCII))));
+    /** {@return the challenge for a session that appears to be at an address} */
+    Random128 challengeFor(Random128 session, GossipAddress source) {
+        challengeMac.update(session.bytes());
+        return Random128.read(
+                ByteBuffer.wrap(challengeMac.doFinal(source.toString().getBytes(StandardCharsets.US_ASCII))));
     }
 
-    /** A start has answered. The one known for longest may have to go: if it lives, it is asked again. */
-    PeerSession met(Random128 start, long counter, GossipAddress source) {
-        PeerSession met = find(start);
-        if (met == null) {
-            if (starts.containsKey(start.first())) {
-                forget(start.first());
-            } else if (starts.size() == most) {
-                forget(byAge.getFirst());
+    /** Records a correct response. The oldest session may be evicted, and is challenged again if it is still active. */
+    PeerSession verified(Random128 session, long counter, GossipAddress source) {
+        PeerSession verified = find(session);
+        if (verified == null) {
+            if (sessions.containsKey(session.first())) {
+                evict(session.first());
+            } else if (sessions.size() == maxSessions) {
+                evict(byAge.getFirst());
             }
-            met = new PeerSession(start, counter, source);
-            starts.put(start.first(), met);
-            byAge.addLast(start.first());
+            verified = new PeerSession(session, counter, source);
+            sessions.put(session.first(), verified);
+            byAge.addLast(session.first());
         }
-        met.source = source;
-        return met;
+        verified.source = source;
+        return verified;
     }
 
-    private void forget(long first) {
-        starts.remove(first);
+    private void evict(long first) {
+        sessions.remove(first);
         byAge.remove(first);
-        numbers = numbers(random);
+        challengeMac = challengeMac(random);
     }
 
-    private static Mac numbers(RandomGenerator random) {
+    private static Mac challengeMac(RandomGenerator random) {
         byte[] key = new byte[32];
         random.nextBytes(key);
         return Hkdf.mac(key);

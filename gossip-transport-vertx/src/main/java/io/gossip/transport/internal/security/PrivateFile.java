@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The text of a file that others must not write, and should not read.
+ * The text of a file that other users must not be able to write, and should not be able to read.
  *
- * @param warning what its owner should change about the file
+ * @param warning a problem with the file that its owner should fix
  */
 record PrivateFile(String text, Optional<String> warning) {
-    /** Blocks. {@code content} says in the warning what is in it. */
+    /** Reads a file and checks its mode. Blocks. {@code content} describes the content in the warning. */
     @SuppressWarnings("UnusedException")
     static PrivateFile read(Path file, String content) throws IOException {
         Set<PosixFilePermission> permissions;
@@ -26,24 +26,25 @@ record PrivateFile(String text, Optional<String> warning) {
             permissions = permissions(file);
             text = RegularFile.text(file);
         } catch (IOException unreadable) {
-            // Without the cause, whose message repeats the name.
+            // The cause is omitted, because its message repeats the file name, which may be a misplaced secret.
             throw new IOException(Redaction.ofFile(file, "cannot read " + file + ": " + ErrorText.ofFile(unreadable)));
         }
         if (isWorldWritable(permissions, Files.isWritable(file))) {
-            throw new IllegalArgumentException("everybody may write " + file + " and so gain access: chmod 600 " + file
+            throw new IllegalArgumentException("any user can write " + file + " and so gain access: chmod 600 " + file
                     + ", or mount it read-only if its mode cannot be changed");
         }
         return new PrivateFile(
                 text,
                 permissions.contains(PosixFilePermission.OTHERS_READ)
-                        ? Optional.of("everybody on this machine may read " + content + " in " + file
+                        ? Optional.of("any user on this machine can read " + content + " in " + file
                                 + ": chmod 600 it, or mount it with mode 0440")
                         : Optional.empty());
     }
 
     /**
-     * Docker Desktop on Windows shows every mounted file with mode 0777. If the mode lets everybody write and this process still
-     * cannot, the mount is read-only and the mode has no effect.
+     * Returns whether any user can write the file. Docker Desktop on Windows shows every mounted file with mode 0777.
+     * If the mode allows all users to write and this process still cannot, the mount is read-only and the mode has no
+     * effect.
      */
     static boolean isWorldWritable(Set<PosixFilePermission> permissions, boolean isWritable) {
         boolean isMountedReadOnly = !isWritable

@@ -4,7 +4,7 @@ package io.gossip.transport.internal.security;
 import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
 
-/** 16 bytes that nobody else has, as two numbers: quick to compare. */
+/** A random 128-bit value, used as a session id or a challenge. It is held in two longs for fast comparison. */
 record Random128(long first, long last) {
     static final int BYTES = 2 * Long.BYTES;
     static final Random128 NONE = new Random128(0, 0);

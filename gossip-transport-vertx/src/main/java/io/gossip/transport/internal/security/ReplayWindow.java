@@ -1,35 +1,38 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-/** Which of the latest counters of one sender have come. Networks swap and double datagrams, so the highest alone will not do. */
+/**
+ * The sliding anti-replay window of one sender, as in IPsec. Tracking only the highest counter would not suffice,
+ * because networks reorder and duplicate datagrams.
+ */
 final class ReplayWindow {
-    /** How far a datagram may be behind one that was sealed later. */
+    /** The number of most recent counters that the window covers. */
     static final int WIDTH = Long.SIZE;
 
     private long highest;
-    private long come = 1; // bit n: the highest less n
+    private long seen = 1; // bit n stands for the counter (highest - n)
 
     ReplayWindow(long first) {
         highest = first;
     }
 
-    /** {@return whether a counter has not come yet, and is not too old to tell} */
+    /** {@return whether a counter has not been seen and is not older than the window} */
     boolean isNew(long counter) {
         long behind = highest - counter;
-        return behind < 0 || (behind < WIDTH && ((come >> behind) & 1) == 0);
+        return behind < 0 || (behind < WIDTH && ((seen >> behind) & 1) == 0);
     }
 
-    /** {@return whether a counter is new; it is not any more} */
-    boolean take(long counter) {
+    /** Marks a counter as seen, and returns whether it was new. */
+    boolean markSeen(long counter) {
         if (!isNew(counter)) {
             return false;
         }
         long ahead = counter - highest;
         if (ahead > 0) {
-            come = ahead < WIDTH ? (come << ahead) | 1 : 1;
+            seen = ahead < WIDTH ? (seen << ahead) | 1 : 1;
             highest = counter;
         } else {
-            come |= 1L << -ahead;
+            seen |= 1L << -ahead;
         }
         return true;
     }

@@ -10,24 +10,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a file of secrets says: one a line, the first seals, all open. Blank lines, and lines that begin with {@code #}, say nothing.
+ * The content of a secret file, which holds one secret per line. The first encrypts, and all decrypt. Blank lines and
+ * lines that start with {@code #} are ignored.
  *
- * @param secrets at least one
- * @param endsItsLine whether there is a line end behind the last one, as most editors and commands write it
- * @param warning what its owner should change about the file
+ * @param secrets at least one secret
+ * @param endsWithNewline whether the last line ends with a newline, as most editors and commands write it
+ * @param warning a problem with the file that its owner should fix
  */
-public record SecretFile(List<SharedSecret> secrets, boolean endsItsLine, Optional<String> warning) {
-    private static final int MOST = 16;
+public record SecretFile(List<SharedSecret> secrets, boolean endsWithNewline, Optional<String> warning) {
+    private static final int MAX_SECRETS = 16;
 
     public SecretFile {
         secrets = List.copyOf(secrets);
     }
 
     /**
-     * Reads a file. Blocks.
+     * Reads and parses a file. Blocks.
      *
-     * @throws IOException if it cannot be read; the message names it
-     * @throws IllegalArgumentException if its content will not do, or others may change it; the message names it, and quotes nothing
+     * @throws IOException if the file cannot be read; the message names it
+     * @throws IllegalArgumentException if the content is invalid or the file is world-writable; the message names the
+     *     file and never quotes its content
      */
     public static SecretFile read(Path file) throws IOException {
         PrivateFile content = PrivateFile.read(file, "the secrets");
@@ -46,18 +48,18 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsItsLine, Option
     }
 
     /**
-     * Reads a file again, and rejects lines that were truncated or joined. Blocks.
+     * Reads a file again, and also rejects lines that were truncated or joined. Blocks.
      *
-     * @param former what was in it before
-     * @throws IOException as above
-     * @throws IllegalArgumentException as above
+     * @param previous the previous content of the file
+     * @throws IOException if the file cannot be read
+     * @throws IllegalArgumentException if the content is invalid or the file is world-writable
      */
-    public static SecretFile read(Path file, SecretFile former) throws IOException {
+    public static SecretFile read(Path file, SecretFile previous) throws IOException {
         SecretFile content = read(file);
         // A member that was started with a joined line must accept the corrected file, even if that keeps only the
         // first half.
-        List<String> before = former.secrets.stream()
-                .filter(secret -> !(content.endsItsLine && mayBeJoined(secret)))
+        List<String> before = previous.secrets.stream()
+                .filter(secret -> !(content.endsWithNewline && mayBeJoined(secret)))
                 .map(SharedSecret::text)
                 .toList();
         CredentialChange change = new CredentialChange(
@@ -67,19 +69,23 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsItsLine, Option
                     + " are on one line, probably because it had no final newline. Put each on its own line");
         }
         if (change.truncatesALine()) {
-            throw new IllegalArgumentException(
-                    "a secret in " + file + " is only the beginning of what it was, was the file cut?");
+            throw new IllegalArgumentException("a secret in " + file
+                    + " looks truncated: it is a prefix of a previous secret. Write the complete file again");
         }
         String last = content.secrets.get(content.secrets.size() - 1).text();
-        boolean lastIsComplete = content.endsItsLine || before.stream().anyMatch(old -> old.endsWith(last));
-        if (former.endsItsLine && !lastIsComplete && Collections.disjoint(content.secrets, former.secrets)) {
-            throw new IllegalArgumentException("no secret in " + file
-                    + " was there before, and its last line does not end, as it did before, was the file cut?");
+        boolean lastIsComplete = content.endsWithNewline || before.stream().anyMatch(old -> old.endsWith(last));
+        if (previous.endsWithNewline && !lastIsComplete && Collections.disjoint(content.secrets, previous.secrets)) {
+            throw new IllegalArgumentException(
+                    file
+                            + " looks truncated: it has none of the previous secrets, and has lost its final newline. Write the complete file again");
         }
         return content;
     }
 
-    /** Such a line is valid, because a secret of 64 random bytes looks the same. */
+    /**
+     * Returns whether the line looks like two generated secrets. It is still valid, because one secret of 64 random
+     * bytes looks the same.
+     */
     private static boolean mayBeJoined(SharedSecret secret) {
         return secret.text().matches("[0-9a-f]{128}");
     }
@@ -96,11 +102,11 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsItsLine, Option
             }
         }
         if (secrets.isEmpty()) {
-            throw new IllegalArgumentException("there is no secret in " + file);
+            throw new IllegalArgumentException("there is no secret in " + file + "; add one from 'gossip secret new'");
         }
-        if (secrets.size() > MOST) {
+        if (secrets.size() > MAX_SECRETS) {
             throw new IllegalArgumentException(
-                    "there must be at most " + MOST + " secrets in " + file + ", there are " + secrets.size());
+                    "there must be at most " + MAX_SECRETS + " secrets in " + file + ", there are " + secrets.size());
         }
         return secrets.stream().distinct().toList();
     }

@@ -9,22 +9,23 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A cipher with the key of one start. Another key takes it longer than a short datagram does.
+ * A cipher with the key of one session. It is cached, because changing the key takes longer than decrypting a short
+ * datagram.
  *
- * @param secret number of the secret that the key follows from
+ * @param secret the number of the secret from which the key is derived
  */
 record SessionCipher(int secret, Cipher cipher, SecretKeySpec key) {
     private static final String MODE = "AES/GCM/NoPadding";
 
-    /** Weak both ways: a key is forgotten when no member has a use for it. */
+    /** Keys and values are both weak, so an entry disappears when no node uses it. */
     private static final ThreadLocal<Map<SecretKeySpec, WeakReference<SessionCipher>>> OF_THREAD =
             ThreadLocal.withInitial(WeakHashMap::new);
 
     /**
-     * One with the same key that may be kept, for opening on this thread. Members there that have derived the key use the same: with
-     * one for each pair of members, every datagram would have to wait for its cipher to come from memory.
+     * Returns a cacheable cipher with the same key, for decryption on this thread. Nodes on the thread that have
+     * derived the same key share it. With one cipher per pair of members, every datagram would cause CPU cache misses.
      */
-    SessionCipher ofThread() {
+    SessionCipher sharedOnThread() {
         Map<SecretKeySpec, WeakReference<SessionCipher>> byKey = OF_THREAD.get();
         WeakReference<SessionCipher> known = byKey.remove(key);
         SessionCipher kept = known == null ? null : known.get();

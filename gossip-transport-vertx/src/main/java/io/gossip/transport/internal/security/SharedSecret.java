@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the members of a cluster know, and nobody else. It has a name that follows from it and may be shown.
+ * The pre-shared key of a cluster. Its name is derived from it, and is safe to display.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -31,15 +31,15 @@ public final class SharedSecret {
     }
 
     /**
-     * Reads a secret.
+     * Parses a secret.
      *
-     * @param text what others have, too, letter for letter
-     * @throws IllegalArgumentException if it cannot be one; the message does not quote it
+     * @param text the secret, which must be identical on all members
+     * @throws IllegalArgumentException if the text is not a valid secret; the message does not quote it
      */
     public static SharedSecret of(String text) {
         if (!FORM.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    "a secret is 32 to 1024 letters, digits or -._~+/= ('gossip secret new' makes one)");
+                    "a secret must be 32 to 1024 characters from A-Z, a-z, 0-9 and -._~+/= ('gossip secret new' generates one)");
         }
         return new SharedSecret(text.getBytes(StandardCharsets.US_ASCII));
     }
@@ -51,7 +51,7 @@ public final class SharedSecret {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** {@return eight hexadecimal digits that do not betray it} */
+    /** {@return eight hexadecimal digits that identify the secret without revealing it} */
     public String name() {
         return name(name);
     }
@@ -64,7 +64,9 @@ public final class SharedSecret {
         return name;
     }
 
-    /** {@return 32 bytes that follow from it, others for each salt and purpose}; an empty salt is none */
+    /**
+     * {@return a 32-byte key that is derived from this secret, the salt and the purpose} An empty salt means no salt.
+     */
     public byte[] key(byte[] salt, byte[] purpose) {
         return Hkdf.derive(text, salt, purpose);
     }

@@ -17,30 +17,34 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Mutual TLS 1.3 for all connections of one member, by its present secrets.
+ * Mutual TLS 1.3 for all connections of one member, based on its current secrets.
  *
- * <p>A connection may outlive the secret that it began with. Closing it then would lose what is on its way, and leaving it would
- * keep a former member in. So members publish the {@linkplain TlsCredentials#serials() serial numbers} that each of their secrets gives
- * their key, and a connection stays if the key at its other end has one of a present secret.
+ * <p>A connection may outlive the secret that authenticated it. Closing it at a key rotation would lose data in flight,
+ * and keeping it would keep a removed member connected. So members announce the {@linkplain TlsCredentials#serials()
+ * serial numbers} that each of their secrets assigns to their key. A connection stays open if the peer's key has the
+ * serial number of a current secret.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 public final class SharedSecretTls implements ConnectionSecurity {
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int HANDSHAKE_THREADS = 2;
-    private static final int MOST_WAITING_HANDSHAKES = 4_096;
+    private static final int MAX_WAITING_HANDSHAKES = 4_096;
     private static final long IDLE_SECONDS = 10;
 
-    /** Anybody can ask for a handshake, which takes milliseconds: neither gossip nor the application's workers wait for that. */
+    /**
+     * A separate pool, because any client can start a handshake, which takes milliseconds and must not delay gossip or
+     * the application's workers.
+     */
     private static final Executor HANDSHAKES = handshakes();
 
     private final Set<TlsGate> gates = ConcurrentHashMap.newKeySet();
     private final RateLimitedLog log;
     private volatile TlsCredentials credentials;
-    private volatile boolean takesPlain;
-    private volatile boolean sendsPlain;
+    private volatile boolean acceptsPlaintext;
+    private volatile boolean sendsPlaintext;
 
-    /** Refuses plain connections until it is told otherwise. */
+    /** Creates an instance that initially rejects plaintext connections. */
     public SharedSecretTls(TlsCredentials credentials, Logger logger) {
         this.credentials = credentials;
         this.log = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
@@ -52,7 +56,7 @@ public final class SharedSecretTls implements ConnectionSecurity {
                 HANDSHAKE_THREADS,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(MOST_WAITING_HANDSHAKES),
+                new LinkedBlockingQueue<>(MAX_WAITING_HANDSHAKES),
                 new DefaultThreadFactory("gossip-tls", true));
         pool.allowCoreThreadTimeOut(true);
         return pool;
@@ -75,44 +79,50 @@ public final class SharedSecretTls implements ConnectionSecurity {
         channel.pipeline().addFirst(gate);
     }
 
-    /** Sets whether plain connections are taken, and whether new ones of ours are plain. Those no longer taken are closed. */
-    public void setPlaintextPolicy(boolean takes, boolean sends) {
-        sendsPlain = sends;
-        takesPlain = takes;
-        gates.forEach(TlsGate::reviewPlain);
+    /**
+     * Sets whether plaintext connections are accepted, and whether new outgoing ones use plaintext. Closes plaintext
+     * connections that are no longer accepted.
+     */
+    public void setPlaintextPolicy(boolean accepts, boolean sends) {
+        sendsPlaintext = sends;
+        acceptsPlaintext = accepts;
+        gates.forEach(TlsGate::recheckPlaintext);
     }
 
-    /** {@return what new connections begin with} */
+    /** {@return the credentials for new connections} */
     public TlsCredentials credentials() {
         return credentials;
     }
 
-    /** Has new connections begin with other secrets. */
-    public void rotateKeys(TlsCredentials others) {
-        credentials = others;
+    /** Switches new connections to other credentials. */
+    public void rotateKeys(TlsCredentials newCredentials) {
+        credentials = newCredentials;
     }
 
-    /** Closes the connections of who has none of the present secrets; {@code serials} are all that members have published. */
+    /**
+     * Closes the connections of peers that have none of the current secrets. {@code serials} holds the serial numbers
+     * that all members have announced.
+     */
     public void closeUntrusted(Set<String> serials) {
-        gates.forEach(gate -> gate.reviewPeer(serials));
+        gates.forEach(gate -> gate.recheckPeer(serials));
     }
 
-    boolean takesPlain() {
-        return takesPlain;
+    boolean acceptsPlaintext() {
+        return acceptsPlaintext;
     }
 
-    boolean sendsPlain() {
-        return sendsPlain;
+    boolean sendsPlaintext() {
+        return sendsPlaintext;
     }
 
     SslHandler handler(boolean isClient) {
         return new SslHandler(credentials.engine(isClient), HANDSHAKES);
     }
 
-    synchronized void refused(Channel channel, String reason) {
+    synchronized void logRejection(Channel channel, String reason) {
         log.log(
                 Level.WARNING,
                 this,
-                () -> ErrorText.oneLine("refused the connection with " + channel.remoteAddress() + ": " + reason));
+                () -> ErrorText.oneLine("rejected the connection with " + channel.remoteAddress() + ": " + reason));
     }
 }

@@ -21,8 +21,9 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * What one start of a member shows and trusts with some secrets: a key of its own, certified by the first secret, and whatever any of
- * them has certified. Making them takes some milliseconds, the first time far more: not for an event loop.
+ * The TLS key and trust material of one run of a member: its own key, certified by the first secret, and trust in every
+ * certificate that one of the secrets has issued. Creating them takes milliseconds, and much longer the first time, so
+ * it must not happen on an event loop.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -35,7 +36,7 @@ public final class TlsCredentials {
     private final X509Certificate certificate;
     private final SSLContext context;
 
-    /** With a new key; {@code secrets} are at least one. */
+    /** Creates credentials with a new key. There must be at least one secret. */
     public TlsCredentials(String clusterId, List<SharedSecret> secrets) {
         this(clusterId, secrets, CertificateAuthority.keyPair(new SecureRandom()));
     }
@@ -49,21 +50,23 @@ public final class TlsCredentials {
         this.certificate = authorities.get(0).issue(keys.getPublic());
         try {
             context = SSLContext.getInstance(PROTOCOL);
-            context.init(new KeyManager[] {new OwnKey()}, new TrustManager[] {new Trust()}, null);
-            context.getServerSessionContext().setSessionCacheSize(1); // members resume none
+            context.init(
+                    new KeyManager[] {new SingleKeyManager()}, new TrustManager[] {new SecretTrustManager()}, null);
+            context.getServerSessionContext().setSessionCacheSize(1); // members do not resume sessions
             context.getClientSessionContext().setSessionCacheSize(1);
-            engine(true).beginHandshake(); // loads here what else an event loop would have to
+            engine(true).beginHandshake(); // loads classes that an event loop would otherwise have to load
         } catch (GeneralSecurityException | SSLException e) {
-            throw new IllegalStateException("a secret needs " + PROTOCOL + ": " + e.getMessage(), e);
+            throw new IllegalStateException(
+                    "a secret file needs a Java runtime with " + PROTOCOL + ": " + e.getMessage(), e);
         }
     }
 
-    /** {@return the same key with other secrets} */
+    /** {@return credentials with the same key and other secrets} */
     public TlsCredentials with(List<SharedSecret> secrets) {
         return new TlsCredentials(clusterId, secrets, keys);
     }
 
-    /** {@return the serial number of the certificate that each secret gives the own key}; they may be shown */
+    /** {@return the serial number that each secret assigns to this member's key} They are safe to publish. */
     public List<String> serials() {
         return authorities.stream()
                 .map(authority -> authority.serial(keys.getPublic()))
@@ -79,26 +82,29 @@ public final class TlsCredentials {
     }
 
     /**
-     * {@return whether a peer that a handshake has proven still has one of the secrets}
+     * {@return whether an authenticated peer still has one of the current secrets}
      *
-     * @param serials what members have published of their {@link #serials()}
+     * @param serials the {@linkplain #serials() serial numbers} that the members have announced
      */
-    boolean stillTrusts(X509Certificate proven, Set<String> serials) {
+    boolean stillTrusts(X509Certificate peer, Set<String> serials) {
         return authorities.stream()
-                .map(authority -> authority.serial(proven.getPublicKey()))
+                .map(authority -> authority.serial(peer.getPublicKey()))
                 .anyMatch(serial ->
-                        serials.contains(serial) || new BigInteger(serial, 16).equals(proven.getSerialNumber()));
+                        serials.contains(serial) || new BigInteger(serial, 16).equals(peer.getSerialNumber()));
     }
 
-    private final class Trust implements X509TrustManager {
+    private final class SecretTrustManager implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-            X509Certificate shown = chain[0];
-            if (authorities.stream().noneMatch(authority -> authority.isNamedBy(shown))) {
-                throw new CertificateException("its certificate is of no secret that this member has");
+            X509Certificate presented = chain[0];
+            if (authorities.stream().noneMatch(authority -> authority.isNamedBy(presented))) {
+                throw new CertificateException(
+                        "the peer's certificate was issued with a secret that this member does not have; compare the secret files");
             }
-            if (authorities.stream().noneMatch(authority -> authority.isNamedBy(shown) && authority.hasSigned(shown))) {
-                throw new CertificateException("its certificate is forged, or of another cluster with the same secret");
+            if (authorities.stream()
+                    .noneMatch(authority -> authority.isNamedBy(presented) && authority.hasSigned(presented))) {
+                throw new CertificateException(
+                        "the peer's certificate is forged, or from another cluster with the same secret");
             }
         }
 
@@ -113,8 +119,8 @@ public final class TlsCredentials {
         }
     }
 
-    /** Offers the one key whatever is asked for; the JDK takes it where it fits. */
-    private final class OwnKey extends X509ExtendedKeyManager {
+    /** Offers the only key for every request. The JDK checks whether its type fits. */
+    private final class SingleKeyManager extends X509ExtendedKeyManager {
         private static final String ALIAS = "member";
 
         @Override

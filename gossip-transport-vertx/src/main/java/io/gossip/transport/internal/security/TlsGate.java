@@ -18,12 +18,13 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the bytes of one connection pass while its other end may take part. Who opens a connection decides between TLS and plain; who
- * takes it sees that by the first byte. Confined to the event loop of the channel, but for the reviews.
+ * Passes the bytes of one connection only while its peer is authorized. The client chooses between TLS and plaintext,
+ * and the server detects the choice from the first byte. Confined to the channel's event loop, except for the two
+ * {@code recheck} methods.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that cannot be closed is closed already
+@SuppressWarnings("FutureReturnValueIgnored") // closing fails only if the channel is already closed
 final class TlsGate extends ChannelInboundHandlerAdapter {
-    /** What TLS begins with. Plain connections begin with a letter, or with the highest byte of a length. */
+    /** The first byte of TLS. Plaintext connections start with an ASCII letter, or with the high byte of a length. */
     private static final byte HANDSHAKE_RECORD = 0x16;
 
     private static final long FIRST_BYTE_SECONDS = 10;
@@ -32,7 +33,7 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
         UNDECIDED,
         PLAIN,
         HANDSHAKE,
-        PROVEN,
+        AUTHENTICATED,
         CLOSED
     }
 
@@ -53,7 +54,7 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
         if (!isOutgoing) {
             Future<?> timer = context.executor().schedule(this::closeIfSilent, FIRST_BYTE_SECONDS, TimeUnit.SECONDS);
             channel.closeFuture().addListener(closed -> timer.cancel(false));
-        } else if (tls.sendsPlain()) {
+        } else if (tls.sendsPlaintext()) {
             state = State.PLAIN;
         } else {
             beginHandshake();
@@ -68,11 +69,11 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (state == State.PLAIN || state == State.PROVEN) {
+        if (state == State.PLAIN || state == State.AUTHENTICATED) {
             context.fireChannelRead(message);
         } else if (state == State.UNDECIDED && message instanceof ByteBuf first && first.isReadable()) {
             decide(first.getByte(first.readerIndex()));
-            channel.pipeline().fireChannelRead(first); // again, through what stands before the gate now
+            channel.pipeline().fireChannelRead(first); // again, now through the TLS handler if one was added
         } else {
             ReferenceCountUtil.release(message);
         }
@@ -81,10 +82,10 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
     private void decide(byte first) {
         if (first == HANDSHAKE_RECORD) {
             beginHandshake();
-        } else if (tls.takesPlain()) {
+        } else if (tls.acceptsPlaintext()) {
             state = State.PLAIN;
         } else {
-            refuse("it is plain; a member without the secret cannot take part");
+            reject("it is not encrypted; give the peer the secret file, or set plain=accept during a rollout");
         }
     }
 
@@ -99,10 +100,10 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
             } else if (done.cause() instanceof SSLException failure
                     && channel.isActive()
                     && !(failure instanceof SslClosedEngineException)) {
-                // Else the message quotes all that came.
-                refuse(
+                // The message of NotSslRecordException would quote all received bytes.
+                reject(
                         failure instanceof NotSslRecordException
-                                ? "it does not speak TLS"
+                                ? "the peer does not use TLS"
                                 : String.valueOf(failure.getMessage()));
             } else {
                 close();
@@ -114,51 +115,52 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
     private void admit(SslHandler handler) {
         try {
             peer = (X509Certificate) handler.engine().getSession().getPeerCertificates()[0];
-        } catch (SSLPeerUnverifiedException brokenOff) {
-            close(); // Netty calls it a success, too, when the other end says goodbye in the middle
+        } catch (SSLPeerUnverifiedException aborted) {
+            close(); // Netty also reports success if the peer sends close_notify during the handshake
             return;
         }
-        state = State.PROVEN;
-        // The secrets may have changed meanwhile, and in a resumed session nobody was asked.
+        state = State.AUTHENTICATED;
+        // The secrets may have changed during the handshake, and a resumed session skips the trust manager.
         checkPeer(Set.of());
     }
 
-    void reviewPlain() {
+    void recheckPlaintext() {
         channel.eventLoop().execute(() -> {
-            if (state == State.PLAIN && !tls.takesPlain()) {
+            if (state == State.PLAIN && !tls.acceptsPlaintext()) {
                 close();
             }
         });
     }
 
-    void reviewPeer(Set<String> serials) {
+    void recheckPeer(Set<String> serials) {
         channel.eventLoop().execute(() -> checkPeer(serials));
     }
 
     private void checkPeer(Set<String> serials) {
         if (peer != null && !tls.credentials().stillTrusts(peer, serials)) {
-            refuse("it has only secrets that were removed here");
+            reject("the peer has only secrets that were removed from this member");
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (state == State.PROVEN && cause.getCause() instanceof SSLException failure) {
-            refuse(String.valueOf(
-                    failure.getMessage())); // a client learns only after its handshake that it is not trusted
-        } else if (state == State.PLAIN || state == State.PROVEN) {
+        if (state == State.AUTHENTICATED && cause.getCause() instanceof SSLException failure) {
+            reject(String.valueOf(
+                    failure.getMessage())); // in TLS 1.3, a client learns of its rejection only after its handshake
+        } else if (state == State.PLAIN || state == State.AUTHENTICATED) {
             context.fireExceptionCaught(cause);
         } else {
-            close(); // Vert.x would log each, so that strangers could fill the log
+            close(); // Vert.x would log each exception, so unauthenticated clients could flood the log
         }
     }
 
-    private void refuse(String reason) {
-        tls.refused(channel, reason);
+    private void reject(String reason) {
+        tls.logRejection(channel, reason);
         close();
     }
 
-    // From the front, past Vert.x and TLS: both would first send what waits, to somebody who may not have it.
+    // Closes at the head of the pipeline. Vert.x and TLS would first flush pending writes to a peer that is not
+    // authorized.
     private void close() {
         state = State.CLOSED;
         ChannelHandlerContext front = channel.pipeline().firstContext();

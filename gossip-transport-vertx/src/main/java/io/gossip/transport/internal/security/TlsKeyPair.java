@@ -18,27 +18,27 @@ import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A certificate and its key as they are in their files.
+ * A TLS certificate and its private key, as read from their files.
  *
- * @param certificate PEM
- * @param key PEM
+ * @param certificate the certificate chain in PEM
+ * @param key the private key in PEM
  */
 public record TlsKeyPair(Buffer certificate, Buffer key) {
     private static final String[] KEY_TYPES = {"RSA", "EC"};
 
     /**
-     * Reads both files, and checks that they belong together: while they are replaced, they may not. Blocks.
+     * Reads both files and checks that they match, which may not be the case while they are being replaced. Blocks.
      *
-     * @param vertx whose parsers are used
-     * @param certificatePath PEM file with the certificate and those that vouch for it
-     * @param keyPath PEM file with the private key: RSA or EC, not encrypted
-     * @throws IllegalStateException saying which file cannot be used, and why
+     * @param vertx the Vert.x instance whose parsers are used
+     * @param certificatePath the PEM file with the certificate chain
+     * @param keyPath the PEM file with the unencrypted RSA or EC private key
+     * @throws IllegalStateException if a file cannot be used; the message names it and the reason
      */
     public static TlsKeyPair read(Vertx vertx, String certificatePath, String keyPath) {
         TlsKeyPair pair = new TlsKeyPair(contents("certificate", certificatePath), contents("key", keyPath));
         try {
             pair.check(vertx);
-        } catch (Exception unusable) { // whatever the parsers of the platform throw
+        } catch (Exception unusable) { // the parsers of the platform throw many types
             throw new IllegalStateException(
                     "cannot use the TLS certificate " + certificatePath + " with the key " + keyPath
                             + " (RSA or EC, not encrypted): " + unusable.getMessage(),
@@ -48,30 +48,31 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
     }
 
     /**
-     * Reads both files anew, and finds a chain that was cut while it was written, too. Blocks.
+     * Reads both files again, and also rejects a certificate chain that was truncated. Blocks.
      *
-     * @param vertx whose parsers are used
-     * @param certificatePath as above
-     * @param keyPath as above
-     * @param former what was in the files before; null if that is not known
-     * @throws IllegalStateException saying which file cannot be used, and why
+     * @param vertx the Vert.x instance whose parsers are used
+     * @param certificatePath the PEM file with the certificate chain
+     * @param keyPath the PEM file with the unencrypted RSA or EC private key
+     * @param previous the previous content of the files; null if unknown
+     * @throws IllegalStateException if a file cannot be used; the message names it and the reason
      */
-    public static TlsKeyPair read(Vertx vertx, String certificatePath, String keyPath, @Nullable TlsKeyPair former) {
+    public static TlsKeyPair read(Vertx vertx, String certificatePath, String keyPath, @Nullable TlsKeyPair previous) {
         TlsKeyPair pair = read(vertx, certificatePath, keyPath);
-        if (former != null && pair.isCutFrom(former)) {
-            throw new IllegalStateException("the TLS certificate " + certificatePath
-                    + " is only the beginning of what it was, was it cut? If not, start the node anew");
+        if (previous != null && pair.isTruncationOf(previous)) {
+            throw new IllegalStateException(
+                    "the TLS certificate " + certificatePath
+                            + " looks truncated: it is a prefix of its previous content. If that is intended, restart the node");
         }
         return pair;
     }
 
-    private boolean isCutFrom(TlsKeyPair former) {
+    private boolean isTruncationOf(TlsKeyPair previous) {
         String chain = certificate.toString().strip();
-        String whole = former.certificate.toString().strip();
+        String whole = previous.certificate.toString().strip();
         return whole.length() > chain.length() && whole.startsWith(chain);
     }
 
-    /** {@return the same as Vert.x takes it} */
+    /** {@return this pair as Vert.x options} */
     public PemKeyCertOptions keyCert() {
         return new PemKeyCertOptions().setCertValue(certificate).setKeyValue(key);
     }
@@ -81,14 +82,14 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
         try {
             return Buffer.buffer(Files.readAllBytes(Path.of(path)));
         } catch (IOException unreadable) {
-            // Without the cause, whose message repeats the name: it may be the key itself.
+            // The cause is omitted, because its message repeats the file name, which may be the key itself.
             throw new IllegalStateException(Redaction.ofFile(
                     Path.of(path),
                     "cannot read the TLS " + what + " file " + path + ": " + ErrorText.ofFile(unreadable)));
         }
     }
 
-    // The platform would take any key for any certificate, and every handshake would fail.
+    // The platform accepts any key with any certificate, and every handshake would then fail.
     private void check(Vertx vertx) throws Exception {
         for (KeyManager manager : keyCert().getKeyManagerFactory(vertx).getKeyManagers()) {
             if (manager instanceof X509KeyManager keys) {

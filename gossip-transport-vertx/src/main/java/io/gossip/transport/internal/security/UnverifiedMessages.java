@@ -8,28 +8,31 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 
-/** Messages of starts that have not answered yet; when there are too many, the oldest go. Confined. */
+/**
+ * A bounded queue of messages whose senders have not yet responded to their challenge. When it is full, the oldest are
+ * dropped. Not thread-safe.
+ */
 final class UnverifiedMessages {
     private static final int OVERHEAD_BYTES = 128;
 
-    record Message(Random128 start, long counter, byte[] content, GossipAddress source) {
+    record Message(Random128 session, long counter, byte[] content, GossipAddress source) {
         int bytes() {
             return content.length + OVERHEAD_BYTES;
         }
     }
 
-    private final int mostBytes;
+    private final int maxBytes;
     private final Deque<Message> messages = new ArrayDeque<>();
     private int bytes;
 
-    UnverifiedMessages(int mostBytes) {
-        this.mostBytes = mostBytes;
+    UnverifiedMessages(int maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     void add(Message message) {
         messages.addLast(message);
         bytes += message.bytes();
-        while (bytes > mostBytes) {
+        while (bytes > maxBytes) {
             bytes -= messages.removeFirst().bytes();
         }
     }
@@ -38,12 +41,12 @@ final class UnverifiedMessages {
         return messages.size();
     }
 
-    /** {@return those of a start that came from an address, in their order; they wait no longer} */
-    List<Message> take(Random128 start, GossipAddress source) {
+    /** Removes and returns the messages of a session that came from an address, in order. */
+    List<Message> take(Random128 session, GossipAddress source) {
         List<Message> taken = new ArrayList<>();
         for (Iterator<Message> all = messages.iterator(); all.hasNext(); ) {
             Message message = all.next();
-            if (message.start().equals(start) && message.source().equals(source)) {
+            if (message.session().equals(session) && message.source().equals(source)) {
                 taken.add(message);
                 bytes -= message.bytes();
                 all.remove();

@@ -18,13 +18,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A member's announcement about one singleton, in a key that starts with {@link ReservedKeys#SINGLETONS}. For the modules of gossip.
+ * A member's announcement about one singleton, in a key that starts with {@link ReservedKeys#SINGLETONS}.
  *
  * @param name the name of the singleton
  * @param member the member that has deployed it
  * @param state the state of that member
- * @param number the fencing token of a member that holds the lock. For another one, 0 if it is not in the lock's queue, and otherwise
- *     a number that changes each time it queues
+ * @param number the fencing token of a member that holds the lock. For another one, 0 if it is not in the lock's queue,
+ *     and otherwise a number that changes each time it queues
  */
 public record SingletonKey(String name, NodeIdentity member, State state, long number) {
     private static final Pattern VALUE = Pattern.compile("(standby|failed|starting|running) ([0-9]{1,19})");
@@ -46,7 +46,7 @@ public record SingletonKey(String name, NodeIdentity member, State state, long n
         return state.name().toLowerCase(Locale.ROOT) + " " + number;
     }
 
-    /** {@return whether the member says that it holds the lock} */
+    /** {@return whether the member claims to hold the lock} */
     public boolean holdsLock() {
         return state == State.STARTING || state == State.RUNNING;
     }

@@ -1,25 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.timer;
 
-/** Waiting times that double from a least to a most. Confined. */
+/** Exponential backoff: delays that double from a minimum to a maximum. Not thread-safe. */
 public final class Backoff {
-    private final long leastMillis;
-    private final long mostMillis;
+    private final long minMillis;
+    private final long maxMillis;
     private long nextMillis;
 
-    public Backoff(long leastMillis, long mostMillis) {
-        this.leastMillis = Math.min(leastMillis, mostMillis);
-        this.mostMillis = mostMillis;
-        this.nextMillis = this.leastMillis;
+    public Backoff(long minMillis, long maxMillis) {
+        this.minMillis = Math.min(minMillis, maxMillis);
+        this.maxMillis = maxMillis;
+        this.nextMillis = this.minMillis;
     }
 
     public long nextMillis() {
         long now = nextMillis;
-        nextMillis = Math.min(mostMillis, nextMillis * 2);
+        nextMillis = Math.min(maxMillis, nextMillis * 2);
         return now;
     }
 
     public void reset() {
-        nextMillis = leastMillis;
+        nextMillis = minMillis;
     }
 }

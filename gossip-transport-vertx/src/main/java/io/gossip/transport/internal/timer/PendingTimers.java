@@ -4,7 +4,7 @@ package io.gossip.transport.internal.timer;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Timers that can be cancelled all at once. Confined. */
+/** A group of timers that can be cancelled together. Confined to their context. */
 public final class PendingTimers {
     private final Timers timers;
     private final Set<TimerHandle> pending = new HashSet<>();

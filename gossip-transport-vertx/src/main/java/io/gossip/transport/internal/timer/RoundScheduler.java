@@ -6,16 +6,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Has rounds run one interval apart, however long each takes. Confined. */
+/** Schedules gossip rounds one interval apart, regardless of how long each takes. Confined to the node's context. */
 public final class RoundScheduler {
-    /** Members that were started together must not stay in step: each due time moves by up to 5 % of the interval either way. */
+    /**
+     * Each due time varies by up to 5 % of the interval either way, so that members that started together drift apart.
+     */
     private static final double JITTER = 0.05;
 
     /**
-     * A round runs at that of so many moments of each interval which is nearest to its due time, so a gap is off by a tenth at most.
-     * Waking a processor takes longer than a round does: members on one machine share that, those on others have other clocks.
+     * The number of time slots per interval. A round runs in the slot nearest to its due time, so the time between
+     * rounds is off by at most a tenth. Waking a CPU costs more than a round, and members on one machine share the
+     * wake-up of a slot. Other machines have other clocks, so their slots differ.
      */
-    private static final int MOMENTS = 10;
+    private static final int SLOTS = 10;
 
     /** Timers with nanosecond resolution. */
     public interface NanoTimers {
@@ -28,7 +31,7 @@ public final class RoundScheduler {
     private final Runnable round;
     private long intervalNanos;
     private long nextNanos = Long.MAX_VALUE;
-    private boolean begun;
+    private boolean started;
     private boolean stopped;
     private long lastDueNanos;
     private long dueNanos;
@@ -41,14 +44,14 @@ public final class RoundScheduler {
         this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(intervalMillis);
     }
 
-    /** Runs the first round after this time, unless {@link #begin} was called before. */
-    public void beginWithin(long millis) {
-        timer = timers.runAt(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis), this::begin);
+    /** Runs the first round after this delay, unless {@link #start} is called earlier. */
+    public void startWithin(long millis) {
+        timer = timers.runAt(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis), this::start);
     }
 
-    public void begin() {
-        if (!begun && !stopped) {
-            begun = true;
+    public void start() {
+        if (!started && !stopped) {
+            started = true;
             cancelTimer();
             dueNanos = System.nanoTime();
             tick();
@@ -60,12 +63,12 @@ public final class RoundScheduler {
         cancelTimer();
     }
 
-    /** Has rounds come at another interval from now on; none is lost, and the next is due by the new one. */
+    /** Changes the interval. The pending round is rescheduled according to the new one. */
     public void interval(long millis) {
         long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
         if (nanos != intervalNanos) {
             intervalNanos = nanos;
-            if (begun && !stopped) {
+            if (started && !stopped) {
                 cancelTimer();
                 long now = System.nanoTime();
                 dueNanos = changedDueNanos(lastDueNanos, now, nanos, jitter.nextDouble());
@@ -74,7 +77,7 @@ public final class RoundScheduler {
         }
     }
 
-    /** To be told in a round: the next one comes after this time, if that is less than the interval. */
+    /** Sets the delay until the next round, which applies if it is shorter than the interval. Called during a round. */
     public void next(long nanos) {
         nextNanos = nanos;
     }
@@ -89,9 +92,9 @@ public final class RoundScheduler {
         try {
             round.run();
         } finally {
-            // Nobody can have stopped us meanwhile: who closes a node in one of its handlers is heard later.
+            // The scheduler cannot have been stopped meanwhile, because a close() from a handler runs later.
             long now = System.nanoTime();
-            Turn turn = Turn.after(dueNanos, now, Math.min(nextNanos, intervalNanos), jitter.nextDouble());
+            Schedule turn = Schedule.after(dueNanos, now, Math.min(nextNanos, intervalNanos), jitter.nextDouble());
             lastDueNanos = turn.lastNanos();
             dueNanos = turn.dueNanos();
             timer = timers.runAt(turn.runNanos(), this::tick);
@@ -101,22 +104,26 @@ public final class RoundScheduler {
     /**
      * The times of the next round.
      *
-     * @param lastNanos when the one before was due, or ended if that was sooner: a changed interval counts from there
-     * @param dueNanos not rounded, for that would undo the jitter
-     * @param runNanos the moment at which it runs
+     * @param lastNanos when the previous round was due, or when it ended if that was earlier; a changed interval counts
+     *     from here
+     * @param dueNanos the due time, which is not rounded because that would undo the jitter
+     * @param runNanos the slot in which the round runs
      */
-    public record Turn(long lastNanos, long dueNanos, long runNanos) {
+    public record Schedule(long lastNanos, long dueNanos, long runNanos) {
 
-        /** The turn after a round that was due at one time and has ended at another; {@code chance} is uniform in 0 … 1. */
-        public static Turn after(long dueNanos, long nowNanos, long intervalNanos, double chance) {
+        /**
+         * Returns the times that follow a round that was due at {@code dueNanos} and ended at {@code nowNanos}.
+         * {@code chance} is uniform between 0 and 1.
+         */
+        public static Schedule after(long dueNanos, long nowNanos, long intervalNanos, double chance) {
             long next = nextDueNanos(dueNanos, nowNanos, intervalNanos, chance);
-            return new Turn(dueNanos - nowNanos < 0 ? dueNanos : nowNanos, next, nearestMoment(next, intervalNanos));
+            return new Schedule(dueNanos - nowNanos < 0 ? dueNanos : nowNanos, next, nearestSlot(next, intervalNanos));
         }
     }
 
     /**
-     * The due time after {@code dueNanos}: one interval later, unless that has passed already. Then the missed rounds
-     * are skipped and the next one is a whole interval from now. {@code chance} is uniform in 0 … 1.
+     * Returns the due time one interval after {@code dueNanos}. If that has passed, the missed rounds are skipped and
+     * the next one is a whole interval from now. {@code chance} is uniform between 0 and 1.
      */
     public static long nextDueNanos(long dueNanos, long nowNanos, long intervalNanos, double chance) {
         long gap = gapNanos(intervalNanos, chance);
@@ -124,17 +131,17 @@ public final class RoundScheduler {
     }
 
     /**
-     * When the next round is due after the interval changed: one new interval after the last round was, and now if that
-     * has passed.
+     * Returns the due time after a change of the interval: one new interval after the last round, or now if that has
+     * passed.
      */
     public static long changedDueNanos(long lastDueNanos, long nowNanos, long intervalNanos, double chance) {
         long dueNanos = lastDueNanos + gapNanos(intervalNanos, chance);
         return dueNanos - nowNanos > 0 ? dueNanos : nowNanos;
     }
 
-    /** {@return the nearest time at which rounds run} */
-    public static long nearestMoment(long nanos, long intervalNanos) {
-        long apartNanos = intervalNanos / MOMENTS;
+    /** {@return the time of the nearest slot} */
+    public static long nearestSlot(long nanos, long intervalNanos) {
+        long apartNanos = intervalNanos / SLOTS;
         return Math.floorDiv(nanos + apartNanos / 2, apartNanos) * apartNanos;
     }
 

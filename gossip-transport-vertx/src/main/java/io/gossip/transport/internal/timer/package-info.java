@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Cancellable timers and exponential backoff. */
+/** Cancellable timers, exponential backoff and the scheduling of gossip rounds. */
 @NullMarked
 package io.gossip.transport.internal.timer;
 

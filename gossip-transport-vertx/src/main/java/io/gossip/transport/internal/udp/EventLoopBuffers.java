@@ -8,22 +8,20 @@ import io.netty.util.concurrent.FastThreadLocal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory through which the datagrams of all sockets of one event loop pass, one after another: a buffer for each
- * direction.
+ * The two buffers, one per direction, that all UDP sockets of one event loop share.
  *
- * <p>An allocator hands out another stretch of memory each time, which the processor has to fetch. Here a datagram lies
- * where the last one lay, which is in the cache still. A pair for each socket would not do: many members in one process
- * would push each other's out of it.
+ * <p>An allocator returns different memory each time, which the CPU has to fetch. Here each datagram reuses the memory
+ * of the previous one, which is still in the CPU cache. With a pair of buffers per socket, many members in one process
+ * would evict each other's buffers from the cache.
  *
- * <p>Netty counts who holds a buffer, and one that anybody holds is not handed out again: not while somebody keeps a
- * received packet, and not while the kernel has no room for what is to be sent. Until it is back, each datagram gets a
- * buffer of its own.
+ * <p>A buffer is reused only if its reference count shows that it is free. It is not free while a received packet is
+ * retained, or while the kernel's send buffer is full. Until then, each datagram gets its own buffer.
  *
- * <p><b>Threads:</b> an event loop is a thread, so its buffers are found by thread. There are none where no socket has
- * {@linkplain #join joined}: other threads, and event loops whose sockets are closed.
+ * <p><b>Threads:</b> the buffers are thread-local. They exist only on event loops with a {@linkplain #acquire
+ * registered} socket.
  */
 public final class EventLoopBuffers {
-    /** Most bytes that a UDP datagram over IPv4 can carry. */
+    /** The maximum payload of a UDP datagram over IPv4. */
     public static final int MAX_DATAGRAM_BYTES = 65_507;
 
     private static final FastThreadLocal<@Nullable EventLoopBuffers> OF_THIS_LOOP = new FastThreadLocal<>();
@@ -32,10 +30,10 @@ public final class EventLoopBuffers {
     private final ByteBuf outgoing;
     private int sockets;
 
-    private EventLoopBuffers(ByteBufAllocator memory) {
-        incoming = memory.directBuffer(MAX_DATAGRAM_BYTES);
+    private EventLoopBuffers(ByteBufAllocator allocator) {
+        incoming = allocator.directBuffer(MAX_DATAGRAM_BYTES);
         try {
-            outgoing = memory.directBuffer(MAX_DATAGRAM_BYTES);
+            outgoing = allocator.directBuffer(MAX_DATAGRAM_BYTES);
         } catch (Throwable noMore) {
             incoming.release();
             throw noMore;
@@ -43,23 +41,23 @@ public final class EventLoopBuffers {
     }
 
     /**
-     * Says that one more socket lives on this event loop; the first one brings the buffers, made of {@code memory}. What
-     * that throws comes through, an {@link OutOfMemoryError} above all, and the socket has not joined.
+     * Registers a socket on this event loop. The first one allocates the buffers. If that throws, for example an
+     * {@link OutOfMemoryError}, the socket is not registered.
      */
-    public static void join(ByteBufAllocator memory) {
+    public static void acquire(ByteBufAllocator allocator) {
         EventLoopBuffers buffers = OF_THIS_LOOP.getIfExists();
         if (buffers == null) {
-            buffers = new EventLoopBuffers(memory);
+            buffers = new EventLoopBuffers(allocator);
             OF_THIS_LOOP.set(buffers);
         }
         buffers.sockets++;
     }
 
-    /** Takes back one {@link #join}; the last one frees the buffers as soon as nobody holds them. */
-    public static void leave() {
+    /** Undoes one {@link #acquire}. After the last one, the buffers are freed as soon as they are not retained. */
+    public static void release() {
         EventLoopBuffers buffers = OF_THIS_LOOP.getIfExists();
         if (buffers == null) {
-            throw new IllegalStateException("no socket has joined on " + Thread.currentThread());
+            throw new IllegalStateException("no socket is registered on " + Thread.currentThread());
         }
         buffers.sockets--;
         if (buffers.sockets == 0) {
@@ -69,7 +67,7 @@ public final class EventLoopBuffers {
         }
     }
 
-    /** {@return an empty buffer with room for any datagram, to be released by the caller} */
+    /** {@return an empty buffer with capacity for any datagram, which the caller must release} */
     public static ByteBuf toReceive(ByteBufAllocator allocator) {
         EventLoopBuffers buffers = OF_THIS_LOOP.getIfExists();
         return buffers != null && isFree(buffers.incoming)
@@ -77,7 +75,7 @@ public final class EventLoopBuffers {
                 : allocator.directBuffer(MAX_DATAGRAM_BYTES);
     }
 
-    /** {@return a buffer with these bytes, at most 65,507, to be released by the caller} */
+    /** {@return a buffer with these bytes, at most 65,507, which the caller must release} */
     public static ByteBuf toSend(byte[] datagram) {
         EventLoopBuffers buffers = OF_THIS_LOOP.getIfExists();
         return buffers != null && isFree(buffers.outgoing)
@@ -86,6 +84,6 @@ public final class EventLoopBuffers {
     }
 
     private static boolean isFree(ByteBuf buffer) {
-        return buffer.refCnt() == 1; // ourselves
+        return buffer.refCnt() == 1; // only this class holds a reference
     }
 }

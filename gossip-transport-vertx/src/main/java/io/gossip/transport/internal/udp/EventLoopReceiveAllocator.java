@@ -9,33 +9,35 @@ import io.netty.util.UncheckedBooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Has a channel receive into the {@link EventLoopBuffers} of its event loop, and says when others on that loop get their turn.
+ * Makes a channel receive into the {@link EventLoopBuffers}, and decides when it yields the event loop to other
+ * channels.
  *
- * <p>A seed node that a hundred members ask at once must get to the end of its queue. Else they ask again, and it answers
- * questions that are long out of date, each with all that it knows. But datagrams that are much work must not hold the loop.
+ * <p>A seed node that a hundred members contact at once must drain its queue. Otherwise they retry, and it responds to
+ * outdated requests, each with its whole state. But expensive datagrams must not monopolize the event loop. So a turn
+ * is limited both in datagrams and in time.
  *
- * <p><b>Threads:</b> immutable once the channel has it.
+ * <p><b>Threads:</b> immutable once the channel uses it.
  */
 public final class EventLoopReceiveAllocator extends DefaultMaxMessagesRecvByteBufAllocator {
-    private static final int MOST_IN_A_ROW = 256;
-    private static final long LONGEST_TURN_NANOS = 50_000_000;
+    private static final int MAX_READS_PER_TURN = 256;
+    private static final long MAX_TURN_NANOS = 50_000_000;
 
-    /** The clock is read after so many datagrams each time; most turns have one. */
-    private static final int BETWEEN_LOOKS = 8;
+    /** The clock is read only once per this many datagrams. Most turns have a single datagram. */
+    private static final int READS_PER_CLOCK_CHECK = 8;
 
     private final LongSupplier nanoTime;
 
     public EventLoopReceiveAllocator(LongSupplier nanoTime) {
-        super(MOST_IN_A_ROW);
+        super(MAX_READS_PER_TURN);
         this.nanoTime = nanoTime;
     }
 
     @Override
-    @SuppressWarnings("deprecation") // for those who call it, not for those who implement it
+    @SuppressWarnings("deprecation") // Handle is deprecated for callers, but implementations must return it
     public Handle newHandle() {
         return new MaxMessageHandle() {
             private int reads;
-            private long firstLookNanos;
+            private long firstCheckNanos;
 
             @Override
             public void reset(ChannelConfig config) {
@@ -45,15 +47,15 @@ public final class EventLoopReceiveAllocator extends DefaultMaxMessagesRecvByteB
 
             @Override
             public boolean continueReading(UncheckedBooleanSupplier mayBeMore) {
-                return super.continueReading(mayBeMore) && (++reads % BETWEEN_LOOKS != 0 || isTimeLeft());
+                return super.continueReading(mayBeMore) && (++reads % READS_PER_CLOCK_CHECK != 0 || isTimeLeft());
             }
 
             private boolean isTimeLeft() {
                 long nowNanos = nanoTime.getAsLong();
-                if (reads == BETWEEN_LOOKS) {
-                    firstLookNanos = nowNanos;
+                if (reads == READS_PER_CLOCK_CHECK) {
+                    firstCheckNanos = nowNanos;
                 }
-                return nowNanos - firstLookNanos < LONGEST_TURN_NANOS;
+                return nowNanos - firstCheckNanos < MAX_TURN_NANOS;
             }
 
             @Override

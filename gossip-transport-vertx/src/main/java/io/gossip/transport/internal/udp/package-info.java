@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The memory through which datagrams pass. Internal. */
+/** Buffer management for UDP sockets. */
 @NullMarked
 package io.gossip.transport.internal.udp;
 

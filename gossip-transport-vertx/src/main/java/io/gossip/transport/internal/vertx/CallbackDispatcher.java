@@ -38,7 +38,7 @@ public final class CallbackDispatcher {
         return new CallbackDispatcher(new Dedicated(loop, vertx));
     }
 
-    /** {@return the callbacks of a node that the given context starts} */
+    /** {@return the dispatcher for a node that the given context starts} */
     static CallbackDispatcher of(@Nullable ContextInternal starter) {
         CallbackDispatcher own = starter == null ? null : starter.get(CallbackDispatcher.class);
         return own == null ? SHARED_LOOP : own;

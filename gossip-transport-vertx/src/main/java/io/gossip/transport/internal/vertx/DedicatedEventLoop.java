@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * on it keeps application code off the loop with {@link CallbackDispatcher}.
  *
  * <p>Vert.x closes the resources of its own contexts before it undeploys verticles, whose last messages still need the node. So the
- * context of this loop has a {@link CloseFuture} that nobody closes: the owner stops the node and then calls {@link #close}.
+ * context of this loop has a {@link CloseFuture} that is never closed: the owner stops the node and then calls {@link #close}.
  *
  * <p><b>Threads:</b> thread-safe.
  */

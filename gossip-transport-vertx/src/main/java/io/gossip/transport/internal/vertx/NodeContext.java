@@ -22,12 +22,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event-loop context on which one node lives. Only this package and the UDP socket touch {@code
- * io.vertx.core.internal}, which is no stable API.
+ * The event-loop context on which one node runs.
  *
- * <p>Why a context of its own: {@code Vertx.close()} closes every socket made on its contexts before anyone can say
- * goodbye. A context with its own {@link CloseFuture} keeps its socket until the node, told by a hook of the caller's
- * context, has left.
+ * <p>A node has its own context because {@code Vertx.close()} closes all sockets of the usual contexts before a node
+ * could leave gracefully. A context with its own {@link CloseFuture} keeps its socket open. A close hook on the
+ * caller's context then makes the node leave.
  */
 public final class NodeContext implements Timers, RoundScheduler.NanoTimers {
     private final VertxInternal vertx;
@@ -45,7 +44,7 @@ public final class NodeContext implements Timers, RoundScheduler.NanoTimers {
         this.callbacks = callbacks;
     }
 
-    /** On the caller's event loop if the caller runs on one, else on the next one. */
+    /** Creates a context on the caller's event loop if there is one, and otherwise on the next event loop. */
     public static NodeContext create(Vertx vertx) {
         VertxInternal owner = (VertxInternal) vertx;
         ContextInternal caller = ContextInternal.current();
@@ -69,8 +68,8 @@ public final class NodeContext implements Timers, RoundScheduler.NanoTimers {
     }
 
     /**
-     * Has {@code close} called when the verticle that started the node is undeployed or Vert.x closes, which both wait
-     * for it. Returns false if that has happened already.
+     * Registers {@code close} to run when the verticle that started the node is undeployed or Vert.x closes. Both wait
+     * for its result. Returns false if that has already happened.
      */
     public boolean closeWithOwner(Supplier<Future<Void>> close) {
         Closeable closeable = completion -> close.get().onComplete(completion);
@@ -90,7 +89,10 @@ public final class NodeContext implements Timers, RoundScheduler.NanoTimers {
         context.runOnContext(ignored -> task.run());
     }
 
-    /** Like {@link #run}; a future that fails when the event loop is gone. Completes where {@link CallbackDispatcher#promise} does. */
+    /**
+     * Runs a task like {@link #run}, and returns its result where a {@link CallbackDispatcher#promise} completes. Fails
+     * if the event loop has ended.
+     */
     public <T extends @Nullable Object> Future<T> call(Callable<Future<T>> task) {
         Promise<T> promise = callbacks.promise();
         try {
@@ -132,7 +134,10 @@ public final class NodeContext implements Timers, RoundScheduler.NanoTimers {
         return VertxTimers.setTimer(context, delayMillis, task);
     }
 
-    /** Runs a task at a time of {@link System#nanoTime}; those of one moment wake the event loop once, which timers in milliseconds do not. */
+    /**
+     * Runs a task at a time of {@link System#nanoTime}. Tasks with the same time wake the event loop only once, unlike
+     * millisecond timers.
+     */
     @Override
     public ScheduledFuture<?> runAt(long dueNanos, Runnable task) {
         return context.nettyEventLoop()
@@ -144,7 +149,7 @@ public final class NodeContext implements Timers, RoundScheduler.NanoTimers {
         Future<T> result;
         try {
             result = task.call();
-        } catch (Throwable e) { // whoever waits must hear of errors too
+        } catch (Throwable e) { // the caller must also learn of an Error
             result = Future.failedFuture(e);
         }
         result.onComplete(promise);

@@ -5,20 +5,20 @@ import io.vertx.core.Future;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 
-/** Brings calls from any thread to the context of a node that may have stopped. Thread-safe. */
+/** Passes calls from any thread to the context of a node that may have stopped. Thread-safe. */
 public final class NodeInvoker {
     private final NodeContext context;
     private final BooleanSupplier isRunning;
     private final Future<Void> ended;
 
-    /** {@code isRunning} is asked on the context only. */
+    /** Creates an invoker. {@code isRunning} is called only on the node's context. */
     public NodeInvoker(NodeContext context, BooleanSupplier isRunning, Future<Void> ended) {
         this.context = context;
         this.isRunning = isRunning;
         this.ended = ended;
     }
 
-    /** Runs a task whether the node runs or not. */
+    /** Runs a task whether or not the node is running. */
     public Future<Void> run(Runnable task) {
         return context.call(() -> {
             task.run();
@@ -26,14 +26,16 @@ public final class NodeInvoker {
         });
     }
 
-    /** Fails with {@link IllegalStateException} if the node is closed. */
+    /** Runs a task, or fails with {@link IllegalStateException} if the node is closed. */
     public <T> Future<T> whileRunning(Callable<Future<T>> task) {
         return context.call(() -> isRunning.getAsBoolean()
                 ? task.call()
                 : Future.failedFuture(new IllegalStateException("the node is closed")));
     }
 
-    /** Ends the node unless it has ended: then its event loop may be gone, and there is nothing left to ask it. */
+    /**
+     * Runs a task that stops the node, unless the node has already stopped, in which case its event loop may be gone.
+     */
     public Future<Void> end(Callable<Future<Void>> how) {
         return ended.isComplete() ? ended : context.call(how);
     }

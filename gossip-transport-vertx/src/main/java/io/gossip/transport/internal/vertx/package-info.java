@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The event loop on which one node lives, and when things happen there. Internal. */
+/** All use of Vert.x internals, which are not a stable API: contexts, event loops, Netty channels and logging. */
 @NullMarked
 package io.gossip.transport.internal.vertx;
 

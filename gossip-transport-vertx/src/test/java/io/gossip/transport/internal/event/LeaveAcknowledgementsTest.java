@@ -25,17 +25,17 @@ class LeaveAcknowledgementsTest {
     private static final NodeIdentity PEER = new NodeIdentity("b", 1, GossipAddress.parse("127.0.0.1:2"));
 
     @Test
-    void isNotAnsweredByTheNewsForAnEarlierQuestion() {
+    void ignoresResponseToSynFromBeforeTheLeave() {
         ActivePeers others = new ActivePeers(SELF);
         others.changed(List.of(new ClusterEvent.MemberJoined(PEER), new ClusterEvent.MemberAlive(PEER)));
-        LeaveAcknowledgements goodbye = new LeaveAcknowledgements(SELF, others);
-        goodbye.sent(new Effect.Send(
+        LeaveAcknowledgements acks = new LeaveAcknowledgements(SELF, others);
+        acks.sent(new Effect.Send(
                 new byte[0], PEER.gossipAddress(), Effect.Purpose.FAREWELL, EngineStats.DatagramType.SYN));
 
-        goodbye.received(synAck(), PEER.gossipAddress());
-        assertThat(goodbye.isAnswered()).isFalse();
-        goodbye.received(synAck(new NodeDigest(SELF, 1, 0, 1)), PEER.gossipAddress());
-        assertThat(goodbye.isAnswered()).isTrue();
+        acks.received(synAck(), PEER.gossipAddress());
+        assertThat(acks.isComplete()).isFalse();
+        acks.received(synAck(new NodeDigest(SELF, 1, 0, 1)), PEER.gossipAddress());
+        assertThat(acks.isComplete()).isTrue();
     }
 
     private static byte[] synAck(NodeDigest... named) {

@@ -18,12 +18,13 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** A life line whose connections, time and node are those of a test. */
+/** A liveness monitor with fake connections, virtual time and a recording node. */
 final class LivenessFixture implements PeerPortConnection.Network, Timers, LivenessMonitor.Node {
-    /** One attempt to connect. */
-    record Attempt(GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Owner owner, End end) {}
+    /** One connection attempt. */
+    record Attempt(
+            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener, End end) {}
 
-    /** What our side did with a connection. */
+    /** Records what the monitor did with a connection. */
     static final class End implements PeerPortConnection {
         boolean closed;
         boolean released;
@@ -49,7 +50,7 @@ final class LivenessFixture implements PeerPortConnection.Network, Timers, Liven
 
     final NodeIdentity self = member("m", 1);
     final List<Attempt> attempts = new ArrayList<>();
-    final List<GossipAddress> asked = new ArrayList<>();
+    final List<GossipAddress> synTargets = new ArrayList<>();
     final List<NodeIdentity> gone = new ArrayList<>();
     final Map<String, String> written = new TreeMap<>();
     private final Map<Long, Due> timers = new TreeMap<>();
@@ -57,26 +58,26 @@ final class LivenessFixture implements PeerPortConnection.Network, Timers, Liven
     int openProbes;
     private long lastTimer;
     private long nowMillis;
-    final LivenessMonitor line =
+    final LivenessMonitor monitor =
             new LivenessMonitor(self, this, this, () -> TimeUnit.MILLISECONDS.toNanos(nowMillis), new Random(5), this);
 
-    /** Each node id has an address of its own. */
+    /** Returns a member whose address is derived from its node id. */
     static NodeIdentity member(String nodeId, long generation) {
         return new NodeIdentity(nodeId, generation, GossipAddress.parse("127.0.0.1:" + (1_000 + nodeId.charAt(0))));
     }
 
-    static GossipAddress lineOf(NodeIdentity member) {
+    static GossipAddress livenessAddressOf(NodeIdentity member) {
         return GossipAddress.parse("127.0.0.1:" + (member.gossipAddress().port() + 1_000));
     }
 
     NodeIdentity joins(String nodeId) {
         NodeIdentity member = member(nodeId, 1);
-        line.changed(List.of(
+        monitor.changed(List.of(
                 new ClusterEvent.MemberJoined(member),
                 key(
                         member,
                         ReservedKeys.LIFE_LINE,
-                        Integer.toString(lineOf(member).port())),
+                        Integer.toString(livenessAddressOf(member).port())),
                 new ClusterEvent.MemberAlive(member)));
         return member;
     }
@@ -90,17 +91,17 @@ final class LivenessFixture implements PeerPortConnection.Network, Timers, Liven
         return attempts.get(attempts.size() - 1);
     }
 
-    /** What the system of a dead process answers to the question that was asked last. */
-    void refuses(NodeIdentity member) {
-        Attempt question = last();
-        if (question.purpose() != GreetingFrame.Purpose.QUESTION
-                || !question.target().equals(lineOf(member))) {
-            throw new AssertionError(member + " was not asked, but " + question);
+    /** Refuses the latest connection attempt, as the operating system does for a process that has ended. */
+    void failsToConnect(NodeIdentity member) {
+        Attempt attempt = last();
+        if (attempt.purpose() != GreetingFrame.Purpose.IDENTIFY
+                || !attempt.target().equals(livenessAddressOf(member))) {
+            throw new AssertionError(member + " was not asked, but " + attempt);
         }
-        question.owner().ended(PeerPortConnection.End.REFUSED);
+        attempt.listener().ended(PeerPortConnection.End.REFUSED);
     }
 
-    void passes(long millis) {
+    void advance(long millis) {
         long end = nowMillis + millis;
         while (true) {
             Map.Entry<Long, Due> next = timers.entrySet().stream()
@@ -119,9 +120,9 @@ final class LivenessFixture implements PeerPortConnection.Network, Timers, Liven
 
     @Override
     public PeerPortConnection connect(
-            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Owner owner) {
+            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener) {
         End end = new End();
-        attempts.add(new Attempt(target, purpose, owner, end));
+        attempts.add(new Attempt(target, purpose, listener, end));
         return end;
     }
 
@@ -135,7 +136,7 @@ final class LivenessFixture implements PeerPortConnection.Network, Timers, Liven
     }
 
     @Override
-    public int acceptWith(Function<PeerPortConnection, PeerPortConnection.Owner> acceptor) {
+    public int acceptWith(Function<PeerPortConnection, PeerPortConnection.Listener> acceptor) {
         return 9_000;
     }
 
@@ -150,14 +151,14 @@ final class LivenessFixture implements PeerPortConnection.Network, Timers, Liven
     }
 
     @Override
-    public void ask(GossipAddress member) {
-        asked.add(member);
+    public void sendSyn(GossipAddress member) {
+        synTargets.add(member);
     }
 
     @Override
     public void gone(NodeIdentity member) {
         gone.add(member);
-        line.changed(List.of(new ClusterEvent.MemberDead(member)));
+        monitor.changed(List.of(new ClusterEvent.MemberDead(member)));
     }
 
     @Override

@@ -11,401 +11,401 @@ import io.gossip.transport.internal.peer.PeerPortConnection;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is concluded from the end of a connection, and what is not. */
+/** Tests which events on liveness connections count as a crash, and which do not. */
 class LivenessMonitorTest {
-    private final LivenessFixture stage = new LivenessFixture(); // the member m
+    private final LivenessFixture fixture = new LivenessFixture(); // runs the monitor of member m
 
     @Test
-    void tellsOthersWhereItComesIn() {
-        stage.line.begin();
-        assertThat(stage.written).containsEntry(ReservedKeys.LIFE_LINE, "9000");
+    void announcesItsPort() {
+        fixture.monitor.begin();
+        assertThat(fixture.written).containsEntry(ReservedKeys.LIFE_LINE, "9000");
     }
 
     @Test
-    void leadsToBothNeighboursInIdentityOrderWhichIsARing() {
-        stage.joins("a");
-        stage.joins("b");
-        stage.joins("y");
-        stage.joins("z");
-        stage.joins("x");
+    void connectsToBothNeighboursOnTheRing() {
+        fixture.joins("a");
+        fixture.joins("b");
+        fixture.joins("y");
+        fixture.joins("z");
+        fixture.joins("x");
 
-        assertThat(stage.attempts)
+        assertThat(fixture.attempts)
                 .extracting(LivenessFixture.Attempt::purpose)
-                .containsOnly(GreetingFrame.Purpose.LINE);
-        assertThat(stage.attempts)
+                .containsOnly(GreetingFrame.Purpose.LIVENESS);
+        assertThat(fixture.attempts)
                 .filteredOn(attempt -> !attempt.end().released)
                 .extracting(LivenessFixture.Attempt::target)
                 .containsExactly(
-                        LivenessFixture.lineOf(LivenessFixture.member("b", 1)),
-                        LivenessFixture.lineOf(LivenessFixture.member("x", 1)));
+                        LivenessFixture.livenessAddressOf(LivenessFixture.member("b", 1)),
+                        LivenessFixture.livenessAddressOf(LivenessFixture.member("x", 1)));
     }
 
     @Test
-    void whoseLineClosesAndWhosePortRefusesAndWhoIsSilentIsGone() {
-        NodeIdentity p = stage.joins("p");
-        stage.last().owner().greeted(p);
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
+    void confirmsCrashAfterCloseRefusedConnectAndSilence() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().identified(p);
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
 
-        stage.refuses(p);
-        assertThat(stage.asked).containsExactly(p.gossipAddress());
-        stage.passes(49);
-        assertThat(stage.gone).isEmpty();
-        stage.passes(1);
+        fixture.failsToConnect(p);
+        assertThat(fixture.synTargets).containsExactly(p.gossipAddress());
+        fixture.advance(49);
+        assertThat(fixture.gone).isEmpty();
+        fixture.advance(1);
 
-        assertThat(stage.gone).containsExactly(p);
-        assertThat(stage.written).containsEntry(ReservedKeys.GONE, p.toString());
+        assertThat(fixture.gone).containsExactly(p);
+        assertThat(fixture.written).containsEntry(ReservedKeys.GONE, p.toString());
     }
 
     @Test
-    void theEndOfTheLineOfAnotherIsACauseToo() {
-        NodeIdentity a = stage.joins("a");
-        stage.joins("p");
-        PeerPortConnection.Owner guest = stage.line.accepted(new LivenessFixture.End());
-        guest.greeted(a);
+    void closedIncomingConnectionAlsoStartsCheck() {
+        NodeIdentity a = fixture.joins("a");
+        fixture.joins("p");
+        PeerPortConnection.Listener incoming = fixture.monitor.accepted(new LivenessFixture.End());
+        incoming.identified(a);
 
-        guest.ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(a);
-        stage.passes(50);
+        incoming.ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(a);
+        fixture.advance(50);
 
-        assertThat(stage.gone).containsExactly(a);
+        assertThat(fixture.gone).containsExactly(a);
     }
 
     @Test
-    void whoAnswersIsAliveWhateverItsPortSays() {
-        NodeIdentity p = stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(p);
+    void memberThatRespondsIsAliveDespiteClosedPort() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(p);
 
-        stage.line.heard(p.gossipAddress());
-        stage.passes(50);
-        stage.line.heard(p.gossipAddress());
-        stage.passes(60_000);
+        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.advance(50);
+        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.advance(60_000);
 
-        assertThat(stage.asked).hasSize(2);
-        assertThat(stage.gone).isEmpty();
+        assertThat(fixture.synTargets).hasSize(2);
+        assertThat(fixture.gone).isEmpty();
     }
 
     @Test
-    void whoseGoodbyeComesLateHasLeft() {
-        NodeIdentity p = stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(p);
-        stage.line.changed(List.of(new ClusterEvent.MemberLeft(p)));
-        stage.passes(60_000);
+    void lateGracefulLeaveIsNotACrash() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(p);
+        fixture.monitor.changed(List.of(new ClusterEvent.MemberLeft(p)));
+        fixture.advance(60_000);
 
-        assertThat(stage.gone).isEmpty();
-        assertThat(stage.written).isEmpty();
+        assertThat(fixture.gone).isEmpty();
+        assertThat(fixture.written).isEmpty();
     }
 
     @Test
-    void whatWasOnItsWayWhenAProcessEndedIsNoAnswer() {
-        NodeIdentity p = stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(p);
+    void datagramInFlightDoesNotCountAsResponse() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(p);
 
-        stage.line.heard(p.gossipAddress());
-        stage.passes(100);
+        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.advance(100);
 
-        assertThat(stage.gone).containsExactly(p);
+        assertThat(fixture.gone).containsExactly(p);
     }
 
     @Test
-    void farAwayMembersHaveLongerToAnswer() {
-        NodeIdentity p = stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.passes(90);
-        stage.refuses(p);
+    void waitsLongerForDistantMembers() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.advance(90);
+        fixture.failsToConnect(p);
 
-        stage.passes(269);
-        assertThat(stage.gone).isEmpty();
-        stage.passes(1);
-        assertThat(stage.gone).containsExactly(p);
+        fixture.advance(269);
+        assertThat(fixture.gone).isEmpty();
+        fixture.advance(1);
+        assertThat(fixture.gone).containsExactly(p);
     }
 
     @Test
     void aFrozenProcessIsNotCalledDead() {
-        stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
+        fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
 
-        stage.passes(60_000); // the system accepts the question, and nobody answers
+        fixture.advance(60_000); // the operating system accepts the connection, but the process does not respond
 
-        assertThat(stage.attempts.get(1).end().closed).isTrue();
-        assertThat(stage.gone).isEmpty();
+        assertThat(fixture.attempts.get(1).end().closed).isTrue();
+        assertThat(fixture.gone).isEmpty();
     }
 
     @Test
-    void aFailureThatIsNoRefusalSaysNothing() {
-        stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.last().owner().ended(PeerPortConnection.End.FAILED);
-        stage.passes(50);
+    void otherConnectFailureIsNoEvidence() {
+        fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnection.End.FAILED);
+        fixture.advance(50);
 
-        assertThat(stage.asked).isEmpty();
-        assertThat(stage.gone).isEmpty();
+        assertThat(fixture.synTargets).isEmpty();
+        assertThat(fixture.gone).isEmpty();
     }
 
     @Test
-    void aRefusalWithoutACauseSaysNothing() {
-        NodeIdentity p = stage.joins("p");
+    void closedPortAloneIsNoEvidence() {
+        NodeIdentity p = fixture.joins("p");
 
         for (int tries = 1; tries < 5; tries++) {
-            stage.last().owner().ended(PeerPortConnection.End.REFUSED);
-            stage.passes(30_000);
-            assertThat(stage.attempts).as("tried again").hasSize(tries + 1);
+            fixture.last().listener().ended(PeerPortConnection.End.REFUSED);
+            fixture.advance(30_000);
+            assertThat(fixture.attempts).as("tried again").hasSize(tries + 1);
         }
 
-        assertThat(stage.attempts)
+        assertThat(fixture.attempts)
                 .extracting(LivenessFixture.Attempt::purpose)
-                .containsOnly(GreetingFrame.Purpose.LINE);
-        assertThat(stage.gone).doesNotContain(p);
+                .containsOnly(GreetingFrame.Purpose.LIVENESS);
+        assertThat(fixture.gone).doesNotContain(p);
     }
 
     @Test
     void severalThatDiedTogetherAreFoundOneAfterTheOther() {
-        NodeIdentity n = stage.joins("n");
-        NodeIdentity o = stage.joins("o");
-        stage.joins("p");
-        stage.joins("q");
-        stage.attempts.get(0).owner().ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(n);
-        stage.passes(50);
-        assertThat(stage.last().target()).isEqualTo(LivenessFixture.lineOf(o));
+        NodeIdentity n = fixture.joins("n");
+        NodeIdentity o = fixture.joins("o");
+        fixture.joins("p");
+        fixture.joins("q");
+        fixture.attempts.get(0).listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(n);
+        fixture.advance(50);
+        assertThat(fixture.last().target()).isEqualTo(LivenessFixture.livenessAddressOf(o));
 
-        stage.last().owner().ended(PeerPortConnection.End.REFUSED);
-        stage.refuses(o);
-        stage.passes(50);
+        fixture.last().listener().ended(PeerPortConnection.End.REFUSED);
+        fixture.failsToConnect(o);
+        fixture.advance(50);
 
-        assertThat(stage.gone).containsExactly(n, o);
-        assertThat(stage.written).containsEntry(ReservedKeys.GONE, o + "\n" + n);
+        assertThat(fixture.gone).containsExactly(n, o);
+        assertThat(fixture.written).containsEntry(ReservedKeys.GONE, o + "\n" + n);
     }
 
     @Test
-    void asksAgainWhileAProcessIsStillClosingItsPort() {
-        NodeIdentity p = stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.passes(20);
+    void retriesWhileProcessIsStillClosingItsPort() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.advance(20);
 
-        stage.refuses(p);
-        stage.passes(50);
+        fixture.failsToConnect(p);
+        fixture.advance(50);
 
-        assertThat(stage.gone).containsExactly(p);
+        assertThat(fixture.gone).containsExactly(p);
     }
 
     @Test
-    void whoIsToldTriesForItself() {
-        NodeIdentity p = stage.joins("p");
-        NodeIdentity q = stage.joins("q");
+    void verifiesReportedCrashItself() {
+        NodeIdentity p = fixture.joins("p");
+        NodeIdentity q = fixture.joins("q");
 
-        stage.line.changed(List.of(LivenessFixture.key(p, ReservedKeys.GONE, "nobody\n" + q)));
-        stage.passes(20);
-        assertThat(stage.gone).isEmpty();
-        stage.refuses(q);
-        stage.passes(50);
+        fixture.monitor.changed(List.of(LivenessFixture.key(p, ReservedKeys.GONE, "nobody\n" + q)));
+        fixture.advance(20);
+        assertThat(fixture.gone).isEmpty();
+        fixture.failsToConnect(q);
+        fixture.advance(50);
 
-        assertThat(stage.gone).containsExactly(q);
-        assertThat(stage.written).as("it is told already").isEmpty();
+        assertThat(fixture.gone).containsExactly(q);
+        assertThat(fixture.written).as("the crash is already reported").isEmpty();
     }
 
     @Test
-    void whoHearsOfADeathFirstAsksWhenItTakesTheMemberForLive() {
-        NodeIdentity p = stage.joins("p");
+    void verifiesEarlyReportOnceTheMemberIsLive() {
+        NodeIdentity p = fixture.joins("p");
         NodeIdentity q = LivenessFixture.member("q", 1);
-        stage.line.changed(List.of(LivenessFixture.key(p, ReservedKeys.GONE, q.toString())));
-        stage.joins("q");
+        fixture.monitor.changed(List.of(LivenessFixture.key(p, ReservedKeys.GONE, q.toString())));
+        fixture.joins("q");
 
-        stage.passes(20);
+        fixture.advance(20);
 
-        assertThat(stage.last().purpose()).isEqualTo(GreetingFrame.Purpose.QUESTION);
-        assertThat(stage.last().target()).isEqualTo(LivenessFixture.lineOf(q));
+        assertThat(fixture.last().purpose()).isEqualTo(GreetingFrame.Purpose.IDENTIFY);
+        assertThat(fixture.last().target()).isEqualTo(LivenessFixture.livenessAddressOf(q));
     }
 
     @Test
-    void whoIsNoLiveMemberIsNotListenedTo() {
-        NodeIdentity p = stage.joins("p");
-        stage.line.changed(
+    void ignoresReportOfMemberThatIsNotLive() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.monitor.changed(
                 List.of(LivenessFixture.key(LivenessFixture.member("x", 1), ReservedKeys.GONE, p.toString())));
-        stage.passes(20);
+        fixture.advance(20);
 
-        assertThat(stage.attempts)
+        assertThat(fixture.attempts)
                 .extracting(LivenessFixture.Attempt::purpose)
-                .containsOnly(GreetingFrame.Purpose.LINE);
+                .containsOnly(GreetingFrame.Purpose.LIVENESS);
     }
 
     @Test
-    void aSuccessorInItsPlaceProvesItsEnd() {
-        NodeIdentity p = stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.last().owner().greeted(LivenessFixture.member("p", 2));
+    void successorOnThePeerPortProvesCrash() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().identified(LivenessFixture.member("p", 2));
 
-        assertThat(stage.gone).containsExactly(p);
+        assertThat(fixture.gone).containsExactly(p);
     }
 
     @Test
-    void aSuccessorThatAnswersInItsPlaceProvesItsEnd() {
-        NodeIdentity p = stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(p);
-        stage.line.heard(p.gossipAddress());
-        stage.line.changed(List.of(new ClusterEvent.MemberJoined(LivenessFixture.member("p", 2))));
-        stage.passes(50);
+    void successorOnTheGossipAddressProvesCrash() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(p);
+        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.monitor.changed(List.of(new ClusterEvent.MemberJoined(LivenessFixture.member("p", 2))));
+        fixture.advance(50);
 
-        assertThat(stage.gone).containsExactly(p);
+        assertThat(fixture.gone).containsExactly(p);
     }
 
     @Test
-    void whoIsDeadSucceedsNobodyWhoseClockWasSetBack() {
+    void deadMemberWithHigherGenerationIsNoSuccessor() {
         NodeIdentity former = LivenessFixture.member("p", 2);
-        stage.line.changed(List.of(
+        fixture.monitor.changed(List.of(
                 new ClusterEvent.MemberJoined(former),
                 new ClusterEvent.MemberAlive(former),
                 new ClusterEvent.MemberDead(former)));
-        NodeIdentity p = stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(p);
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(p);
 
-        stage.line.heard(p.gossipAddress());
-        stage.passes(50);
-        stage.line.heard(p.gossipAddress());
-        stage.passes(60_000);
+        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.advance(50);
+        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.advance(60_000);
 
-        assertThat(stage.gone).isEmpty();
+        assertThat(fixture.gone).isEmpty();
     }
 
     @Test
-    void somebodyElseBehindItsPortProvesNothing() {
-        stage.joins("p");
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.last().owner().greeted(LivenessFixture.member("x", 2));
-        stage.passes(60_000);
+    void unrelatedMemberOnThePortProvesNothing() {
+        fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().identified(LivenessFixture.member("x", 2));
+        fixture.advance(60_000);
 
-        assertThat(stage.gone).isEmpty();
+        assertThat(fixture.gone).isEmpty();
     }
 
     @Test
-    void aLineThatIsLetGoIsNoCause() {
-        NodeIdentity p = stage.joins("p");
-        stage.last().owner().greeted(p);
-        stage.last().owner().ended(PeerPortConnection.End.RELEASED);
+    void releasedConnectionStartsNoCheck() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().identified(p);
+        fixture.last().listener().ended(PeerPortConnection.End.RELEASED);
 
-        assertThat(stage.attempts).hasSize(1);
+        assertThat(fixture.attempts).hasSize(1);
     }
 
     @Test
-    void whoIsNoMemberIsDropped() {
-        NodeIdentity p = stage.joins("p");
+    void closesConnectionOfUnknownMember() {
+        NodeIdentity p = fixture.joins("p");
         LivenessFixture.End known = new LivenessFixture.End();
-        stage.line.accepted(known).greeted(p);
-        LivenessFixture.End stranger = new LivenessFixture.End();
-        stage.line.accepted(stranger).greeted(LivenessFixture.member("x", 1));
+        fixture.monitor.accepted(known).identified(p);
+        LivenessFixture.End unknown = new LivenessFixture.End();
+        fixture.monitor.accepted(unknown).identified(LivenessFixture.member("x", 1));
 
-        stage.passes(10_000);
+        fixture.advance(10_000);
 
-        assertThat(stranger.closed).isTrue();
+        assertThat(unknown.closed).isTrue();
         assertThat(known.closed).isFalse();
     }
 
     @Test
-    void membersWithoutALineAreLeftToPhi() {
+    void ignoresMembersWithoutValidLivenessPort() {
         NodeIdentity rust = LivenessFixture.member("p", 1);
-        stage.line.changed(List.of(new ClusterEvent.MemberJoined(rust), new ClusterEvent.MemberAlive(rust)));
+        fixture.monitor.changed(List.of(new ClusterEvent.MemberJoined(rust), new ClusterEvent.MemberAlive(rust)));
         for (String port : List.of("", "0", "65536", "-1", "80 ", "x")) {
-            stage.line.changed(List.of(LivenessFixture.key(rust, ReservedKeys.LIFE_LINE, port)));
+            fixture.monitor.changed(List.of(LivenessFixture.key(rust, ReservedKeys.LIFE_LINE, port)));
         }
 
-        assertThat(stage.attempts).isEmpty();
+        assertThat(fixture.attempts).isEmpty();
     }
 
     @Test
-    void whoHasLeftSaysSoOnItsLinesAndWhoDiesDoesNot() {
-        NodeIdentity p = stage.joins("p");
-        LivenessFixture.End guest = new LivenessFixture.End();
-        stage.line.accepted(guest).greeted(p);
+    void releasesConnectionsOnlyAfterGracefulLeave() {
+        NodeIdentity p = fixture.joins("p");
+        LivenessFixture.End incoming = new LivenessFixture.End();
+        fixture.monitor.accepted(incoming).identified(p);
 
-        stage.line.stop(true);
+        fixture.monitor.stop(true);
 
-        assertThat(guest.released).isTrue();
-        assertThat(stage.last().end().released).isTrue();
-        stage.line.stop(false);
-        assertThat(guest.closed).isTrue();
-        stage.passes(60_000);
-        assertThat(stage.attempts).hasSize(1);
+        assertThat(incoming.released).isTrue();
+        assertThat(fixture.last().end().released).isTrue();
+        fixture.monitor.stop(false);
+        assertThat(incoming.closed).isTrue();
+        fixture.advance(60_000);
+        assertThat(fixture.attempts).hasSize(1);
     }
 
     @Test
-    void aMemberThatPausesWhileAProxyRefusesIsNotDead() {
-        NodeIdentity p = stage.joins("p");
-        stage.isUdpPortClosed = false;
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(p);
+    void pausedMemberBehindStoppedProxyIsNotDead() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.isUdpPortClosed = false;
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(p);
 
-        stage.passes(600);
-        stage.line.heard(p.gossipAddress());
-        stage.passes(60_000);
+        fixture.advance(600);
+        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.advance(60_000);
 
-        assertThat(stage.gone).isEmpty();
-        assertThat(stage.openProbes).isZero();
+        assertThat(fixture.gone).isEmpty();
+        assertThat(fixture.openProbes).isZero();
     }
 
     @Test
     void aDeathIsKnownWithinASecondWhereIcmpIsDropped() {
-        NodeIdentity p = stage.joins("p");
-        stage.isUdpPortClosed = false;
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(p);
+        NodeIdentity p = fixture.joins("p");
+        fixture.isUdpPortClosed = false;
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(p);
 
-        stage.passes(650);
+        fixture.advance(650);
 
-        assertThat(stage.gone).containsExactly(p);
+        assertThat(fixture.gone).containsExactly(p);
     }
 
     @Test
-    void aMemberWhoseOwnLineIsInUseIsNotDeadUntilThatCloses() {
-        NodeIdentity p = stage.joins("p");
-        PeerPortConnection.Owner guest = stage.line.accepted(new LivenessFixture.End());
-        guest.greeted(p);
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(p);
-        stage.passes(2_000);
-        assertThat(stage.gone).isEmpty();
+    void memberIsNotDeadWhileItsIncomingConnectionIsInUse() {
+        NodeIdentity p = fixture.joins("p");
+        PeerPortConnection.Listener incoming = fixture.monitor.accepted(new LivenessFixture.End());
+        incoming.identified(p);
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(p);
+        fixture.advance(2_000);
+        assertThat(fixture.gone).isEmpty();
 
-        guest.ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(p);
-        stage.passes(50);
+        incoming.ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(p);
+        fixture.advance(50);
 
-        assertThat(stage.gone).containsExactly(p);
+        assertThat(fixture.gone).containsExactly(p);
     }
 
     @Test
-    void anIncomingLineWithoutKeepAlivesDoesNotDelayTheVerdict() {
-        NodeIdentity p = stage.joins("p");
-        stage.line.accepted(new LivenessFixture.End()).greeted(p);
-        stage.passes(60_000);
+    void idleIncomingConnectionDoesNotDelayDetection() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.monitor.accepted(new LivenessFixture.End()).identified(p);
+        fixture.advance(60_000);
 
-        stage.last().owner().ended(PeerPortConnection.End.CLOSED);
-        stage.refuses(p);
-        stage.passes(50);
+        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.failsToConnect(p);
+        fixture.advance(50);
 
-        assertThat(stage.gone).containsExactly(p);
+        assertThat(fixture.gone).containsExactly(p);
     }
 
     @Test
-    void sendsKeepAlivesAndReplacesALineThatDoesNotAnswerThem() {
-        NodeIdentity p = stage.joins("p");
-        LivenessFixture.Attempt line = stage.last();
+    void sendsKeepAlivesAndReplacesUnresponsiveConnection() {
+        NodeIdentity p = fixture.joins("p");
+        LivenessFixture.Attempt line = fixture.last();
         for (int sent = 1; sent <= 10; sent++) {
-            line.owner().greeted(p);
-            stage.passes(5_000);
+            line.listener().identified(p);
+            fixture.advance(5_000);
             assertThat(line.end().keepAlives).isEqualTo(sent);
         }
-        assertThat(stage.attempts).hasSize(1);
+        assertThat(fixture.attempts).hasSize(1);
 
-        stage.passes(10_000);
+        fixture.advance(10_000);
 
         assertThat(line.end().released).isTrue();
-        assertThat(stage.attempts)
+        assertThat(fixture.attempts)
                 .extracting(LivenessFixture.Attempt::purpose)
-                .containsExactly(GreetingFrame.Purpose.LINE, GreetingFrame.Purpose.LINE);
-        assertThat(stage.gone).isEmpty();
+                .containsExactly(GreetingFrame.Purpose.LIVENESS, GreetingFrame.Purpose.LIVENESS);
+        assertThat(fixture.gone).isEmpty();
     }
 }

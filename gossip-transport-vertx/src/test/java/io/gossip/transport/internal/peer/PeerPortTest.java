@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** Connections of the life line through real sockets. */
+/** Tests the peer port over real sockets. */
 class PeerPortTest {
     abstract static class Sockets {
         private static final GossipAddress ANY_PORT = GossipAddress.parse("127.0.0.1:0");
@@ -44,7 +44,7 @@ class PeerPortTest {
         private final Supplier<ConnectionSecurity> security;
         private final PeerPort port;
 
-        /** {@code security} makes that of one member. */
+        /** {@code security} creates the connection security of one member. */
         Sockets(boolean preferNative, Supplier<ConnectionSecurity> security) {
             this.security = security;
             vertx = Vertx.vertx(
@@ -58,41 +58,41 @@ class PeerPortTest {
         }
 
         @Test
-        void bothEndsOfALineSayWhoTheyAreAndHearOfItsEnd() {
-            Ends guest = accepting();
-            Ends line = new Ends();
+        void bothEndsIdentifyThemselvesAndSeeTheClose() {
+            RecordingListener incoming = accepting();
+            RecordingListener outgoing = new RecordingListener();
 
-            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LINE, line);
-            assertThat(line.next()).isEqualTo(called);
-            assertThat(guest.next()).isEqualTo(caller);
+            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            assertThat(outgoing.next()).isEqualTo(called);
+            assertThat(incoming.next()).isEqualTo(caller);
 
             vertx.runOnContext(ignored -> connection.close());
-            assertThat(guest.next()).isEqualTo(PeerPortConnection.End.CLOSED);
+            assertThat(incoming.next()).isEqualTo(PeerPortConnection.End.CLOSED);
         }
 
         @Test
-        void bothEndsHearAKeepAlive() {
-            Ends guest = accepting();
-            Ends line = new Ends();
-            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LINE, line);
-            assertThat(line.next()).isEqualTo(called);
-            assertThat(guest.next()).isEqualTo(caller);
+        void bothEndsSeeKeepAlive() {
+            RecordingListener incoming = accepting();
+            RecordingListener outgoing = new RecordingListener();
+            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            assertThat(outgoing.next()).isEqualTo(called);
+            assertThat(incoming.next()).isEqualTo(caller);
 
             vertx.runOnContext(ignored -> connection.keepAlive());
 
-            assertThat(line.next()).isEqualTo(called);
-            assertThat(guest.next()).isEqualTo(caller);
+            assertThat(outgoing.next()).isEqualTo(called);
+            assertThat(incoming.next()).isEqualTo(caller);
         }
 
-        /** What a rejecting firewall does. The other end is a plain socket, so the line is plain too. */
+        /** Simulates a rejecting firewall. The other end is a plain socket, so the connection does not use TLS. */
         @Test
         void aResetInResponseToAKeepAliveIsNoSignOfDeath() throws IOException {
             PeerPort plain = get(onLoop(() -> PeerPort.open(vertx, caller, ANY_PORT, ConnectionSecurity.NONE)));
-            Ends line = new Ends();
+            RecordingListener outgoing = new RecordingListener();
             try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 GossipAddress target = GossipAddress.parse("127.0.0.1:" + server.getLocalPort());
-                PeerPortConnection connection = get(
-                        onLoop(() -> Future.succeededFuture(plain.connect(target, GreetingFrame.Purpose.LINE, line))));
+                PeerPortConnection connection = get(onLoop(
+                        () -> Future.succeededFuture(plain.connect(target, GreetingFrame.Purpose.LIVENESS, outgoing))));
                 try (Socket socket = server.accept()) {
                     int frameBytes = GreetingFrame.HEAD_BYTES + caller.wireLength();
                     socket.getInputStream().readNBytes(frameBytes);
@@ -102,11 +102,11 @@ class PeerPortTest {
                 }
             }
 
-            assertThat(line.next()).isEqualTo(PeerPortConnection.End.FAILED);
+            assertThat(outgoing.next()).isEqualTo(PeerPortConnection.End.FAILED);
         }
 
         @Test
-        void aProbeTellsAClosedUdpPortFromOneThatNobodyReads() throws IOException {
+        void probeDistinguishesClosedUdpPortFromUnreadOne() throws IOException {
             GossipAddress target;
             try (DatagramSocket unread = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
                 target = GossipAddress.parse("127.0.0.1:" + unread.getLocalPort());
@@ -119,55 +119,55 @@ class PeerPortTest {
         }
 
         @Test
-        void aLineThatIsLetGoSaysSo() {
-            Ends guest = accepting();
-            Ends line = new Ends();
-            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LINE, line);
-            assertThat(line.next()).isEqualTo(called);
+        void peerSeesDeliberateRelease() {
+            RecordingListener incoming = accepting();
+            RecordingListener outgoing = new RecordingListener();
+            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            assertThat(outgoing.next()).isEqualTo(called);
 
             vertx.runOnContext(ignored -> connection.release());
 
-            assertThat(guest.next()).isEqualTo(caller);
-            assertThat(guest.next()).isEqualTo(PeerPortConnection.End.RELEASED);
+            assertThat(incoming.next()).isEqualTo(caller);
+            assertThat(incoming.next()).isEqualTo(PeerPortConnection.End.RELEASED);
         }
 
         @Test
-        void aQuestionIsAnsweredAndIsNoLine() {
-            Ends guest = accepting();
-            Ends question = new Ends();
+        void identityRequestOpensNoLivenessConnection() {
+            RecordingListener incoming = accepting();
+            RecordingListener probe = new RecordingListener();
 
-            connect(port.number(), GreetingFrame.Purpose.QUESTION, question);
+            connect(port.number(), GreetingFrame.Purpose.IDENTIFY, probe);
 
-            assertThat(question.next()).isEqualTo(called);
-            assertThat(guest.told).isEmpty();
+            assertThat(probe.next()).isEqualTo(called);
+            assertThat(incoming.events).isEmpty();
         }
 
         @Test
-        void aPortThatIsClosedRefuses() {
+        void reportsConnectToClosedPort() {
             int number = port.number();
             get(onLoop(() -> {
                 port.close();
                 return vertx.timer(1, TimeUnit.MILLISECONDS);
             }));
-            Ends line = new Ends();
+            RecordingListener outgoing = new RecordingListener();
 
-            connect(number, GreetingFrame.Purpose.LINE, line);
+            connect(number, GreetingFrame.Purpose.LIVENESS, outgoing);
 
-            assertThat(line.next()).isEqualTo(PeerPortConnection.End.REFUSED);
+            assertThat(outgoing.next()).isEqualTo(PeerPortConnection.End.REFUSED);
         }
 
         @Test
-        void bringsLettersOfAnySizeInOrder() {
+        void deliversMessagesOfAnySizeInOrder() {
             BlockingQueue<byte[]> read = new LinkedBlockingQueue<>();
-            get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, letter) -> {
+            get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, message) -> {
                 assertThat(sender).isEqualTo(caller);
-                read.add(letter);
+                read.add(message);
             }))));
             PeerPort from = open(caller);
             vertx.runOnContext(ignored -> {
-                PeerChannel mail = from.openChannel((sender, letter) -> {});
+                PeerChannel channel = from.openChannel((sender, message) -> {});
                 for (int i = 0; i < 100; i++) {
-                    mail.send(called, port.number(), new byte[i * 1_000]);
+                    channel.send(called, port.number(), new byte[i * 1_000]);
                 }
             });
 
@@ -177,58 +177,59 @@ class PeerPortTest {
         }
 
         @Test
-        void losesLettersToWhoIsNotThereAnyMore() {
+        void dropsMessagesForFormerMember() {
             BlockingQueue<byte[]> read = new LinkedBlockingQueue<>();
-            get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, letter) -> read.add(letter)))));
+            get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, message) -> read.add(message)))));
             PeerPort from = open(caller);
             vertx.runOnContext(ignored -> {
-                PeerChannel mail = from.openChannel((sender, letter) -> {});
-                mail.send(member("former", 0), port.number(), new byte[1]);
-                mail.send(called, port.number(), new byte[2]);
+                PeerChannel channel = from.openChannel((sender, message) -> {});
+                channel.send(member("former", 0), port.number(), new byte[1]);
+                channel.send(called, port.number(), new byte[2]);
             });
 
             assertThat(take(read)).hasSize(2);
         }
 
         @Test
-        void whoAnnouncesMoreThanAnyLetterHasIsCutOff() {
-            get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, letter) -> {}))));
-            BlockingQueue<String> told = new LinkedBlockingQueue<>();
+        void closesConnectionWithOversizedMessage() {
+            get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, message) -> {}))));
+            BlockingQueue<String> events = new LinkedBlockingQueue<>();
             NetSocket socket = get(vertx.createNetClient().connect(port.number(), "127.0.0.1"));
-            socket.closeHandler(closed -> told.add("closed"));
-            socket.handler(answer -> socket.write(Buffer.buffer().appendInt(PeerChannel.MOST_BYTES + 1)));
-            socket.write(Buffer.buffer(ByteBufUtil.getBytes(GreetingFrame.write(GreetingFrame.Purpose.MAIL, caller))));
-            assertThat(take(told)).isEqualTo("closed");
+            socket.closeHandler(closed -> events.add("closed"));
+            socket.handler(answer -> socket.write(Buffer.buffer().appendInt(PeerChannel.MAX_BYTES + 1)));
+            socket.write(
+                    Buffer.buffer(ByteBufUtil.getBytes(GreetingFrame.write(GreetingFrame.Purpose.CHANNEL, caller))));
+            assertThat(take(events)).isEqualTo("closed");
         }
 
         @Test
-        void whoSpeaksAnotherLanguageIsCutOff() {
+        void closesConnectionWithAnotherProtocol() {
             accepting();
             for (String words : new String[] {"GET / HTTP/1.1\r\n\r\n", "life\0\1x", "what\0\0", "life\0\0"}) {
-                BlockingQueue<String> told = new LinkedBlockingQueue<>();
+                BlockingQueue<String> events = new LinkedBlockingQueue<>();
                 NetSocket socket = get(vertx.createNetClient().connect(port.number(), "127.0.0.1"));
-                socket.closeHandler(closed -> told.add("closed"));
+                socket.closeHandler(closed -> events.add("closed"));
                 socket.write(Buffer.buffer(words));
-                assertThat(take(told)).as(words).isEqualTo("closed");
+                assertThat(take(events)).as(words).isEqualTo("closed");
             }
         }
 
         @Test
-        void silentSocketsMakeRoomForAMemberAndEndNoLine() throws IOException {
-            Ends guest = accepting();
-            PeerPortConnection first = connect(port.number(), GreetingFrame.Purpose.LINE, new Ends());
-            assertThat(guest.next()).isEqualTo(caller);
+        void evictsIdleSocketsButNoLivenessConnection() throws IOException {
+            RecordingListener incoming = accepting();
+            PeerPortConnection first = connect(port.number(), GreetingFrame.Purpose.LIVENESS, new RecordingListener());
+            assertThat(incoming.next()).isEqualTo(caller);
             List<Socket> silent = new ArrayList<>();
             try {
                 for (int i = 0; i < 256; i++) {
                     silent.add(new Socket(InetAddress.getByAddress(ANY_PORT.ip()), port.number()));
                 }
-                Ends question = new Ends();
-                connect(port.number(), GreetingFrame.Purpose.QUESTION, question);
-                assertThat(question.next()).isEqualTo(called);
+                RecordingListener probe = new RecordingListener();
+                connect(port.number(), GreetingFrame.Purpose.IDENTIFY, probe);
+                assertThat(probe.next()).isEqualTo(called);
 
                 vertx.runOnContext(ignored -> first.release());
-                assertThat(guest.next()).isEqualTo(PeerPortConnection.End.RELEASED);
+                assertThat(incoming.next()).isEqualTo(PeerPortConnection.End.RELEASED);
             } finally {
                 for (Socket socket : silent) {
                     socket.close();
@@ -236,20 +237,21 @@ class PeerPortTest {
             }
         }
 
-        private Ends accepting() {
-            Ends guest = new Ends();
-            get(onLoop(() -> Future.succeededFuture(port.acceptWith(connection -> guest))));
-            return guest;
+        private RecordingListener accepting() {
+            RecordingListener incoming = new RecordingListener();
+            get(onLoop(() -> Future.succeededFuture(port.acceptWith(connection -> incoming))));
+            return incoming;
         }
 
         private PeerPort open(NodeIdentity self) {
             return get(onLoop(() -> PeerPort.open(vertx, self, ANY_PORT, security.get())));
         }
 
-        private PeerPortConnection connect(int number, GreetingFrame.Purpose purpose, PeerPortConnection.Owner owner) {
+        private PeerPortConnection connect(
+                int number, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener) {
             PeerPort from = open(caller);
             GossipAddress target = GossipAddress.parse("127.0.0.1:" + number);
-            return get(onLoop(() -> Future.succeededFuture(from.connect(target, purpose, owner))));
+            return get(onLoop(() -> Future.succeededFuture(from.connect(target, purpose, listener))));
         }
 
         private <T> Future<T> onLoop(Supplier<Future<T>> task) {
@@ -260,25 +262,25 @@ class PeerPortTest {
     }
 
     @Nested
-    class OfTheJdk extends Sockets {
-        OfTheJdk() {
+    class OnNio extends Sockets {
+        OnNio() {
             super(false, () -> ConnectionSecurity.NONE);
         }
     }
 
     @Nested
-    class OfTheSystem extends Sockets {
-        OfTheSystem() {
+    class OnNativeTransport extends Sockets {
+        OnNativeTransport() {
             super(true, () -> ConnectionSecurity.NONE);
         }
     }
 
     @Nested
-    class Sealed extends Sockets {
+    class WithTls extends Sockets {
         private static final List<SharedSecret> SECRETS = List.of(SharedSecret.of("0123456789abcdef0123456789abcdef"));
 
-        Sealed() {
-            super(true, Sealed::tls);
+        WithTls() {
+            super(true, WithTls::tls);
         }
 
         static SharedSecretTls tls() {
@@ -286,37 +288,37 @@ class PeerPortTest {
         }
     }
 
-    /** Some have begun to seal and others have not; all take both. */
+    /** Some members send TLS and others plaintext, and all accept both. */
     @Nested
-    class OnTheWayToTheSeal extends Sockets {
+    class DuringTlsRollout extends Sockets {
         private static final AtomicInteger MEMBERS = new AtomicInteger();
 
-        OnTheWayToTheSeal() {
+        DuringTlsRollout() {
             super(false, () -> {
-                boolean speaksPlain = MEMBERS.incrementAndGet() % 2 == 0;
-                SharedSecretTls tls = Sealed.tls();
-                tls.setPlaintextPolicy(true, speaksPlain);
+                boolean sendsPlaintext = MEMBERS.incrementAndGet() % 2 == 0;
+                SharedSecretTls tls = WithTls.tls();
+                tls.setPlaintextPolicy(true, sendsPlaintext);
                 return tls;
             });
         }
     }
 
-    /** Keeps what it is told. */
-    private static final class Ends implements PeerPortConnection.Owner {
-        final BlockingQueue<Object> told = new LinkedBlockingQueue<>();
+    /** Records the events of a connection. */
+    private static final class RecordingListener implements PeerPortConnection.Listener {
+        final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
 
         @Override
-        public void greeted(NodeIdentity other) {
-            told.add(other);
+        public void identified(NodeIdentity other) {
+            events.add(other);
         }
 
         @Override
         public void ended(PeerPortConnection.End how) {
-            told.add(how);
+            events.add(how);
         }
 
         Object next() {
-            return take(told);
+            return take(events);
         }
     }
 

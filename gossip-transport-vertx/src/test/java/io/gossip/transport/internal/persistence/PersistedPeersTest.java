@@ -19,20 +19,20 @@ class PersistedPeersTest {
     private static final NodeIdentity SELF = member(0);
 
     @Test
-    void looksForEveryoneWhileAlone() {
-        PersistedPeers peers = remembering(100, 5);
+    void contactsAllPeersWhileAlone() {
+        PersistedPeers peers = withPersistedPeers(100, 5);
 
         Set<GossipAddress> asked = new HashSet<>();
-        asked.addAll(peers.toLookFor());
+        asked.addAll(peers.toContact());
         assertThat(asked).hasSize(3);
-        asked.addAll(peers.toLookFor());
+        asked.addAll(peers.toContact());
 
         assertThat(asked).isEqualTo(addresses(1, 5));
     }
 
     @Test
-    void goesOnLookingForTheMissingNowAndThen() {
-        PersistedPeers peers = remembering(100, 3);
+    void contactsMissingPeersOccasionally() {
+        PersistedPeers peers = withPersistedPeers(100, 3);
         peers.changed(List.of(new ClusterEvent.MemberAlive(member(1))), NOW);
 
         List<GossipAddress> asked = rounds(peers, 40);
@@ -43,22 +43,22 @@ class PersistedPeersTest {
     }
 
     @Test
-    void forgetsWhoDoesNotComeBack() {
-        PersistedPeers peers = remembering(50, 3);
+    void dropsPeersThatDoNotReturn() {
+        PersistedPeers peers = withPersistedPeers(50, 3);
         peers.changed(List.of(new ClusterEvent.MemberAlive(member(1))), NOW);
 
         rounds(peers, 51);
 
         assertThat(rounds(peers, 100)).isEmpty();
         assertThat(peers.isChanged()).isTrue();
-        assertThat(peers.toRemember(NOW)).extracting(Peer::nodeId).containsExactly("n1");
+        assertThat(peers.toPersist(NOW)).extracting(Peer::nodeId).containsExactly("n1");
     }
 
     @Test
-    void otherSettingsCountFromNowOn() {
-        PersistedPeers peers = remembering(5, 3);
-        peers.settings(1, 50);
-        assertThat(peers.toLookFor()).hasSize(1);
+    void appliesChangedSettings() {
+        PersistedPeers peers = withPersistedPeers(5, 3);
+        peers.configure(1, 50);
+        assertThat(peers.toContact()).hasSize(1);
         peers.changed(List.of(new ClusterEvent.MemberAlive(member(1))), NOW);
 
         assertThat(rounds(peers, 49)).isNotEmpty();
@@ -68,62 +68,62 @@ class PersistedPeersTest {
     }
 
     @Test
-    void looksForEveryoneAgainWhenTheLastIsLost() {
-        PersistedPeers peers = remembering(5, 0);
+    void contactsAllPeersAgainWhenTheLastIsLost() {
+        PersistedPeers peers = withPersistedPeers(5, 0);
         peers.changed(List.of(new ClusterEvent.MemberAlive(member(1)), new ClusterEvent.MemberAlive(member(2))), NOW);
-        peers.toRemember(NOW);
+        peers.toPersist(NOW);
         assertThat(rounds(peers, 20)).isEmpty();
 
         peers.changed(List.of(new ClusterEvent.MemberDead(member(1)), new ClusterEvent.MemberLeft(member(2))), NOW);
 
-        assertThat(peers.toLookFor()).containsExactlyInAnyOrderElementsOf(addresses(1, 2));
+        assertThat(peers.toContact()).containsExactlyInAnyOrderElementsOf(addresses(1, 2));
         assertThat(rounds(peers, 20)).hasSize(40);
     }
 
     @Test
-    void remembersTheLiveBeforeThoseSeenLast() {
-        PersistedPeers peers = remembering(100, PersistedPeers.MOST);
+    void persistsLivePeersBeforeRecentlySeenOnes() {
+        PersistedPeers peers = withPersistedPeers(100, PersistedPeers.MAX_PEERS);
         IntStream.rangeClosed(100, 109)
                 .forEach(i -> peers.changed(List.of(new ClusterEvent.MemberAlive(member(i))), NOW));
-        peers.changed(List.of(new ClusterEvent.MemberAlive(member(PersistedPeers.MOST))), NOW);
+        peers.changed(List.of(new ClusterEvent.MemberAlive(member(PersistedPeers.MAX_PEERS))), NOW);
 
-        List<Peer> remembered = peers.toRemember(NOW);
+        List<Peer> persisted = peers.toPersist(NOW);
 
-        assertThat(remembered).hasSize(PersistedPeers.MOST);
-        assertThat(remembered.get(0)).isEqualTo(new Peer("n32", member(32).gossipAddress(), NOW));
-        assertThat(remembered.subList(1, 11)).extracting(Peer::nodeId).allMatch(id -> id.startsWith("n10"));
-        assertThat(remembered.get(11).nodeId()).isEqualTo("n1");
+        assertThat(persisted).hasSize(PersistedPeers.MAX_PEERS);
+        assertThat(persisted.get(0)).isEqualTo(new Peer("n32", member(32).gossipAddress(), NOW));
+        assertThat(persisted.subList(1, 11)).extracting(Peer::nodeId).allMatch(id -> id.startsWith("n10"));
+        assertThat(persisted.get(11).nodeId()).isEqualTo("n1");
     }
 
     @Test
-    void remembersWhoCameAndWentSinceTheListWasMade() {
-        PersistedPeers peers = remembering(100, 0);
-        peers.toRemember(NOW);
+    void persistsPeerThatJoinedAndLeftBetweenWrites() {
+        PersistedPeers peers = withPersistedPeers(100, 0);
+        peers.toPersist(NOW);
 
         peers.changed(List.of(new ClusterEvent.MemberAlive(member(1))), NOW);
         peers.changed(List.of(new ClusterEvent.MemberLeft(member(1))), NOW);
 
-        assertThat(peers.toRemember(NOW)).extracting(Peer::nodeId).containsExactly("n1");
+        assertThat(peers.toPersist(NOW)).extracting(Peer::nodeId).containsExactly("n1");
     }
 
     @Test
     void anEarlierRunOfThisNodeIsNoPeer() {
-        PersistedPeers peers = remembering(100, 0);
+        PersistedPeers peers = withPersistedPeers(100, 0);
 
         peers.changed(
                 List.of(new ClusterEvent.MemberAlive(
                         new NodeIdentity("n0", 0, member(9).gossipAddress()))),
                 NOW);
 
-        assertThat(peers.toRemember(NOW)).isEmpty();
+        assertThat(peers.toPersist(NOW)).isEmpty();
     }
 
-    /** The peer with the lowest number was seen last. */
-    private static PersistedPeers remembering(long patienceRounds, int count) {
+    /** Creates persisted peers, of which the one with the lowest number was seen last. */
+    private static PersistedPeers withPersistedPeers(long retentionRounds, int count) {
         return new PersistedPeers(
                 SELF,
                 3,
-                patienceRounds,
+                retentionRounds,
                 IntStream.rangeClosed(1, count)
                         .mapToObj(i -> new Peer("n" + i, member(i).gossipAddress(), NOW.minusSeconds(i)))
                         .toList());
@@ -131,7 +131,7 @@ class PersistedPeersTest {
 
     private static List<GossipAddress> rounds(PersistedPeers peers, int count) {
         return IntStream.range(0, count)
-                .mapToObj(i -> peers.toLookFor())
+                .mapToObj(i -> peers.toContact())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -23,20 +23,20 @@ class RestorePlanTest {
 
     @ParameterizedTest(name = "configured {0}, then at run time {1}, now configured {2}: {3}")
     @CsvSource({
-        // configured before, value when it stopped, configured now, value after the start
+        // configured before, value at the stop, configured now, expected value
         "-, -, v, v", // first start
         "v, v, v, v", // nothing happened
-        "v, w, v, w", // what a user wrote survives
-        "v, -, v, -", // and what a user deleted
-        "v, v, x, x", // a changed configuration counts
-        "v, w, x, x", // also against the user: it is the later word
+        "v, w, v, w", // a write survives
+        "v, -, v, -", // so does a deletion
+        "v, v, x, x", // a changed configuration applies
+        "v, w, x, x", // even over a write, because it is more recent
         "v, -, x, x",
         "v, v, -, -", // no longer configured, and never touched
         "v, w, -, w", // no longer configured, but written by a user
         "-, w, -, w",
         "-, w, v, v", // newly configured
     })
-    void decidesBetweenMemoryAndConfiguration(String before, String stopped, String now, String expected) {
+    void mergesPersistedStateAndConfiguration(String before, String stopped, String now, String expected) {
         MemberMemory memory = new MemberMemory(
                 Optional.empty(),
                 Optional.empty(),
@@ -44,26 +44,24 @@ class RestorePlanTest {
                 map(before),
                 List.of());
 
-        RestorePlan restoration = restore(memory, map(now));
+        RestorePlan plan = restore(memory, map(now));
 
-        assertThat(restoration.initial().containsKey("k")
-                        && restoration.restored().stream().anyMatch(key -> true))
+        assertThat(plan.initial().containsKey("k") && plan.restored().stream().anyMatch(key -> true))
                 .as("both")
                 .isFalse();
-        String value = restoration
-                .initial()
+        String value = plan.initial()
                 .getOrDefault(
                         "k",
-                        restoration.restored().stream()
+                        plan.restored().stream()
                                 .map(MemberMemory.Key::value)
                                 .findFirst()
                                 .orElse("-"));
         assertThat(value).isEqualTo(expected);
-        assertThat(replayed(memory, restoration)).isEqualTo(map(expected));
+        assertThat(replayed(memory, plan)).isEqualTo(map(expected));
     }
 
     @Test
-    void aValueWhoseTimeIsOverDoesNotComeBack() {
+    void doesNotRestoreExpiredValue() {
         MemberMemory.Key over = new MemberMemory.Key("over", "v", Optional.of(NOW.minus(GRACE)));
         MemberMemory.Key young =
                 new MemberMemory.Key("young", "v", Optional.of(NOW.minus(GRACE).plusMillis(1)));
@@ -71,10 +69,10 @@ class RestorePlanTest {
         MemberMemory memory = new MemberMemory(
                 Optional.empty(), Optional.empty(), List.of(over, young, clockSetBack), Map.of(), List.of());
 
-        RestorePlan restoration = restore(memory, Map.of());
+        RestorePlan plan = restore(memory, Map.of());
 
-        assertThat(restoration.restored()).containsExactly(young, clockSetBack);
-        assertThat(restoration.records())
+        assertThat(plan.restored()).containsExactly(young, clockSetBack);
+        assertThat(plan.records())
                 .contains(
                         new MemberRecord.KeyGone("over"),
                         new MemberRecord.KeySet(new MemberMemory.Key("young", "v", Optional.of(NOW))),
@@ -85,11 +83,11 @@ class RestorePlanTest {
         return RestorePlan.of(memory, SELF, "c", configured, GRACE, NOW);
     }
 
-    /** The keys after the records were stored, for the start after this one. */
-    private static Map<String, String> replayed(MemberMemory memory, RestorePlan restoration) {
+    /** Returns the keys that the next start would find after the records are stored. */
+    private static Map<String, String> replayed(MemberMemory memory, RestorePlan plan) {
         Map<String, String> keys = new java.util.HashMap<>();
         memory.keys().forEach(key -> keys.put(key.key(), key.value()));
-        for (MemberRecord record : restoration.records()) {
+        for (MemberRecord record : plan.records()) {
             if (record instanceof MemberRecord.KeySet set) {
                 keys.put(set.key().key(), set.key().value());
             } else if (record instanceof MemberRecord.KeyGone gone) {

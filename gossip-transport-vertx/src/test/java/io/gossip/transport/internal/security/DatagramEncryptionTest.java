@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** Members that seal what they send, without a network. */
+/** Tests datagram encryption between simulated members, without a network. */
 class DatagramEncryptionTest {
     private static final HexFormat HEX = HexFormat.of();
     private static final String CLUSTER = "cluster-a";
@@ -28,51 +28,51 @@ class DatagramEncryptionTest {
     private final SharedSecret old = SharedSecret.of(SharedSecret.create(random));
     private final SharedSecret next = SharedSecret.of(SharedSecret.create(random));
     private final Map<GossipAddress, Member> listeners = new HashMap<>();
-    private final Deque<Way> underWay = new ArrayDeque<>();
-    private final List<Way> recorded = new ArrayList<>();
+    private final Deque<Packet> inFlight = new ArrayDeque<>();
+    private final List<Packet> recorded = new ArrayList<>();
     private int lastPort;
 
-    private record Way(byte[] datagram, GossipAddress from, GossipAddress to) {}
+    private record Packet(byte[] datagram, GossipAddress from, GossipAddress to) {}
 
-    /** One start of a member. */
-    private final class Member implements DatagramEncryption.Outlet {
+    /** One session of a member. */
+    private final class Member implements DatagramEncryption.Sink {
         GossipAddress address;
-        final DatagramEncryption seal;
-        final List<String> heard = new ArrayList<>();
-        final List<DatagramRejection> refused = new ArrayList<>();
+        final DatagramEncryption encryption;
+        final List<String> received = new ArrayList<>();
+        final List<DatagramRejection> rejected = new ArrayList<>();
 
-        Member(GossipAddress address, DatagramEncryption seal) {
+        Member(GossipAddress address, DatagramEncryption encryption) {
             this.address = address;
-            this.seal = seal;
+            this.encryption = encryption;
             listeners.put(address, this);
         }
 
-        void say(String text, Member to) {
-            send(seal.encrypt(text.getBytes(StandardCharsets.UTF_8)), to.address);
+        void sendText(String text, Member to) {
+            send(encryption.encrypt(text.getBytes(StandardCharsets.UTF_8)), to.address);
         }
 
         @Override
-        public void opened(byte[] message, GossipAddress source) {
-            heard.add(new String(message, StandardCharsets.UTF_8));
+        public void decrypted(byte[] message, GossipAddress source) {
+            received.add(new String(message, StandardCharsets.UTF_8));
         }
 
         @Override
-        public void send(byte[] sealed, GossipAddress target) {
-            Way way = new Way(sealed, address, target);
-            underWay.add(way);
-            recorded.add(way);
+        public void send(byte[] encrypted, GossipAddress target) {
+            Packet packet = new Packet(encrypted, address, target);
+            inFlight.add(packet);
+            recorded.add(packet);
         }
 
         @Override
-        public void refused(DatagramRejection why) {
-            refused.add(why);
+        public void rejected(DatagramRejection reason) {
+            rejected.add(reason);
         }
     }
 
-    private Member member(String cluster, int mostStarts, SharedSecret... secrets) {
+    private Member member(String cluster, int maxSessions, SharedSecret... secrets) {
         return new Member(
                 GossipAddress.parse("10.0.0.1:" + ++lastPort),
-                new DatagramEncryption(cluster, List.of(secrets), random, mostStarts));
+                new DatagramEncryption(cluster, List.of(secrets), random, maxSessions));
     }
 
     private Member member(SharedSecret... secrets) {
@@ -80,19 +80,19 @@ class DatagramEncryptionTest {
     }
 
     private void deliver() {
-        while (!underWay.isEmpty()) {
-            arrive(underWay.remove());
+        while (!inFlight.isEmpty()) {
+            arrive(inFlight.remove());
         }
     }
 
-    private void arrive(Way way) {
-        Member receiver = Objects.requireNonNull(listeners.get(way.to()));
-        receiver.seal.open(way.datagram(), way.from(), receiver);
+    private void arrive(Packet packet) {
+        Member receiver = Objects.requireNonNull(listeners.get(packet.to()));
+        receiver.encryption.decrypt(packet.datagram(), packet.from(), receiver);
     }
 
-    /** The vectors of the documents, made by another program. */
+    /** The test vectors of the protocol reference, which an independent program computed. */
     @Test
-    void sealsAsTheProtocolSays() {
+    void matchesTheTestVectorsOfTheProtocol() {
         SharedSecret secret = SharedSecret.of(
                 HEX.formatHex(HEX.parseHex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f")));
         DatagramCipher ciphers = new DatagramCipher(CLUSTER, numberFrom(0), List.of(secret));
@@ -117,243 +117,250 @@ class DatagramEncryptionTest {
     }
 
     @Test
-    void oneMessageIsSealedOnceForSeveralAndAnewForWhoHasItOrWithAnotherSecret() {
+    void sharesCiphertextAmongTargetsUntilOneRepeatsOrTheKeyChanges() {
         Member a = member(old);
         Member b = member(old);
         Member c = member(old);
         byte[] message = "all".getBytes(StandardCharsets.UTF_8);
 
         for (Member to : List.of(b, c, b)) {
-            a.send(a.seal.encrypt(message, to.address), to.address);
+            a.send(a.encryption.encrypt(message, to.address), to.address);
         }
         deliver();
-        a.seal.rotateKeys(List.of(next));
+        a.encryption.rotateKeys(List.of(next));
 
         assertThat(recorded.get(1).datagram()).isEqualTo(recorded.get(0).datagram());
-        assertThat(b.heard).containsExactly("all", "all");
-        assertThat(c.heard).containsExactly("all");
-        assertThat(DatagramEncryption.secretOf(a.seal.encrypt(message, c.address)))
+        assertThat(b.received).containsExactly("all", "all");
+        assertThat(c.received).containsExactly("all");
+        assertThat(DatagramEncryption.secretOf(a.encryption.encrypt(message, c.address)))
                 .isEqualTo(next.name());
     }
 
     @Test
-    void theCipherOfAnotherMemberOnTheThreadOpensNothingForWhoHasRemovedItsSecret() {
+    void sharedCipherDoesNotDecryptForMemberThatRemovedTheSecret() {
         Member former = member(old);
         Member lagging = member(old);
         Member rotated = member(old);
         for (String text : List.of("one", "two")) {
-            former.say(text, lagging);
-            former.say(text, rotated);
+            former.sendText(text, lagging);
+            former.sendText(text, rotated);
             deliver();
         }
 
-        rotated.seal.rotateKeys(List.of(next));
-        former.say("three", lagging);
-        former.say("three", rotated);
+        rotated.encryption.rotateKeys(List.of(next));
+        former.sendText("three", lagging);
+        former.sendText("three", rotated);
         deliver();
 
-        assertThat(lagging.heard).containsExactly("one", "two", "three");
-        assertThat(rotated.heard).containsExactly("one", "two");
-        assertThat(rotated.refused).containsExactly(DatagramRejection.UNKNOWN_SECRET);
+        assertThat(lagging.received).containsExactly("one", "two", "three");
+        assertThat(rotated.received).containsExactly("one", "two");
+        assertThat(rotated.rejected).containsExactly(DatagramRejection.UNKNOWN_SECRET);
     }
 
     @Test
-    void aStartThatBeginsLikeAKnownOneIsNotTakenForIt() {
-        PeerSessions starts = new PeerSessions(10, random);
+    void distinguishesSessionIdsWithTheSameFirstHalf() {
+        PeerSessions sessions = new PeerSessions(10, random);
         GossipAddress address = GossipAddress.parse("10.0.0.1:1");
         Random128 known = new Random128(1, 1);
         Random128 alike = new Random128(1, 2);
-        Random128 answered = starts.number(known, address);
-        starts.met(known, 1, address);
-        assertThat(starts.find(alike)).isNull();
+        Random128 answered = sessions.challengeFor(known, address);
+        sessions.verified(known, 1, address);
+        assertThat(sessions.find(alike)).isNull();
 
-        starts.met(alike, 1, address);
+        sessions.verified(alike, 1, address);
 
-        assertThat(starts.find(known)).isNull();
-        assertThat(starts.number(known, address)).isNotEqualTo(answered);
+        assertThat(sessions.find(known)).isNull();
+        assertThat(sessions.challengeFor(known, address)).isNotEqualTo(answered);
     }
 
     @Test
-    void theFirstWordsCountWhenTheirSenderHasAnswered() {
+    void deliversFirstMessagesAfterTheChallenge() {
         Member a = member(old);
         Member b = member(old);
-        a.say("one", b);
-        a.say("two", b);
-        arrive(underWay.remove());
-        assertThat(b.heard).isEmpty();
+        a.sendText("one", b);
+        a.sendText("two", b);
+        arrive(inFlight.remove());
+        assertThat(b.received).isEmpty();
 
         deliver();
-        assertThat(b.heard).containsExactly("one", "two");
+        assertThat(b.received).containsExactly("one", "two");
 
         int sent = recorded.size();
-        b.say("three", a);
+        b.sendText("three", a);
         deliver();
-        assertThat(a.heard).containsExactly("three");
-        assertThat(recorded).as("both have met: nobody asks again").hasSize(sent + 1);
+        assertThat(a.received).containsExactly("three");
+        assertThat(recorded)
+                .as("both sessions are verified: no further challenge")
+                .hasSize(sent + 1);
     }
 
     @Test
-    void addsAsManyBytesAsItSays() {
-        assertThat(member(old).seal.encrypt(new byte[1_000])).hasSize(1_000 + DatagramEncryption.BYTES);
+    void addsTheDeclaredOverhead() {
+        assertThat(member(old).encryption.encrypt(new byte[1_000])).hasSize(1_000 + DatagramEncryption.BYTES);
     }
 
     @Test
-    void nobodyReadsWithoutTheSecretOfTheCluster() {
+    void rejectsOtherSecretAndOtherCluster() {
         Member a = member(old);
         Member other = member(next);
         Member elsewhere = member("cluster-b", 100, old);
-        a.say("hello", other);
-        a.say("hello", elsewhere);
+        a.sendText("hello", other);
+        a.sendText("hello", elsewhere);
         deliver();
-        assertThat(other.heard).isEmpty();
-        assertThat(other.refused).containsExactly(DatagramRejection.UNKNOWN_SECRET);
-        assertThat(elsewhere.heard).isEmpty();
-        assertThat(elsewhere.refused).containsExactly(DatagramRejection.NOT_OPENED);
-        assertThat(recorded).as("and nobody is answered").hasSize(2);
+        assertThat(other.received).isEmpty();
+        assertThat(other.rejected).containsExactly(DatagramRejection.UNKNOWN_SECRET);
+        assertThat(elsewhere.received).isEmpty();
+        assertThat(elsewhere.rejected).containsExactly(DatagramRejection.NOT_OPENED);
+        assertThat(recorded).as("no response is sent").hasSize(2);
     }
 
     @Test
-    void whatWasChangedOnTheWayIsDropped() {
+    void dropsModifiedAndTruncatedDatagrams() {
         Member a = member(old);
         Member b = member(old);
-        a.say("hello", b);
+        a.sendText("hello", b);
         deliver();
-        byte[] sealed = a.seal.encrypt(new byte[] {1, 2, 3});
-        for (int bit = 0; bit < sealed.length * 8; bit++) {
-            byte[] changed = sealed.clone();
+        byte[] encrypted = a.encryption.encrypt(new byte[] {1, 2, 3});
+        for (int bit = 0; bit < encrypted.length * 8; bit++) {
+            byte[] changed = encrypted.clone();
             changed[bit / 8] ^= (byte) (1 << (bit % 8));
             if (DatagramEncryption.isEncrypted(changed)) {
-                b.seal.open(changed, a.address, b);
+                b.encryption.decrypt(changed, a.address, b);
             }
         }
-        for (int length = 2; length < sealed.length; length++) {
-            b.seal.open(Arrays.copyOf(sealed, length), a.address, b);
+        for (int length = 2; length < encrypted.length; length++) {
+            b.encryption.decrypt(Arrays.copyOf(encrypted, length), a.address, b);
         }
-        assertThat(b.heard).containsExactly("hello");
-        assertThat(b.refused).doesNotContain(DatagramRejection.REPLAYED);
+        assertThat(b.received).containsExactly("hello");
+        assertThat(b.rejected).doesNotContain(DatagramRejection.REPLAYED);
 
-        b.seal.open(sealed, a.address, b);
-        assertThat(b.heard).hasSize(2);
+        b.encryption.decrypt(encrypted, a.address, b);
+        assertThat(b.received).hasSize(2);
     }
 
     @Test
-    void nothingCountsTwice() {
+    void dropsReplays() {
         Member a = member(old);
         Member b = member(old);
         for (int i = 0; i < 200; i++) {
-            a.say("word " + i, b);
-            b.say("word " + i, a);
+            a.sendText("word " + i, b);
+            b.sendText("word " + i, a);
             deliver();
         }
         int sent = recorded.size();
         List.copyOf(recorded).forEach(this::arrive);
         deliver();
-        assertThat(a.heard).hasSize(200);
-        assertThat(b.heard).hasSize(200);
+        assertThat(a.received).hasSize(200);
+        assertThat(b.received).hasSize(200);
         assertThat(recorded).hasSize(sent);
     }
 
-    /** Else who listens could have answers sent to anybody, by playing to one member what another one said to a third. */
+    /**
+     * Otherwise an eavesdropper could direct responses to any address, by replaying to one member what was sent to
+     * another.
+     */
     @Test
-    void whatComesFromElsewhereCountsWhenItsSenderAnswersThere() {
+    void acceptsNewSourceAddressOnlyAfterChallenge() {
         Member a = member(old);
         Member b = member(old);
         Member other = member(old);
-        a.say("hello", b);
+        a.sendText("hello", b);
         deliver();
-        b.seal.open(a.seal.encrypt(new byte[] {'?'}), other.address, b);
+        b.encryption.decrypt(a.encryption.encrypt(new byte[] {'?'}), other.address, b);
         deliver();
-        assertThat(b.heard).containsExactly("hello");
+        assertThat(b.received).containsExactly("hello");
 
         a.address = GossipAddress.parse("10.0.0.2:1");
         listeners.put(a.address, a);
-        a.say("I moved", b);
+        a.sendText("I moved", b);
         deliver();
         int sent = recorded.size();
-        a.say("and stay", b);
+        a.sendText("and stay", b);
         deliver();
-        assertThat(b.heard).containsExactly("hello", "I moved", "and stay");
-        assertThat(recorded).as("nobody asks again").hasSize(sent + 1);
+        assertThat(b.received).containsExactly("hello", "I moved", "and stay");
+        assertThat(recorded).as("no further challenge").hasSize(sent + 1);
     }
 
     @Test
-    void afterARestartWhatWasSaidBeforeDoesNotCount() {
+    void dropsReplaysFromBeforeRestart() {
         Member a = member(old);
         Member b = member(old);
         for (int i = 0; i < 200; i++) {
-            a.say("word " + i, b);
+            a.sendText("word " + i, b);
             deliver();
         }
-        List<Way> yesterday = List.copyOf(recorded);
+        List<Packet> yesterday = List.copyOf(recorded);
         Member again = new Member(b.address, new DatagramEncryption(CLUSTER, List.of(old), random));
 
         yesterday.forEach(this::arrive);
-        deliver(); // a is asked, and answers: what it said long ago is old all the same
-        assertThat(again.heard).hasSizeLessThan(ReplayWindow.WIDTH).doesNotContain("word 0", "word 100");
+        deliver(); // a responds to the challenge, but its old messages are outside the replay window
+        assertThat(again.received).hasSizeLessThan(ReplayWindow.WIDTH).doesNotContain("word 0", "word 100");
 
         Member afterA = new Member(a.address, new DatagramEncryption(CLUSTER, List.of(old), random));
         Member third = new Member(b.address, new DatagramEncryption(CLUSTER, List.of(old), random));
         yesterday.forEach(this::arrive);
         deliver();
-        assertThat(third.heard).as("of somebody who is gone nothing counts").isEmpty();
-        assertThat(afterA.heard).isEmpty();
+        assertThat(third.received)
+                .as("no message of an ended session is delivered")
+                .isEmpty();
+        assertThat(afterA.received).isEmpty();
     }
 
     @Test
-    void whoIsForgottenIsAskedAnewAndOldAnswersDoNotHelp() {
+    void challengesEvictedSessionAgainAndRejectsOldResponses() {
         Member b = member(CLUSTER, 2, old);
         Member gone = member(old);
-        gone.say("long ago", b);
+        gone.sendText("long ago", b);
         deliver();
-        List<Way> yesterday = List.copyOf(recorded);
-        listeners.put(gone.address, member(old)); // it ended, somebody else is there
+        List<Packet> yesterday = List.copyOf(recorded);
+        listeners.put(gone.address, member(old)); // the member has stopped, and another one has its address
         for (int i = 0; i < 5; i++) {
-            member(old).say("hello " + i, b);
+            member(old).sendText("hello " + i, b);
             deliver();
         }
-        yesterday.stream().filter(way -> way.to().equals(b.address)).forEach(this::arrive);
+        yesterday.stream().filter(packet -> packet.to().equals(b.address)).forEach(this::arrive);
         deliver();
-        assertThat(b.heard).containsExactly("long ago", "hello 0", "hello 1", "hello 2", "hello 3", "hello 4");
+        assertThat(b.received).containsExactly("long ago", "hello 0", "hello 1", "hello 2", "hello 3", "hello 4");
     }
 
     @Test
-    void secretsChangeMemberAfterMember() {
+    void rotatesKeysMemberByMember() {
         List<Member> all = List.of(member(old), member(old), member(old));
         List<List<SharedSecret>> steps =
                 List.of(List.of(old, next), List.of(next, old), List.of(next), List.of(next, old), List.of(old, next));
         int rounds = 0;
         for (List<SharedSecret> step : steps) {
             for (Member changing : all) {
-                changing.seal.rotateKeys(step);
+                changing.encryption.rotateKeys(step);
                 for (Member from : all) {
-                    all.forEach(to -> from.say("hello", to));
+                    all.forEach(to -> from.sendText("hello", to));
                 }
                 deliver();
                 rounds++;
             }
         }
         for (Member member : all) {
-            assertThat(member.heard).hasSize(2 * rounds);
-            assertThat(member.refused)
-                    .as("but its own")
+            assertThat(member.received).hasSize(2 * rounds);
+            assertThat(member.rejected)
+                    .as("only its own datagrams")
                     .containsOnly(DatagramRejection.REPLAYED)
                     .hasSize(rounds);
         }
-        all.get(0).seal.rotateKeys(List.of(next));
-        all.get(0).say("no more", all.get(1));
-        all.get(1).seal.rotateKeys(List.of(old));
+        all.get(0).encryption.rotateKeys(List.of(next));
+        all.get(0).sendText("no more", all.get(1));
+        all.get(1).encryption.rotateKeys(List.of(old));
         deliver();
-        assertThat(all.get(1).heard).doesNotContain("no more");
+        assertThat(all.get(1).received).doesNotContain("no more");
     }
 
     @Test
-    void strangersMakeItKeepLittle() {
+    void boundsUnverifiedMessages() {
         UnverifiedMessages held = new UnverifiedMessages(10_000);
         GossipAddress source = GossipAddress.parse("10.0.0.1:1");
-        RandomGenerator starts = new Random(1);
+        RandomGenerator sessions = new Random(1);
         Random128 last = Random128.NONE;
         for (int i = 0; i < 1_000; i++) {
-            last = Random128.of(starts);
+            last = Random128.of(sessions);
             held.add(new UnverifiedMessages.Message(last, 1, new byte[900], source));
         }
         assertThat(held.take(last, source)).hasSize(1);

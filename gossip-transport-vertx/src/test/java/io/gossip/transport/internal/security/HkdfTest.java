@@ -10,7 +10,7 @@ class HkdfTest {
     private static final HexFormat HEX = HexFormat.of();
 
     @Test
-    void derivesWhatRfc5869Does() {
+    void matchesTheTestVectorsOfRfc5869() {
         byte[] secret = HEX.parseHex("0b".repeat(22));
 
         assertThat(Hkdf.derive(

@@ -29,7 +29,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The vectors were made with openssl from the layout in docs/operations/signed-state.md. The key is for tests only. */
+/**
+ * The vectors were computed with OpenSSL from the layout in docs/operations/signed-state.md. The key is for tests only.
+ */
 final class IdentityKeyFileTest {
     private static final String PRIVATE = "cd23f99e5f5127e08aee8be068e31cf6dcf9f87bf3df68c5c53b775cb25be9f1";
     private static final String PUBLIC = "bc44cbbd6d2e5db0db5d7b7852e7deb8338c208e345489cb88394ac4bb7a91d5";
@@ -67,7 +69,7 @@ final class IdentityKeyFileTest {
     }
 
     @Test
-    void signsAsTheLayoutSays() throws IOException {
+    void signatureMatchesTheDocumentedLayout() throws IOException {
         assertThat(signature(SignatureForm.OWN))
                 .hasValue(
                         "vETLvW0uXbDbXXt4UufeuDOMII40VInLiDlKxLt6kdU79RXQg1lMxKAdJnPZqTp3DeeEflPHGDSWJdqlxUj4wgw/r9N5poth0c7w1LXF/D0/AOBy6TTv09d67gNWwfgL");
@@ -77,7 +79,7 @@ final class IdentityKeyFileTest {
     }
 
     @Test
-    void readsAKeyAsPeopleSaveIt() throws IOException {
+    void readsPrivateKeyInCommonFormats() throws IOException {
         for (String text : List.of(
                 PEM,
                 "\ufeff" + PEM.replace("\n", "\r\n"),
@@ -89,7 +91,7 @@ final class IdentityKeyFileTest {
     }
 
     @Test
-    void readsAPublicKeyAsToolsPrintIt() {
+    void readsPublicKeyInCommonFormats() {
         for (String text : List.of(
                 PUBLIC.toUpperCase(Locale.ROOT),
                 base64(PUBLIC),
@@ -104,18 +106,18 @@ final class IdentityKeyFileTest {
     }
 
     @Test
-    void saysWhatElseAFileHolds() {
+    void explainsWhyFileIsNotAValidKey() {
         Map.of(
                         "",
                         "holds no Ed25519 key",
                         PEM.substring(0, 60),
-                        "was it cut?",
+                        "looks truncated",
                         pem("PUBLIC", PKCS8),
                         "holds a public key",
                         pem("ENCRYPTED PRIVATE", PKCS8),
                         "has a password",
                         pem("PRIVATE", PKCS8.replace("K2Vw", "K2Vu")),
-                        "not one of Ed25519")
+                        "not an Ed25519 key")
                 .forEach((text, why) -> assertThatThrownBy(() -> read(text))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageStartingWith(directory.toString())
@@ -123,13 +125,13 @@ final class IdentityKeyFileTest {
     }
 
     @Test
-    void aNewKeyIsPrivateAndReplacesNone() throws IOException {
+    void createsPrivateFileAndNeverOverwrites() throws IOException {
         Path file = directory.resolve("new");
         IdentityKeyFile.create(file);
         assertThat(IdentityKeyFile.read(file).warning()).isEmpty();
         assertThatThrownBy(() -> IdentityKeyFile.create(file)).isInstanceOf(FileAlreadyExistsException.class);
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        assertThat(IdentityKeyFile.read(file).warning()).get().asString().contains("may read the identity key");
+        assertThat(IdentityKeyFile.read(file).warning()).get().asString().contains("can read the identity key");
     }
 }

@@ -42,7 +42,7 @@ class SecretFileTest {
                 "# since March\n1\n# before\n2\n",
                 "1\n2\n1\n"
             })
-    void readsAFileAsPeopleSaveIt(String text) throws IOException {
+    void toleratesCommonFileFormatting(String text) throws IOException {
         SecretFile content = SecretFile.read(file(text.replace("1", ONE).replace("2", TWO)));
 
         assertThat(content.secrets()).containsExactly(SharedSecret.of(ONE), SharedSecret.of(TWO));
@@ -54,22 +54,22 @@ class SecretFileTest {
         "'', there is no secret in",
         "'\n\n', there is no secret in",
         "'# none yet', there is no secret in",
-        "password, secrets:1: a secret is 32 to 1024",
-        "'X\ntoo short', secrets:2: a secret is 32 to 1024",
-        "X and more, secrets:1: a secret is 32 to 1024"
+        "password, secrets:1: a secret must be 32 to 1024",
+        "'X\ntoo short', secrets:2: a secret must be 32 to 1024",
+        "X and more, secrets:1: a secret must be 32 to 1024"
     })
-    void saysWhatIsWrongAndQuotesNothing(String text, String complaint) throws IOException {
+    void explainsInvalidContentWithoutQuotingIt(String text, String expected) throws IOException {
         Path file = file(text.replace("X", ONE));
 
         assertThatThrownBy(() -> SecretFile.read(file))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(complaint)
+                .hasMessageContaining(expected)
                 .hasMessageContaining(file.toString())
                 .hasMessageNotContainingAny("password", "too short", "and more", ONE);
     }
 
     @Test
-    void refusesAFileThatEverybodyMayWriteAndWarnsOfOneThatEverybodyMayRead() throws IOException {
+    void rejectsWorldWritableFileAndWarnsOfWorldReadableOne() throws IOException {
         byte[] secret = ONE.getBytes(StandardCharsets.US_ASCII);
 
         assertThat(SecretFile.read(file(secret, "r--r-----")).warning()).isEmpty();
@@ -82,7 +82,7 @@ class SecretFileTest {
     }
 
     @Test
-    void saysWhyItCannotRead() {
+    void reportsWhyTheFileIsUnreadable() {
         assertThatThrownBy(() -> SecretFile.read(directory.resolve("none")))
                 .isInstanceOf(IOException.class)
                 .hasMessage("cannot read " + directory.resolve("none") + ": no such file");
@@ -92,19 +92,19 @@ class SecretFileTest {
     }
 
     @Test
-    void knowsAFileThatWasCut() throws IOException {
+    void detectsTruncatedFile() throws IOException {
         SecretFile whole = SecretFile.read(file(ONE + "\n"));
         for (int length = 1; length <= TWO.length(); length++) {
             Path file = file(TWO.substring(0, length));
             assertThatThrownBy(() -> SecretFile.read(file, whole))
-                    .as("%d letters", length)
+                    .as("%d characters", length)
                     .isInstanceOf(IllegalArgumentException.class);
         }
         assertThat(SecretFile.read(file(TWO + "\n"), whole).secrets()).containsExactly(SharedSecret.of(TWO));
         assertThat(SecretFile.read(file(TWO + "\n" + ONE), whole).secrets()).hasSize(2);
         SecretFile unended = SecretFile.read(file(ONE));
         assertThat(SecretFile.read(file(TWO), unended).secrets())
-                .as("of somebody who never writes a line end")
+                .as("a file that never had a final newline")
                 .containsExactly(SharedSecret.of(TWO));
     }
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Real sockets to a server that says each line back. */
+/** Tests TLS over real sockets, against an echo server. */
 @Timeout(180)
 class SharedSecretTlsTest {
     private static final String OLD = "0123456789abcdef0123456789abcdef";
@@ -48,7 +48,7 @@ class SharedSecretTlsTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final NetClient client = vertx.createNetClient();
-    private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final List<String> received = new CopyOnWriteArrayList<>();
     private final SharedSecretTls server = member(CLUSTER, OLD);
 
     @AfterEach
@@ -57,7 +57,7 @@ class SharedSecretTlsTest {
     }
 
     @Test
-    void whoListensSeesNothingOfWhatIsSaid() throws InterruptedException {
+    void eavesdropperSeesNoPlaintext() throws InterruptedException {
         int port = serve(server);
         List<String> seen = new CopyOnWriteArrayList<>();
         int tap = get(vertx.createNetServer()
@@ -73,7 +73,7 @@ class SharedSecretTlsTest {
 
         Call call = call(member(CLUSTER, OLD), tap);
 
-        assertThat(call.say("blue-as-the-sky")).isEqualTo("blue-as-the-sky");
+        assertThat(call.echo("blue-as-the-sky")).isEqualTo("blue-as-the-sky");
         assertThat(call.socket.sslSession().getProtocol()).isEqualTo("TLSv1.3");
         assertThat(String.join("", seen)).isNotEmpty().doesNotContain("blue-as", CLUSTER, "gossip");
     }
@@ -87,9 +87,9 @@ class SharedSecretTlsTest {
     }
 
     @Test
-    void muchMayBeSaidBeforeTheHandshakeIsDone() throws InterruptedException {
-        String much = "x".repeat(100 * HandshakeReadLimit.MOST_BYTES);
-        assertThat(call(member(CLUSTER, OLD), serve(server)).say(much)).hasSameSizeAs(much);
+    void deliversLargeWriteMadeBeforeTheHandshakeCompletes() throws InterruptedException {
+        String much = "x".repeat(100 * HandshakeReadLimit.MAX_BYTES);
+        assertThat(call(member(CLUSTER, OLD), serve(server)).echo(much)).hasSameSizeAs(much);
     }
 
     @Test
@@ -97,15 +97,15 @@ class SharedSecretTlsTest {
         EmbeddedChannel channel = new EmbeddedChannel();
         HandshakeReadLimit limit = new HandshakeReadLimit(channel);
         channel.pipeline().addFirst(limit);
-        channel.writeInbound(Unpooled.wrappedBuffer(new byte[HandshakeReadLimit.MOST_BYTES + 1]));
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[HandshakeReadLimit.MAX_BYTES + 1]));
         assertThat(channel.config().isAutoRead()).isFalse();
         limit.lift();
         assertThat(channel.config().isAutoRead()).isTrue();
     }
 
-    /** Netty calls it a success when the other end says goodbye in the middle. */
+    /** Netty reports success if the peer sends close_notify during the handshake. */
     @Test
-    void aHandshakeThatIsBrokenOffEndsItsConnection() throws Exception {
+    void abortedHandshakeClosesTheConnection() throws Exception {
         SSLEngine engine = member(CLUSTER, OLD).credentials().engine(true);
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), serve(server))) {
             socket.setSoTimeout(20_000);
@@ -131,50 +131,51 @@ class SharedSecretTlsTest {
     }
 
     @Test
-    void strangersAreNeitherHeardNorSpokenTo() throws InterruptedException {
+    void exchangesNoDataWithUnauthenticatedPeers() throws InterruptedException {
         int port = serve(server);
-        // The last one trusts the member, so the member alone refuses.
-        for (SharedSecretTls stranger :
+        // The last outsider trusts the member, so only the member rejects the connection.
+        for (SharedSecretTls outsider :
                 List.of(member(CLUSTER, NEW), member("another", OLD), member(CLUSTER, NEW, OLD))) {
-            assertThat(call(stranger, port).say("let me in")).isEqualTo(CLOSED);
-            assertThat(call(server, serve(stranger)).say("for members")).isEqualTo(CLOSED);
+            assertThat(call(outsider, port).echo("let me in")).isEqualTo(CLOSED);
+            assertThat(call(server, serve(outsider)).echo("for members")).isEqualTo(CLOSED);
         }
-        assertThat(call(ConnectionSecurity.NONE, port).say("in plain")).isEqualTo(CLOSED);
+        assertThat(call(ConnectionSecurity.NONE, port).echo("in plain")).isEqualTo(CLOSED);
         ConnectOptions withoutCertificate = new ConnectOptions()
                 .setHost(HOST)
                 .setPort(port)
                 .setSsl(true)
                 .setSslOptions(new ClientSSLOptions().setTrustAll(true).setHostnameVerificationAlgorithm(""));
-        assertThat(open(() -> client.connect(withoutCertificate)).say("nobody")).isEqualTo(CLOSED);
-        assertThat(heard).isEmpty();
+        assertThat(open(() -> client.connect(withoutCertificate)).echo("nobody"))
+                .isEqualTo(CLOSED);
+        assertThat(received).isEmpty();
     }
 
     @Test
-    void plainAndTlsGoSideBySideUntilPlainIsRefused() throws InterruptedException {
+    void acceptsPlaintextAndTlsUntilPlaintextIsDisabled() throws InterruptedException {
         server.setPlaintextPolicy(true, true);
         int port = serve(server);
         Call in = call(ConnectionSecurity.NONE, port);
         Call out = call(server, serve(ConnectionSecurity.NONE));
         Call secure = call(member(CLUSTER, OLD), port);
         for (Call call : List.of(in, out, secure)) {
-            assertThat(call.say("one")).isEqualTo("one");
+            assertThat(call.echo("one")).isEqualTo("one");
         }
 
         server.setPlaintextPolicy(false, false);
 
-        assertThat(in.answers.take()).isEqualTo(CLOSED);
-        assertThat(out.answers.take()).isEqualTo(CLOSED);
-        assertThat(secure.say("two")).isEqualTo("two");
+        assertThat(in.responses.take()).isEqualTo(CLOSED);
+        assertThat(out.responses.take()).isEqualTo(CLOSED);
+        assertThat(secure.echo("two")).isEqualTo("two");
     }
 
     @Test
-    void aRotationEndsOnlyTheConnectionsOfWhoIsLeftBehind() throws InterruptedException {
+    void keyRotationClosesOnlyConnectionsOfPeersWithoutCurrentSecret() throws InterruptedException {
         int port = serve(server);
         SharedSecretTls staying = member(CLUSTER, OLD);
         SharedSecretTls former = member(CLUSTER, OLD);
         Call stays = call(staying, port);
         Call ends = call(former, port);
-        assertThat(List.of(stays.say("one"), ends.say("one"))).containsOnly("one");
+        assertThat(List.of(stays.echo("one"), ends.echo("one"))).containsOnly("one");
 
         staying.rotateKeys(staying.credentials().with(secrets(NEW, OLD)));
         server.rotateKeys(server.credentials().with(secrets(NEW)));
@@ -182,13 +183,13 @@ class SharedSecretTlsTest {
                 .flatMap(member -> member.credentials().serials().stream())
                 .collect(Collectors.toSet()));
 
-        assertThat(ends.answers.take()).isEqualTo(CLOSED);
-        assertThat(stays.say("two")).isEqualTo("two");
-        assertThat(call(staying, port).say("three")).isEqualTo("three");
-        assertThat(call(former, port).say("three")).isEqualTo(CLOSED);
+        assertThat(ends.responses.take()).isEqualTo(CLOSED);
+        assertThat(stays.echo("two")).isEqualTo("two");
+        assertThat(call(staying, port).echo("three")).isEqualTo("three");
+        assertThat(call(former, port).echo("three")).isEqualTo(CLOSED);
     }
 
-    /** Every JDK has to come to the same authority. The values were computed with OpenSSL. */
+    /** Every JDK must derive the same authority. The values were computed with OpenSSL. */
     @Test
     void certificatesAreAsDocumented() throws Exception {
         CertificateAuthority authority = new CertificateAuthority(
@@ -219,7 +220,7 @@ class SharedSecretTlsTest {
     private int serve(ConnectionSecurity security) {
         return get(vertx.createNetServer()
                         .connectHandler(socket -> security.incoming(socket).handler(bytes -> {
-                            heard.add(bytes.toString());
+                            received.add(bytes.toString());
                             socket.write(bytes);
                         }))
                         .listen(0, HOST))
@@ -230,7 +231,7 @@ class SharedSecretTlsTest {
         return open(() -> client.connect(port, HOST).compose(socket -> security.outgoing(socket)));
     }
 
-    // On the event loop, so that no close is missed.
+    // Connects on the event loop, so that no close event is missed.
     private Call open(Supplier<Future<NetSocket>> connector) {
         return get(Future.<Call>future(opened ->
                 vertx.runOnContext(now -> connector.get().map(Call::new).onComplete(opened))));
@@ -238,17 +239,17 @@ class SharedSecretTlsTest {
 
     private static final class Call {
         final NetSocket socket;
-        final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+        final BlockingQueue<String> responses = new LinkedBlockingQueue<>();
 
         Call(NetSocket socket) {
             this.socket = socket;
-            socket.handler(RecordParser.newDelimited("\n", line -> answers.add(line.toString())));
-            socket.exceptionHandler(broken -> {}).closeHandler(closed -> answers.add(CLOSED));
+            socket.handler(RecordParser.newDelimited("\n", line -> responses.add(line.toString())));
+            socket.exceptionHandler(broken -> {}).closeHandler(closed -> responses.add(CLOSED));
         }
 
-        String say(String line) throws InterruptedException {
+        String echo(String line) throws InterruptedException {
             socket.write(line + "\n");
-            return answers.take();
+            return responses.take();
         }
     }
 

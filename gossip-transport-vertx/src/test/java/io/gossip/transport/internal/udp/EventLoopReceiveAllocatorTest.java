@@ -9,14 +9,14 @@ import io.netty.util.UncheckedBooleanSupplier;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** How long a socket whose queue never ends keeps its event loop. */
+/** Tests how long a socket with an endless queue keeps its event loop. */
 class EventLoopReceiveAllocatorTest {
     private long nowNanos;
     private final RecvByteBufAllocator.ExtendedHandle handle =
             (RecvByteBufAllocator.ExtendedHandle) new EventLoopReceiveAllocator(() -> nowNanos).newHandle();
 
     @Test
-    void manyDatagramsAreReadInOneTurnUnlessTheyAreMuchWork() {
+    void limitsTurnByDatagramCountAndByTime() {
         assertThat(readInOneTurn(Duration.ofMillis(20))).isEqualTo(16);
         assertThat(readInOneTurn(Duration.ofNanos(50_000))).isEqualTo(256);
         assertThat(readInOneTurn(Duration.ofMillis(1))).isEqualTo(64);
