@@ -257,7 +257,7 @@ class PersistentNodeTest {
         store.blockOpen();
 
         assertThat(Waiting.failure(start(options(), NOW, Map.of())))
-                .hasMessageStartingWith("the held store has not answered for")
+                .hasMessageStartingWith("the held store has not responded for")
                 .hasMessageContaining("hangs");
 
         limits = StoreWriter.Limits.forHeap(Long.MAX_VALUE);

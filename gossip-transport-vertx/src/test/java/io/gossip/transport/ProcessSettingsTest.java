@@ -130,7 +130,7 @@ class ProcessSettingsTest {
 
         assertThatThrownBy(() -> optionsOf(properties, Map.of("GOSSIP_NODE_ID", "\"a", "GOSSIP_GOSSIP_INTERVAL", "0s")))
                 .hasMessageContainingAll(
-                        "gossip.seed: must be HOST:PORT with a port behind the host, like name:7280, was 'a'",
+                        "gossip.seed: must be HOST:PORT with a port after the host, like name:7280, was 'a'",
                         "was 'c'",
                         "GOSSIP_NODE_ID in the environment: a quote alone",
                         "GOSSIP_GOSSIP_INTERVAL in the environment: must be between 1ms and 1h");
