@@ -192,7 +192,7 @@ public final class KeyedConsumer {
                 }
             });
         } catch (RejectedExecutionException closed) {
-            // Vert.x is closed, so nobody is left to notify.
+            // Vert.x is closed, so there is no handler left to notify.
         }
     }
 }

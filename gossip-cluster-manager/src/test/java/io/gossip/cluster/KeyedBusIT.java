@@ -166,7 +166,7 @@ class KeyedBusIT {
     }
 
     @Test
-    void nobodyOwnsAKeyBelowTheMinimumNumberOfMembers() {
+    void noConsumerOwnsAKeyBelowTheMinimumNumberOfMembers() {
         KeyedBus orders = start("a").orders.withMinMembers(2);
         KeyedConsumer first = orders.consumer(message -> message.reply("a"));
         Future.all(

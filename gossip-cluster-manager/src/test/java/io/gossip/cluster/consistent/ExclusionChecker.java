@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that no running application believes that it holds a lock after a later holder, by token order, was granted it.
+ * Checks that no running application acts as the holder of a lock after a later holder, by token order, was granted it.
  *
- * <p>A paused holder cannot notice its loss, so it is excused while it is paused and for a moment after it resumes. For such a
- * holder only the order of the tokens counts, which {@link #operations} leaves to the linearizability checker.
+ * <p>A paused holder cannot notice its loss, so the check is waived while it is paused and for a moment after it
+ * resumes. For such a holder only the order of the tokens counts, which {@link #operations} leaves to the
+ * linearizability checker.
  */
 final class ExclusionChecker {
     /** The time that a holder gets after a pause to run its overdue timers and {@code lost()}. */
@@ -22,8 +23,8 @@ final class ExclusionChecker {
     /**
      * The outcome of the check.
      *
-     * @param frozen how many holders were excused because the test froze them
-     * @param stalled how many were excused only because of their pause detector
+     * @param frozen how many overlaps were waived because the test froze the holder
+     * @param stalled how many were waived only because the holder's pause detector reported a stall
      */
     record Verdict(List<String> violations, int frozen, int stalled) {}
 

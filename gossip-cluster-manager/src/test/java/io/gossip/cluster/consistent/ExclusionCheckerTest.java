@@ -42,17 +42,17 @@ class ExclusionCheckerTest {
     }
 
     @Test
-    void doesNotExcuseAHolderThatKeepsTheLockAfterItResumes() {
+    void reportsAHolderThatKeepsTheLockAfterItResumes() {
         assertThat(check(pause("a", 2, 8, true)).violations()).hasSize(1);
     }
 
     @Test
-    void doesNotExcuseAHolderThatPausesOnlyAfterTheNextGrant() {
+    void reportsAHolderThatPausesOnlyAfterTheNextGrant() {
         assertThat(check(pause("a", 7, 10, true)).violations()).hasSize(1);
     }
 
     @Test
-    void doesNotExcuseAHolderForAnotherMembersPause() {
+    void reportsAnOverlapDuringAnotherMembersPause() {
         assertThat(check(pause("b", 2, 10, true)).violations()).hasSize(1);
     }
 

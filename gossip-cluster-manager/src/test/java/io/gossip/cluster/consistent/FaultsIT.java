@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class FaultsIT {
     private static final int SECONDS = Scale.of("faultSeconds", 20, 1_800);
 
-    /** All faults are repaired this often, so that a group that is lost for good ends the test early. */
+    /** All faults are repaired this often, so that the permanent loss of the group ends the test early. */
     private static final int ROUND_SECONDS = 120;
 
     @Test
@@ -28,7 +28,7 @@ class FaultsIT {
                 faults.run(Duration.ofSeconds(Math.min(remaining, ROUND_SECONDS)));
                 long repairedNanos = System.nanoTime();
                 assertThat(cluster.awaitGroup().group())
-                        .as("the group, which never lost its quorum for good")
+                        .as("the group, which never lost its quorum permanently")
                         .isEqualTo(group);
                 cluster.reportTime(
                         "faults so far: " + faults.counts() + "; all are repaired, and all members work",

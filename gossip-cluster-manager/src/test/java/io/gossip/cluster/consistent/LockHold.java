@@ -2,7 +2,7 @@
 package io.gossip.cluster.consistent;
 
 /**
- * The time for which an application believed that it held a lock.
+ * The interval in which an application acted as the holder of a lock.
  *
  * @param callNanos when it asked for the lock
  * @param endNanos when it released the lock, {@code lost()} completed, or its process ended

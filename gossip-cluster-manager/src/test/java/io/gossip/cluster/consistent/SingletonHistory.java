@@ -111,7 +111,7 @@ final class SingletonHistory {
                 .toList();
         ExclusionChecker.Verdict verdict = new ExclusionChecker(holds, pauses).check();
         List<Long> deadlines = deadlines(disturbances, operations, pauses);
-        cluster.report(runs.size() + " instances of the singleton; overlaps excused: " + verdict.frozen()
+        cluster.report(runs.size() + " instances of the singleton; overlaps waived: " + verdict.frozen()
                 + " of frozen instances, " + verdict.stalled() + " of stalled or slow ones; " + deadlines.size()
                 + " periods with a stable quorum checked");
         assertThat(reusedTokens).as("tokens of two instances").isEmpty();

@@ -97,7 +97,7 @@ final class Workload {
         cluster.report(history.size() + " map and counter operations, "
                 + history.stream().filter(Operation::indeterminate).count()
                 + " of them indeterminate; " + holds.size() + " lock grants, " + lostLocks
-                + " ended by lost(); overlaps excused: "
+                + " ended by lost(); overlaps waived: "
                 + verdict.frozen() + " of frozen holders, " + verdict.stalled() + " of stalled holders");
         verdict.violations().forEach(cluster::report);
         history.addAll(exclusion.operations());

@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
 public final class BusProcess {
     private static final String WORK = "work";
     private static final String LOAD = "load";
-    private static final String NOBODY = "nobody";
+    private static final String NO_REPLY = "no reply";
     private static final long LOAD_INTERVAL_MILLIS = 10;
     private static final DeliveryOptions SHORT = new DeliveryOptions().setSendTimeout(500);
 
@@ -124,11 +124,11 @@ public final class BusProcess {
     // Stops at the first lost request, because further timeouts would add to the measured detection time.
     private Map<String, Integer> ask(int requests) {
         Map<String, Integer> shares = new TreeMap<>();
-        for (int i = 0; i < requests && !shares.containsKey(NOBODY); i++) {
+        for (int i = 0; i < requests && !shares.containsKey(NO_REPLY); i++) {
             String responder = vertx.eventBus()
                     .<String>request(WORK, "", SHORT)
                     .map(Message::body)
-                    .otherwise(NOBODY)
+                    .otherwise(NO_REPLY)
                     .await();
             shares.merge(responder, 1, Integer::sum);
         }

@@ -26,7 +26,7 @@ final class ProcessCluster implements AutoCloseable {
     private final Path logs;
     private final long randomSeed =
             Long.getLong("gossip.randomSeed", ThreadLocalRandom.current().nextLong());
-    // Keeps out the members of other tests, which may get a port that one of ours had before.
+    // Keeps out the members of other tests, which may get a port that a member of this test had before.
     private final String clusterId = UUID.randomUUID().toString();
     private final List<MemberHandle> started = new ArrayList<>();
     private final List<MemberHandle> ready = new CopyOnWriteArrayList<>();

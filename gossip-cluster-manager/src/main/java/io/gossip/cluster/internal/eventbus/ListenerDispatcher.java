@@ -161,7 +161,7 @@ public final class ListenerDispatcher implements NodeListener, RegistrationListe
                 }
             });
         } catch (RejectedExecutionException closed) {
-            // The listener's Vert.x instance is closed, so nobody is left to notify.
+            // The listener's Vert.x instance is closed, so it cannot be notified.
         }
     }
 

@@ -17,9 +17,9 @@ import java.util.List;
 /**
  * Finds the other cluster managers that run without settings on this machine.
  *
- * <p>A member first binds its own port and then checks which other ports of the range are in use. Of any two members, at least
- * the later one therefore sees the other, so nobody has to keep scanning. The check needs no timeout, so the first member does
- * not wait. The ports are never passed to the node as seeds.
+ * <p>A member first binds its own port and then checks which other ports of the range are in use. Of any two members,
+ * at least the later one therefore sees the other, so no member has to keep scanning. The check needs no timeout, so
+ * the first member does not wait. The ports are never passed to the node as seeds.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */

@@ -59,7 +59,7 @@ public final class Replica {
     private long lastWriteSequence;
     private long lastImportSequence;
     private boolean isReady;
-    private boolean hasHeardOfEntries;
+    private boolean wasOfferedEntries;
     private boolean hasFullCopy;
     private boolean isFlushScheduled;
     private boolean isResyncing;
@@ -255,7 +255,7 @@ public final class Replica {
                 || message instanceof ReplicationMessage.Handover
                 || message instanceof ReplicationMessage.SyncPlan
                 || message instanceof ReplicationMessage.FetchDone) {
-            hasHeardOfEntries |=
+            wasOfferedEntries |=
                     message instanceof ReplicationMessage.Hello hello && hello.isReady() && hello.hasHistory();
             hasFullCopy |= link.hasFullCopy();
             scheduler.startDue(status.links(), now);
@@ -376,7 +376,7 @@ public final class Replica {
 
     /** {@return whether a ready member has offered entries, and no such member has delivered all of them} */
     public boolean lacksOfferedEntries() {
-        return hasHeardOfEntries && !hasFullCopy;
+        return wasOfferedEntries && !hasFullCopy;
     }
 
     /** {@return whether this member has received all entries of a member that was ready and had some} */

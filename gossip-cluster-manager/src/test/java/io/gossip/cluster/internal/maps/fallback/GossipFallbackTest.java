@@ -85,7 +85,7 @@ class GossipFallbackTest implements ReplicaEnvironment, GossipKeyWriter {
     }
 
     @Test
-    void importsTheLatestWriteWhoeverMadeIt() {
+    void importsTheLatestWriteOfAnyMember() {
         MapMember a = old("a");
         fallback.keyChanged(old("c"), GOSSIP_KEY, "2  =slater");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
