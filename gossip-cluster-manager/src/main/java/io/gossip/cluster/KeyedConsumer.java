@@ -34,7 +34,7 @@ public final class KeyedConsumer {
     private final Vertx vertx;
     private final Context context;
     private final ClusterManager manager;
-    private final KeyedBusState member;
+    private final KeyedBusState state;
     private final String name;
     private final Function<String, @Nullable RoutingTarget> owner;
     private final Promise<Void> registered = Promise.promise();
@@ -47,39 +47,36 @@ public final class KeyedConsumer {
     private volatile @Nullable Runnable changeHandler;
 
     private KeyedConsumer(
-            ClusterManager manager,
-            KeyedBusState member,
-            String name,
-            Function<String, @Nullable RoutingTarget> owner) {
-        this.vertx = member.vertx();
+            ClusterManager manager, KeyedBusState state, String name, Function<String, @Nullable RoutingTarget> owner) {
+        this.vertx = state.vertx();
         this.context = vertx.getOrCreateContext();
         this.manager = manager;
-        this.member = member;
+        this.state = state;
         this.name = name;
         this.owner = owner;
     }
 
     static <T> KeyedConsumer register(
             ClusterManager manager,
-            KeyedBusState member,
+            KeyedBusState state,
             String name,
             Function<String, @Nullable RoutingTarget> owner,
             Handler<Message<T>> handler) {
-        KeyedConsumer consumer = new KeyedConsumer(manager, member, name, owner);
+        KeyedConsumer consumer = new KeyedConsumer(manager, state, name, owner);
         consumer.start(handler);
         return consumer;
     }
 
     // The consumer listens before it owns keys, and owns none before it stops listening.
     private <T> void start(Handler<Message<T>> handler) {
-        int number = member.add(name, new KeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
+        int number = state.add(name, new KeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
         String ownAddress = KeyedRoutes.consumerAddress(name, manager.getNodeId(), number);
         address = ownAddress;
         MessageConsumer<T> listener;
         try {
             listener = vertx.eventBus().consumer(ownAddress, handler);
         } catch (RuntimeException rejected) {
-            member.remove(name, number);
+            state.remove(name, number);
             registered.fail(rejected);
             throw rejected;
         }
@@ -99,11 +96,11 @@ public final class KeyedConsumer {
                 .future()
                 .compose(requested -> registered.future().otherwiseEmpty())
                 .compose(settled -> Future.<Void>future(removed -> manager.removeRegistration(owners, share, removed)))
-                .compose(removed -> member.drain().await(ownAddress))
+                .compose(removed -> state.drain().await(ownAddress))
                 .eventually(() -> afterQueuedMessages().compose(handled -> listener.unregister()))
                 .onComplete(outcome -> {
                     address = null;
-                    member.remove(name, number);
+                    state.remove(name, number);
                     if (outcome.failed()) {
                         LOG.log(
                                 Level.WARNING,

@@ -160,7 +160,6 @@ public final class ReplicatedMaps implements ReplicaEnvironment {
                 .onComplete(done -> {
                     isStepScheduled = false;
                     if (!isClosed) {
-
                         scheduleStep();
                     }
                 });

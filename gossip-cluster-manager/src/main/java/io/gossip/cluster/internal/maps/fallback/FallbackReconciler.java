@@ -190,26 +190,26 @@ final class FallbackReconciler {
      *
      * @param isComplete whether the store has every entry, so that a missing key has been removed
      */
-    Result reconcile(MapKey key, PublisherSelector choice, boolean isComplete, GossipKeyWriter gossip) {
+    Result reconcile(MapKey key, PublisherSelector selector, boolean isComplete, GossipKeyWriter gossip) {
         MapEntry entry = store.get(key);
         try {
             if (isRedundant(key)) {
                 return withdraw(key, gossip);
             }
             return entry != null && entry.valueAt(clock.nowMillis()) != null
-                    ? reconcileValue(entry, choice, gossip)
-                    : reconcileAbsence(key, entry, choice, isComplete && !hasRejectedImport, gossip);
+                    ? reconcileValue(entry, selector, gossip)
+                    : reconcileAbsence(key, entry, selector, isComplete && !hasRejectedImport, gossip);
         } catch (BudgetExceededException | RefusedWriteException cannotCarry) {
             withdraw(key, gossip);
             return Result.OMITTED;
         }
     }
 
-    private Result reconcileValue(MapEntry entry, PublisherSelector choice, GossipKeyWriter gossip) {
+    private Result reconcileValue(MapEntry entry, PublisherSelector selector, GossipKeyWriter gossip) {
         List<Copy> current = copies.of(entry.key()).stream()
                 .filter(copy -> copy.entry().timestamp() >= entry.timestamp())
                 .toList();
-        if (!mustPublish(entry.key(), current, choice)) {
+        if (!mustPublish(entry.key(), current, selector)) {
             return Result.UNCHANGED;
         }
         if (entry.bytes() - MapEntry.OVERHEAD_BYTES > MAX_VALUE_BYTES) {
@@ -223,7 +223,7 @@ final class FallbackReconciler {
     private Result reconcileAbsence(
             MapKey key,
             @Nullable MapEntry tombstone,
-            PublisherSelector choice,
+            PublisherSelector selector,
             boolean isComplete,
             GossipKeyWriter gossip) {
         FallbackEntry stale = latestStaleValue(key, tombstone, isComplete);
@@ -236,7 +236,7 @@ final class FallbackReconciler {
                 .filter(copy -> copy.entry().supersedes(stale))
                 .toList();
         // Without a tombstone, the key's owner may have joined too recently to know that the value is stale.
-        if (tombstone == null ? isPublished(hiding) : !mustPublish(key, hiding, choice)) {
+        if (tombstone == null ? isPublished(hiding) : !mustPublish(key, hiding, selector)) {
             return Result.UNCHANGED;
         }
         // A removal wins a tie. With the stale timestamp, it cannot delete a value that has only expired here.
@@ -270,7 +270,7 @@ final class FallbackReconciler {
         return current.stream().anyMatch(copy -> copy.publisher().isLive());
     }
 
-    private boolean mustPublish(MapKey key, List<Copy> current, PublisherSelector choice) {
+    private boolean mustPublish(MapKey key, List<Copy> current, PublisherSelector selector) {
         if (isPublished(current)) {
             return false;
         }
@@ -278,7 +278,7 @@ final class FallbackReconciler {
                 .map(Copy::publisher)
                 .filter(publisher -> publisher.wasLive() && sinceChange(publisher) < TAKEOVER_MILLIS)
                 .toList();
-        return justGone.isEmpty() ? choice.isOwner(key) : justGone.stream().anyMatch(choice::isSuccessorOf);
+        return justGone.isEmpty() ? selector.isOwner(key) : justGone.stream().anyMatch(selector::isSuccessorOf);
     }
 
     private long sinceChange(MapMember member) {

@@ -203,7 +203,7 @@ public final class GossipFallback {
         if (bucketsLeft == 0) {
             return;
         }
-        PublisherSelector choice = new PublisherSelector(self.identity(), others, publishingPeers());
+        PublisherSelector selector = new PublisherSelector(self.identity(), others, publishingPeers());
         for (int work = 0; work < VISITS_PER_STEP && bucketsLeft > 0; bucketsLeft--) {
             cursor = (cursor + 1) % EntryStore.BUCKETS;
             Set<MapKey> keys = new HashSet<>(entries.publishedKeys(cursor));
@@ -211,8 +211,9 @@ public final class GossipFallback {
                 store.bucket(cursor).forEach(entry -> keys.add(entry.key()));
             }
             for (MapKey key : keys) {
-                FallbackReconciler.Result result =
-                        isActive() ? entries.reconcile(key, choice, isComplete, gossip) : entries.withdraw(key, gossip);
+                FallbackReconciler.Result result = isActive()
+                        ? entries.reconcile(key, selector, isComplete, gossip)
+                        : entries.withdraw(key, gossip);
                 omittedInScan += result == FallbackReconciler.Result.OMITTED ? 1 : 0;
                 work += result == FallbackReconciler.Result.UNCHANGED ? 1 : VISITS_PER_WRITE;
             }
