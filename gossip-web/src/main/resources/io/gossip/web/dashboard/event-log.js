@@ -85,7 +85,7 @@ export class EventLog {
 
   #draw() {
     const kind = byId('event-kind').value;
-    const shown = this.#entriesOf(kind).filter((entry) => !kind || entry.kind === kind).slice(-MOST_ENTRIES).reverse();
+    const shown = this.#entriesOf(kind).filter((entry) => !kind || entry.kind === kind).slice(-MAX_ENTRIES).reverse();
     this.#table.show(shown);
     byId('events-empty').hidden = shown.length > 0;
     setText(byId('events-tally'), shown.length ? `${count(shown.length)}${shown.length === MAX_ENTRIES ? ', older ones dropped' : ''}` : '');
