@@ -9,6 +9,7 @@ import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.explore.Explorer;
+import io.gossip.simulator.explore.WaiverShare;
 import io.gossip.simulator.report.DetectionReport;
 import io.gossip.simulator.report.HtmlReport;
 import io.gossip.simulator.report.JsonReport;
@@ -31,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -232,8 +234,24 @@ public final class SimulateCommand implements Callable<Integer> {
                 .printf(
                         "%d scenarios from random seed %d, %.0f virtual seconds in %.1f s%n",
                         outcome.scenarios(), first, outcome.virtualSeconds(), wallSeconds);
+        printWaivers(outcome);
         outcome.found().ifPresent(this::tell);
         return outcome.found().isPresent() ? LAW_BROKEN : 0;
+    }
+
+    /** Prints to standard error, because scripts read the summary line and the shrunk scenario from standard output. */
+    private void printWaivers(Explorer.Outcome outcome) {
+        WaiverShare waivers = outcome.waivers();
+        double percentPerScenario = 100.0 / Math.max(1, outcome.scenarios());
+        streams.err()
+                .printf(
+                        Locale.ROOT,
+                        "waivers: %d scenarios (%.1f %%) with any waiver, %d (%.1f %%) with a whole-run waiver, %.2f %% of member-time waived%n",
+                        waivers.scenarios(),
+                        waivers.scenarios() * percentPerScenario,
+                        waivers.wholeRunScenarios(),
+                        waivers.wholeRunScenarios() * percentPerScenario,
+                        100 * waivers.memberTimeFraction());
     }
 
     private void tell(Explorer.Found found) {

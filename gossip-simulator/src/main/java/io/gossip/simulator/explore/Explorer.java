@@ -68,8 +68,14 @@ public final class Explorer {
      * @param scenarios how many ran to their end
      * @param virtualSeconds how much virtual time they took together
      * @param found what broke a law; empty if nothing did
+     * @param waivers x
      */
-    public record Outcome(long scenarios, double virtualSeconds, Optional<Found> found) {}
+    public record Outcome(long scenarios, double virtualSeconds, Optional<Found> found, WaiverShare waivers) {
+        /** Creates an outcome without waivers. */
+        public Outcome(long scenarios, double virtualSeconds, Optional<Found> found) {
+            this(scenarios, virtualSeconds, found, WaiverShare.NONE);
+        }
+    }
 
     /**
      * Searches.
@@ -81,9 +87,10 @@ public final class Explorer {
      */
     public Outcome explore(long firstRandomSeed, long count, BooleanSupplier goOn) {
         double virtualSeconds = 0;
+        WaiverShare waivers = WaiverShare.NONE;
         for (long i = 0; i < count; i++) {
             if (!goOn.getAsBoolean()) {
-                return new Outcome(i, virtualSeconds, Optional.empty());
+                return new Outcome(i, virtualSeconds, Optional.empty(), waivers);
             }
             long randomSeed = firstRandomSeed + i;
             progress.accept(randomSeed);
@@ -92,19 +99,21 @@ public final class Explorer {
                     .build();
             RunResult result = Simulation.run(scenario);
             virtualSeconds += result.virtualSeconds();
-            Optional<Violation> violation = judge(scenario, result, randomSeed % REPEAT_EVERY == 0);
+            waivers = waivers.plus(result);
+            Optional<Violation> violation = firstViolation(scenario, result, randomSeed % REPEAT_EVERY == 0);
             if (violation.isPresent()) {
-                return new Outcome(i + 1, virtualSeconds, Optional.of(shrunk(randomSeed, scenario, violation.get())));
+                return new Outcome(
+                        i + 1, virtualSeconds, Optional.of(shrunk(randomSeed, scenario, violation.get())), waivers);
             }
         }
-        return new Outcome(count, virtualSeconds, Optional.empty());
+        return new Outcome(count, virtualSeconds, Optional.empty(), waivers);
     }
 
-    private static Optional<Violation> judge(Scenario scenario, RunResult result, boolean again) {
+    static Optional<Violation> firstViolation(Scenario scenario, RunResult result, boolean checksDeterminism) {
         if (!result.passed()) {
             return Optional.of(result.violations().get(0));
         }
-        if (again) {
+        if (checksDeterminism) {
             String fingerprint = Simulation.run(scenario).fingerprint();
             if (!fingerprint.equals(result.fingerprint())) {
                 return Optional.of(new Violation(

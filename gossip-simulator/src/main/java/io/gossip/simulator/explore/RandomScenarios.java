@@ -210,7 +210,7 @@ public final class RandomScenarios {
         if (median.toMillis() * Math.exp(3 * sigma) > 1_000) {
             // Datagrams that outlive their sender by seconds are its own voice, which nobody can tell from a living
             // one.
-            builder.excuse(LawBook.NO_RESURRECTION_OF_MEMBERS);
+            builder.excuseWhereAffected(LawBook.NO_RESURRECTION_OF_MEMBERS);
         }
         return new Latency.LogNormal(median, sigma);
     }
@@ -247,7 +247,7 @@ public final class RandomScenarios {
         if (same) {
             // Who starts anew with an old generation and overtakes the old versions and heartbeats before any peer
             // shows them cannot know of the old keys, and nobody else can tell them from new ones.
-            builder.excuse(LawBook.AGREEMENT_ON_KEYS);
+            builder.excuseWhereAffected(LawBook.AGREEMENT_ON_KEYS);
         }
         builder.at(at, new Action.Restart(some(), same));
     }
@@ -269,7 +269,7 @@ public final class RandomScenarios {
     private void slow(Duration at) {
         builder.at(at, new Action.Slow(some(), 5 + random.nextInt(60), 1 + random.nextInt(100)));
         // A peer that lags repeats old heartbeats, and they rise: evidence, though false, that a member lives.
-        builder.excuse(LawBook.NO_RESURRECTION_OF_MEMBERS);
+        builder.excuseWhereAffected(LawBook.NO_RESURRECTION_OF_MEMBERS);
     }
 
     private void hostile(Duration at) {
@@ -281,7 +281,7 @@ public final class RandomScenarios {
             lies = true;
         }
         if (attack != Attack.GARBAGE && attack != Attack.MUTATE) {
-            builder.excuse(LawBook.OWN_STATE);
+            builder.excuseWhereAffected(LawBook.OWN_STATE);
         }
     }
 
@@ -295,10 +295,10 @@ public final class RandomScenarios {
         if (lies) {
             // Two who each remember a forged heartbeat of the other do not meet again: see the catalogue.
             builder.grace(tombstoneGrace, Duration.ofHours(24))
-                    .excuse(LawBook.NOTHING_OVERLOOKED)
-                    .excuse(LawBook.CONFIRMED_IS_KNOWN)
-                    .excuse(LawBook.NO_RESURRECTION_OF_KEYS)
-                    .excuse(LawBook.AGREEMENT_ON_KEYS);
+                    .excuseWhereAffected(LawBook.NOTHING_OVERLOOKED)
+                    .excuseWhereAffected(LawBook.CONFIRMED_IS_KNOWN)
+                    .excuseWhereAffected(LawBook.NO_RESURRECTION_OF_KEYS)
+                    .excuseWhereAffected(LawBook.AGREEMENT_ON_KEYS);
         }
         // Versions are renumbered once a minute at most, and forged heartbeats take as long to be disbelieved. A small
         // datagram that tells of twenty members and more has room for few entries beside them.

@@ -28,15 +28,20 @@ final class EventReplayChecker {
         }
     }
 
+    /** The return of a removed member to the list. It is checked at the next snapshot, which shows the heartbeat. */
+    private record Relisting(long removedAtHeartbeat, boolean isWaived) {}
+
     private final ViolationLog log;
+    private final Waivers waivers;
     private final WriteHistories histories;
     private final NodeIdentity self;
     private final Map<NodeIdentity, Copy> copies = new HashMap<>();
     private final Map<NodeIdentity, Long> heartbeats = new HashMap<>();
     private final Map<NodeIdentity, Long> removedAt = new HashMap<>();
-    private final Map<NodeIdentity, Long> relisted = new HashMap<>();
+    private final Map<NodeIdentity, Relisting> relisted = new HashMap<>();
 
-    EventReplayChecker(ViolationLog log, WriteHistories histories, ClusterSnapshot start) {
+    EventReplayChecker(ViolationLog log, Waivers waivers, WriteHistories histories, ClusterSnapshot start) {
+        this.waivers = waivers;
         this.log = log;
         this.histories = histories;
         this.self = start.self();
@@ -59,7 +64,8 @@ final class EventReplayChecker {
             // Who runs now is rightly listed, even if it has ended by the time of the next look.
             // Who never ran was forged, and so was the heartbeat that it was removed with.
             if (removed != null && histories.of(identity) != null && !histories.isRunning(identity)) {
-                relisted.put(identity, removed);
+                relisted.put(
+                        identity, new Relisting(removed, waivers.covers(LawBook.NO_RESURRECTION_OF_MEMBERS, identity)));
             }
         } else if (event instanceof ClusterEvent.MemberAlive) {
             state(identity, MemberState.LIVE);
@@ -157,10 +163,16 @@ final class EventReplayChecker {
         copy.keys.put(change.key(), mutation);
         Long deletedAt = copy.deletedAt.get(change.key());
         if (change.kind() == KeyChange.Kind.DELETED) {
-            copy.deletedAt.put(change.key(), change.version());
+            // A forged tombstone deletes nothing, so the real key may return even after the waiver has ended.
+            WriteHistories.History history = histories.of(owner);
+            boolean isForged = history == null || !history.latestRun().wrote(mutation);
+            if (!isForged || !waivers.covers(LawBook.NO_RESURRECTION_OF_KEYS, owner)) {
+                copy.deletedAt.put(change.key(), change.version());
+            }
         } else if (deletedAt != null && Long.compareUnsigned(change.version(), deletedAt) <= 0) {
             log.report(
                     LawBook.NO_RESURRECTION_OF_KEYS,
+                    owner,
                     "at %s, key '%s' of %s came back with version %d after its deletion at version %d"
                             .formatted(self, change.key(), owner, change.version(), deletedAt));
         }
@@ -179,14 +191,16 @@ final class EventReplayChecker {
             }
             long heartbeat = member.node().heartbeat();
             heartbeats.put(member.identity(), heartbeat);
-            Long before = relisted.remove(member.identity());
+            Relisting relisting = relisted.remove(member.identity());
             // One that runs may well speak of lower heartbeats than it was removed with: those may have been forged.
-            boolean rose = before == null || Long.compareUnsigned(heartbeat, before) > 0;
-            if (before != null && !rose && !histories.isRunning(member.identity())) {
+            if (relisting != null
+                    && Long.compareUnsigned(heartbeat, relisting.removedAtHeartbeat()) <= 0
+                    && !histories.isRunning(member.identity())) {
                 log.report(
                         LawBook.NO_RESURRECTION_OF_MEMBERS,
+                        relisting.isWaived(),
                         "at %s, %s is listed again with heartbeat %d, it was removed at %d"
-                                .formatted(self, member.identity(), heartbeat, before));
+                                .formatted(self, member.identity(), heartbeat, relisting.removedAtHeartbeat()));
             }
         }
     }

@@ -11,14 +11,12 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.state.KeyChange;
-import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +69,10 @@ public final class LawBook {
     /** The same scenario gives the same run, bit for bit. */
     public static final String DETERMINISM = "determinism";
 
+    private final Waivers waivers;
+    private final WaiverTracker waiverTracker;
     private final ViolationLog log;
+    private final CopyChecker copies;
     private final WriteHistories histories = new WriteHistories();
     private final PushChecker pushes;
     private final ConfirmedCrashChecker confirmedCrashes;
@@ -82,19 +83,43 @@ public final class LawBook {
     private final int maxMembers;
 
     /**
-     * A book for one run.
+     * Creates the checker for one run, without scoped waivers.
      *
-     * @param members how many there are, numbered from 1
-     * @param watchEvery every how manieth member is watched, from 1
-     * @param datagramBytes longest datagram allowed
-     * @param maxMembers most members that one may list
-     * @param waived names of laws that need not hold
+     * @param members the number of members, which are numbered from 1
+     * @param watchEvery the distance between watched members: 1 watches all, 2 every second one
+     * @param datagramBytes the maximum datagram size, in bytes
+     * @param maxMembers the maximum number of members that a member may list
+     * @param waived the names of the invariants that are waived for the whole run
      */
     public LawBook(int members, int watchEvery, int datagramBytes, int maxMembers, Set<String> waived) {
-        this.log = new ViolationLog(waived);
+        this(members, watchEvery, datagramBytes, maxMembers, waived, Set.of());
+    }
+
+    /**
+     * Creates the checker for one run. Scoped waivers need calls to {@link #receiving} and {@link #reviewWaivers}.
+     *
+     * @param members the number of members, which are numbered from 1
+     * @param watchEvery the distance between watched members: 1 watches all, 2 every second one
+     * @param datagramBytes the maximum datagram size, in bytes
+     * @param maxMembers the maximum number of members that a member may list
+     * @param waived the names of the invariants that are waived for the whole run
+     * @param waivedWhereAffected the names of the invariants that are waived only for a member that a known limit of the protocol
+     *     affects, and only while it does
+     */
+    public LawBook(
+            int members,
+            int watchEvery,
+            int datagramBytes,
+            int maxMembers,
+            Set<String> waived,
+            Set<String> waivedWhereAffected) {
+        this.waivers = new Waivers(members, waived, waivedWhereAffected);
+        this.log = new ViolationLog(waivers);
+        this.copies = new CopyChecker(log, histories);
+        this.waiverTracker = new WaiverTracker(waivers, histories, copies);
         this.pushes = new PushChecker(log, members);
         this.confirmedCrashes = new ConfirmedCrashChecker(log, histories);
-        this.receipts = new ReceiptChecker(log, histories);
+        this.receipts = new ReceiptChecker(log, waivers, histories);
         this.replays = new EventReplayChecker[members + 1];
         this.watched = new boolean[members + 1];
         for (int number = 1; number <= members; number += watchEvery) {
@@ -142,6 +167,8 @@ public final class LawBook {
     /** Sets the time that violations carry (virtual time since the start, ns). */
     public void now(long nanos) {
         log.now(nanos);
+        waivers.now(nanos);
+        waiverTracker.now(nanos);
     }
 
     /**
@@ -165,8 +192,9 @@ public final class LawBook {
         pushes.started(number);
         confirmedCrashes.started(number);
         histories.started(own);
+        waiverTracker.started(own.identity());
         if (watched[number]) {
-            replays[number] = new EventReplayChecker(log, histories, snapshot);
+            replays[number] = new EventReplayChecker(log, waivers, histories, snapshot);
             receipts.watch(own.identity());
         }
     }
@@ -174,6 +202,7 @@ public final class LawBook {
     /** A member stopped. */
     public void stopped(NodeIdentity self) {
         histories.stopped(self);
+        waiverTracker.stepEnded(); // an engine that throws stops in the middle of a step
     }
 
     /** A member hands out a datagram. */
@@ -198,6 +227,7 @@ public final class LawBook {
     public void stepped(int number, GossipConfig config, long localNanos, List<Effect> effects) {
         pushes.stepped(number, config, localNanos, effects);
         confirmedCrashes.stepped(number, config, localNanos, effects);
+        waiverTracker.stepEnded();
     }
 
     /**
@@ -236,6 +266,48 @@ public final class LawBook {
     }
 
     /**
+     * Reports the true origin of the datagram that a member processes in its next step. The origin decides which scoped waivers
+     * the step opens.
+     *
+     * @param receiver the member that processes the datagram
+     * @param source the source address of the datagram
+     * @param sender the member that sent it, or null if an attacker did
+     */
+    public void receiving(NodeIdentity receiver, GossipAddress source, @Nullable NodeIdentity sender) {
+        waiverTracker.receiving(source, sender);
+        if (sender == null) {
+            receipts.forged(receiver, source);
+        }
+    }
+
+    /**
+     * Closes the scoped waivers whose cause has ended. A run calls this method periodically.
+     *
+     * @param copiesOf returns the copies of an identity's state that running members hold
+     * @param drainedAtNanos the virtual time by which all datagrams sent so far will have been processed, or
+     *     {@link Long#MAX_VALUE} if that is unknown
+     */
+    public void reviewWaivers(Function<NodeIdentity, List<NodeSnapshot>> copiesOf, long drainedAtNanos) {
+        waiverTracker.review(copiesOf, drainedAtNanos);
+        receipts.reviewWaivers();
+    }
+
+    /**
+     * Returns whether an invariant is currently waived for the state of a member.
+     *
+     * @param invariant the name of the invariant
+     * @param subject the member whose state is checked
+     */
+    public boolean isWaived(String invariant, NodeIdentity subject) {
+        return waivers.covers(invariant, subject);
+    }
+
+    /** {@return the extent to which invariants have been waived so far} */
+    public WaiverUsage waiverUsage() {
+        return waivers.usage();
+    }
+
+    /**
      * A member reports a change.
      *
      * @param number from 1
@@ -246,31 +318,14 @@ public final class LawBook {
             if (keys.identity().equals(self)) {
                 histories.changed(keys);
             } else {
-                compareWithHistory(self, keys);
+                waiverTracker.copyChanged(keys);
+                copies.checkChange(self, keys);
             }
         }
         receipts.changed(self, event);
         EventReplayChecker replay = replays[number];
         if (replay != null) {
             replay.apply(event);
-        }
-    }
-
-    private void compareWithHistory(NodeIdentity self, ClusterEvent.KeysChanged keys) {
-        WriteHistories.History history = histories.of(keys.identity());
-        if (history == null) {
-            log.report(
-                    OWN_STATE,
-                    self + " holds " + keys.changes().size() + " keys of " + keys.identity() + ", which never ran");
-            return;
-        }
-        for (KeyChange change : keys.changes()) {
-            KeyMutation mutation = WriteHistories.mutation(change);
-            boolean dropped = mutation == null && !history.wrote(change.version());
-            if (dropped || (mutation != null && !history.wrote(mutation))) {
-                log.report(
-                        OWN_STATE, self + " holds " + change + " of " + keys.identity() + ", which never wrote that");
-            }
         }
     }
 
@@ -287,7 +342,7 @@ public final class LawBook {
             replay.compare(snapshot);
         }
         for (MemberSnapshot member : snapshot.members()) {
-            compareWithHistory(snapshot.self(), member.node());
+            copies.checkCopy(snapshot.self(), member.node());
         }
         PushChecker.checkHeartbeat(log, snapshot, stats);
         int listed = stats.members().live()
@@ -332,35 +387,6 @@ public final class LawBook {
         }
     }
 
-    // A history is ambiguous once the same generation was started twice, until the owner has renumbered.
-    private void compareWithHistory(NodeIdentity self, NodeSnapshot copy) {
-        WriteHistories.History history = histories.of(copy.identity());
-        if (history == null || history.runs > 1 || copy.identity().equals(self)) {
-            return;
-        }
-        Set<KeyMutation> held = new HashSet<>(copy.entries());
-        history.latestValuesUpTo(copy.maxVersion())
-                .filter(written -> !held.contains(written))
-                .findFirst()
-                .ifPresent(missing -> log.report(
-                        NOTHING_OVERLOOKED,
-                        "at %s, %s is at version %d without key '%s' of version %d"
-                                .formatted(
-                                        self, copy.identity(), copy.maxVersion(), missing.key(), missing.version())));
-        for (KeyMutation entry : copy.entries()) {
-            long latest = history.latest(entry.key());
-            // What was written yet again later comes with that later version: a cut delta leaves such a gap for a
-            // while.
-            if (Long.compareUnsigned(entry.version(), latest) < 0
-                    && Long.compareUnsigned(latest, copy.maxVersion()) <= 0) {
-                log.report(
-                        NOTHING_OVERLOOKED,
-                        "at %s, %s has %s up to version %d, but its owner replaced it at version %d"
-                                .formatted(self, copy.identity(), entry, copy.maxVersion(), latest));
-            }
-        }
-    }
-
     /** {@return the first violations, in the order in which they were seen} */
     public List<Violation> violations() {
         return log.violations();
@@ -373,6 +399,6 @@ public final class LawBook {
 
     /** {@return how many there were of excused laws} */
     public long excusedCount() {
-        return log.excusedCount();
+        return log.waivedCount();
     }
 }

@@ -7,6 +7,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,16 +19,25 @@ import java.util.Set;
 final class ReceiptChecker {
     private record Wait(NodeIdentity writer, long version, Set<NodeIdentity> readers) {}
 
+    private record Pair(NodeIdentity writer, NodeIdentity reader) {}
+
     private final ViolationLog log;
+    private final Waivers waivers;
     private final WriteHistories histories;
     private final Map<Long, Wait> waits = new HashMap<>();
 
     /** By watched reader and writer: the greatest version that it ever had. It may have forgotten the writer since. */
     private final Map<NodeIdentity, Map<NodeIdentity, Long>> reached = new HashMap<>();
 
+    /** The pairs for which the writer has ever waited. An engine retains what such a reader confirmed for later waits. */
+    private final Set<Pair> awaited = new HashSet<>();
+    /** The highest version that a forged datagram can have confirmed, which is the writer's version at that time. */
+    private final Map<Pair, Long> forgedUpTo = new HashMap<>();
+
     private long lastId;
 
-    ReceiptChecker(ViolationLog log, WriteHistories histories) {
+    ReceiptChecker(ViolationLog log, Waivers waivers, WriteHistories histories) {
+        this.waivers = waivers;
         this.log = log;
         this.histories = histories;
     }
@@ -45,6 +55,7 @@ final class ReceiptChecker {
                 version = member.node().maxVersion();
             } else if (member.state() == MemberState.LIVE && reached.containsKey(identity)) {
                 readers.add(identity);
+                awaited.add(new Pair(snapshot.self(), identity));
             }
         }
         waits.put(++lastId, new Wait(snapshot.self(), version, readers));
@@ -64,19 +75,57 @@ final class ReceiptChecker {
         }
     }
 
+    /** Notes that a writer receives a forged datagram, which can confirm its writes in the name of the member at the source. */
+    void forged(NodeIdentity writer, GossipAddress source) {
+        WriteHistories.History history = histories.of(writer);
+        if (history == null || !waivers.permits(LawBook.CONFIRMED_IS_KNOWN)) {
+            return;
+        }
+        for (Pair pair : awaited) {
+            if (pair.writer.equals(writer) && pair.reader.gossipAddress().equals(source)) {
+                forgedUpTo.put(pair, history.latestRun().maxVersion());
+            }
+        }
+        reviewWaivers();
+    }
+
+    /** Waives the invariant for each writer that may hold a forged receipt for a version that its reader still lacks. */
+    void reviewWaivers() {
+        Map<NodeIdentity, Boolean> affected = new HashMap<>();
+        forgedUpTo.forEach((pair, version) -> affected.merge(
+                pair.writer,
+                histories.isRunning(pair.writer) && histories.isRunning(pair.reader) && reached(pair) < version,
+                Boolean::logicalOr));
+        affected.forEach((writer, isAffected) -> {
+            if (isAffected) {
+                waivers.open(LawBook.CONFIRMED_IS_KNOWN, writer);
+            } else {
+                waivers.close(LawBook.CONFIRMED_IS_KNOWN, writer);
+            }
+        });
+    }
+
+    private long reached(Pair pair) {
+        return reached.getOrDefault(pair.reader, Map.of()).getOrDefault(pair.writer, 0L);
+    }
+
     void settled(Effect.KnowledgeSettled settled) {
+        reviewWaivers();
         Wait wait = waits.remove(settled.id());
         if (wait == null) {
             log.report(LawBook.CONFIRMED_IS_KNOWN, "a wait has ended twice");
             return;
         }
         for (NodeIdentity reader : wait.readers) {
-            long had = reached.getOrDefault(reader, Map.of()).getOrDefault(wait.writer, 0L);
+            Pair pair = new Pair(wait.writer, reader);
+            long had = reached(pair);
             if (had < wait.version
                     && histories.isRunning(reader)
                     && !settled.missing().contains(reader)) {
+                boolean mayBeForged = wait.version <= forgedUpTo.getOrDefault(pair, 0L);
                 log.report(
                         LawBook.CONFIRMED_IS_KNOWN,
+                        waivers.covers(LawBook.CONFIRMED_IS_KNOWN, mayBeForged ? wait.writer : null),
                         "%s takes its version %d for known to %s, which has had %d"
                                 .formatted(wait.writer, wait.version, reader, had));
             }

@@ -1,36 +1,47 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.law;
 
+import io.gossip.core.identity.NodeIdentity;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
-/** Where violations are written down; keeps the first ones and counts the rest. */
+/** Records violations. It keeps the first ones, counts the rest, and counts waived ones separately. */
 final class ViolationLog {
     private static final int MAX_KEPT = 20;
 
-    private final Set<String> waived;
+    private final Waivers waivers;
     private final List<Violation> violations = new ArrayList<>();
     private long count;
-    private long excusedCount;
+    private long waivedCount;
     private long nowNanos;
 
-    ViolationLog(Set<String> waived) {
-        this.waived = waived;
+    ViolationLog(Waivers waivers) {
+        this.waivers = waivers;
     }
 
     void now(long nanos) {
         nowNanos = nanos;
     }
 
-    void report(String law, String text) {
-        if (waived.contains(law)) {
-            excusedCount++;
+    /** Reports a violation that only a whole-run waiver can cover. */
+    void report(String invariant, String text) {
+        report(invariant, waivers.covers(invariant, null), text);
+    }
+
+    /** Reports a violation that concerns the state of {@code subject}. */
+    void report(String invariant, NodeIdentity subject, String text) {
+        report(invariant, waivers.covers(invariant, subject), text);
+    }
+
+    /** Reports a violation for which the caller has already consulted the waivers. */
+    void report(String invariant, boolean isWaived, String text) {
+        if (isWaived) {
+            waivedCount++;
             return;
         }
         count++;
         if (violations.size() < MAX_KEPT) {
-            violations.add(new Violation(law, nowNanos, text));
+            violations.add(new Violation(invariant, nowNanos, text));
         }
     }
 
@@ -42,7 +53,7 @@ final class ViolationLog {
         return count;
     }
 
-    long excusedCount() {
-        return excusedCount;
+    long waivedCount() {
+        return waivedCount;
     }
 }

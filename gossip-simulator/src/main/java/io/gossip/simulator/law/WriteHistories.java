@@ -20,6 +20,10 @@ final class WriteHistories {
     static final class History {
         private final Map<Long, List<KeyMutation>> byVersion = new HashMap<>();
         private final Map<String, Long> latestByKey = new HashMap<>();
+        private long maxVersion;
+        /** The writes since the latest start, or null if there was only one start. */
+        private @Nullable History latestRun;
+
         int runs;
         boolean running;
 
@@ -27,8 +31,21 @@ final class WriteHistories {
             return byVersion.getOrDefault(mutation.version(), List.of()).contains(mutation);
         }
 
-        boolean wrote(long version) {
-            return byVersion.containsKey(version);
+        boolean wrote(KeyChange change) {
+            KeyMutation mutation = mutation(change);
+            return mutation == null ? byVersion.containsKey(change.version()) : wrote(mutation);
+        }
+
+        long maxVersion() {
+            return maxVersion;
+        }
+
+        boolean hasReached(long version) {
+            return Long.compareUnsigned(version, maxVersion) <= 0;
+        }
+
+        History latestRun() {
+            return latestRun == null ? this : latestRun;
         }
 
         /** {@return the version of the latest write of a key; 0 if there was none} */
@@ -50,6 +67,9 @@ final class WriteHistories {
                 atVersion.add(mutation);
             }
             latestByKey.put(mutation.key(), mutation.version());
+            if (latestRun != null) {
+                latestRun.add(mutation);
+            }
         }
     }
 
@@ -63,6 +83,8 @@ final class WriteHistories {
     void started(NodeSnapshot own) {
         History history = histories.computeIfAbsent(own.identity(), i -> new History());
         history.runs++;
+        history.latestRun = history.runs > 1 ? new History() : null;
+        history.latestRun().maxVersion = own.maxVersion();
         history.running = true;
         own.entries().stream()
                 .sorted((a, b) -> Long.compareUnsigned(a.version(), b.version()))
@@ -86,6 +108,7 @@ final class WriteHistories {
         if (history == null) {
             throw new IllegalStateException("was never started: " + own.identity());
         }
+        history.latestRun().maxVersion = own.maxVersion();
         for (KeyChange change : own.changes()) {
             KeyMutation mutation = mutation(change);
             if (mutation != null) {

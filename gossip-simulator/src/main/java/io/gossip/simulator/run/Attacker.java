@@ -16,7 +16,6 @@ import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.simulator.run.EventCode.Kind;
 import io.gossip.simulator.scenario.Action.Attack;
 import java.util.List;
 import java.util.Objects;
@@ -62,7 +61,8 @@ final class Attacker {
     }
 
     private void deliver(SimulatedMember victim, int source, byte[] datagram) {
-        cluster.queue.add(cluster.nowNanos, EventCode.of(Kind.DELIVER, victim.number, source), datagram);
+        cluster.planDelivery(
+                cluster.nowNanos, victim, new SimulatedDatagram(datagram, cluster.members[source].address, null));
     }
 
     private byte[] garbage() {
@@ -118,7 +118,7 @@ final class Attacker {
                     : new Message.SynAck(digest, new Delta(List.of()));
             byte[] datagram =
                     codec.encode(new Envelope(cluster.scenario.engine().protocol(), message));
-            cluster.planTask(cluster.nowNanos + heartbeat, () -> cluster.deliver(victim, datagram, address));
+            cluster.planDelivery(cluster.nowNanos + heartbeat, victim, new SimulatedDatagram(datagram, address, null));
         }
     }
 

@@ -12,10 +12,12 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.law.LawBook;
 import io.gossip.simulator.run.EventCode.Kind;
 import io.gossip.simulator.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The members, the network between them and the time: all that actions act on. */
@@ -41,6 +44,7 @@ final class ClusterDriver {
     final RecentDatagrams recent = new RecentDatagrams();
     long nowNanos;
 
+    private long lastArrivalNanos;
     private final MemberFactory factory;
     private final Map<GossipAddress, SimulatedMember> byAddress = new HashMap<>();
 
@@ -56,7 +60,8 @@ final class ClusterDriver {
                 watchEvery,
                 scenario.engine().datagramBytes(),
                 scenario.engine().maxMembers(),
-                scenario.excused());
+                scenario.excused(),
+                scenario.excusedWhereAffected());
         this.statistics = new RunStatistics(scenario);
         for (SimulatedMember member : members) {
             byAddress.put(member.address, member);
@@ -71,6 +76,11 @@ final class ClusterDriver {
 
     void plan(long atNanos, Kind kind, SimulatedMember member, int detail) {
         queue.add(atNanos, EventCode.of(kind, member.number, detail), null);
+    }
+
+    void planDelivery(long atNanos, SimulatedMember receiver, SimulatedDatagram datagram) {
+        lastArrivalNanos = Math.max(lastArrivalNanos, atNanos);
+        queue.add(atNanos, EventCode.of(Kind.DELIVER, receiver.number, 0), datagram);
     }
 
     void planTask(long atNanos, Runnable task) {
@@ -117,7 +127,7 @@ final class ClusterDriver {
                 planTask(nowNanos + lifeLineNanos, () -> processGone(member, ended));
             }
             member.engine = null;
-            member.stoppedAtNanos = nowNanos;
+
             member.paused = false;
             member.leaving = false;
             member.draining = false;
@@ -200,27 +210,33 @@ final class ClusterDriver {
             return;
         }
         while (member.isRunning() && !member.inbox.isEmpty()) {
-            SimulatedMember.Waiting next = member.inbox.remove();
-            handle(member, new Input.Received(next.datagram(), next.source()));
+            SimulatedDatagram next = member.inbox.remove();
+            receive(member, next);
         }
     }
 
     // datagrams
 
-    void deliver(SimulatedMember member, byte[] datagram, GossipAddress source) {
-        if (!member.isRunning() || !factory.reads(member.number, datagram)) {
+    void deliver(SimulatedMember member, SimulatedDatagram datagram) {
+        if (!member.isRunning() || !factory.reads(member.number, datagram.bytes())) {
             return;
         }
         if (member.paused || member.datagramsPerSecond > 0) {
             if (member.inbox.size() < member.queueLimit) {
-                member.inbox.add(new SimulatedMember.Waiting(datagram, source));
+                member.inbox.add(datagram);
             } else {
                 statistics.overflowed++;
             }
             drainLater(member);
             return;
         }
-        handle(member, new Input.Received(datagram, source));
+        receive(member, datagram);
+    }
+
+    private void receive(SimulatedMember member, SimulatedDatagram datagram) {
+        invariants.heard(member.number, datagram.source());
+        invariants.receiving(member.identity(), datagram.source(), datagram.sender());
+        handle(member, new Input.Received(datagram.bytes(), datagram.source()));
     }
 
     private void drainLater(SimulatedMember member) {
@@ -235,9 +251,9 @@ final class ClusterDriver {
             return;
         }
         member.draining = false;
-        SimulatedMember.Waiting next = member.paused ? null : member.inbox.poll();
+        SimulatedDatagram next = member.paused ? null : member.inbox.poll();
         if (next != null) {
-            handle(member, new Input.Received(next.datagram(), next.source()));
+            receive(member, next);
         }
         if (member.datagramsPerSecond > 0) {
             drainLater(member);
@@ -251,8 +267,10 @@ final class ClusterDriver {
         statistics.sent(nowNanos, from.number, target, datagram, copies);
         if (to != null && to.number != 0) {
             for (int i = 0; i < copies; i++) {
-                queue.add(
-                        nowNanos + network.delayNanos(), EventCode.of(Kind.DELIVER, to.number, from.number), datagram);
+                planDelivery(
+                        nowNanos + network.delayNanos(),
+                        to,
+                        new SimulatedDatagram(datagram, from.address, from.identity()));
             }
         }
     }
@@ -260,9 +278,7 @@ final class ClusterDriver {
     // engines
 
     void handle(SimulatedMember member, Input input) {
-        if (input instanceof Input.Received received) {
-            invariants.heard(member.number, received.source());
-        }
+
         List<Effect> effects;
         try {
             effects = member.engine().handle(input, member.clock.localNanos(nowNanos));
@@ -270,9 +286,7 @@ final class ClusterDriver {
             threw(member, input.getClass().getSimpleName(), e);
             return;
         }
-        if (input instanceof Input.Received) {
-            member.receivedDatagrams++;
-        }
+
         perform(member, effects);
     }
 
@@ -288,6 +302,23 @@ final class ClusterDriver {
             threw(member, "access", step.failure());
         }
         return step.value();
+    }
+
+    void reviewWaivers() {
+        // Nobody knows when a paused or slow member will have emptied its queue.
+        boolean isAnyQueued = Stream.of(members).anyMatch(member -> !member.inbox.isEmpty());
+        invariants.reviewWaivers(this::copiesOf, isAnyQueued ? Long.MAX_VALUE : lastArrivalNanos);
+    }
+
+    private List<NodeSnapshot> copiesOf(NodeIdentity owner) {
+        List<NodeSnapshot> copies = new ArrayList<>();
+        for (SimulatedMember member : members) {
+            if (member.isRunning()) {
+                Objects.requireNonNull(this.<Optional<NodeSnapshot>>with(member, access -> access.node(owner)))
+                        .ifPresent(copies::add);
+            }
+        }
+        return copies;
     }
 
     private void threw(SimulatedMember member, String what, Throwable failure) {

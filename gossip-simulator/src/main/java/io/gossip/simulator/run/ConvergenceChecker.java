@@ -22,12 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConvergenceChecker {
     private final ClusterDriver cluster;
-    private final boolean keysToo;
+
     private int firstToCheck = 1;
 
     ConvergenceChecker(ClusterDriver cluster) {
         this.cluster = cluster;
-        this.keysToo = !cluster.scenario.excused().contains(LawBook.AGREEMENT_ON_KEYS);
     }
 
     /** {@return what is still missing; null when all agree} */
@@ -78,7 +77,7 @@ final class ConvergenceChecker {
         if (own == null) {
             return "does not run";
         }
-        if (!keysToo) {
+        if (cluster.invariants.isWaived(LawBook.AGREEMENT_ON_KEYS, own.identity())) {
             return null;
         }
         if (copy.maxVersion() != own.maxVersion()) {

@@ -2,6 +2,7 @@
 package io.gossip.simulator.run;
 
 import io.gossip.simulator.law.Violation;
+import io.gossip.simulator.law.WaiverUsage;
 import io.gossip.simulator.scenario.Scenario;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -22,6 +23,7 @@ import java.util.OptionalDouble;
  * @param accusations who called whom dead, in the order in which it happened, at most 100,000
  * @param spreads how the first writes spread
  * @param series what was measured over time
+ * @param waiverUsage the extent to which invariants were waived
  */
 public record RunResult(
         Scenario scenario,
@@ -35,12 +37,43 @@ public record RunResult(
         List<Double> detectionSeconds,
         List<Accusation> accusations,
         List<Spread> spreads,
-        Series series) {
+        Series series,
+        WaiverUsage waiverUsage) {
     public RunResult {
         violations = List.copyOf(violations);
         detectionSeconds = List.copyOf(detectionSeconds);
         accusations = List.copyOf(accusations);
         spreads = List.copyOf(spreads);
+    }
+
+    /** Creates a result without waiver usage. */
+    public RunResult(
+            Scenario scenario,
+            List<Violation> violations,
+            long violationCount,
+            long excusedCount,
+            String fingerprint,
+            Totals totals,
+            double virtualSeconds,
+            OptionalDouble convergedSeconds,
+            List<Double> detectionSeconds,
+            List<Accusation> accusations,
+            List<Spread> spreads,
+            Series series) {
+        this(
+                scenario,
+                violations,
+                violationCount,
+                excusedCount,
+                fingerprint,
+                totals,
+                virtualSeconds,
+                convergedSeconds,
+                detectionSeconds,
+                accusations,
+                spreads,
+                series,
+                WaiverUsage.NONE);
     }
 
     /** {@return whether every law held} */

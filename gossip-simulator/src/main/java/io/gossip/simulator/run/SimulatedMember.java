@@ -13,13 +13,11 @@ final class SimulatedMember {
     /** What a socket buffer holds for a frozen process. */
     static final int PAUSED_QUEUE = 256;
 
-    record Waiting(byte[] datagram, GossipAddress source) {}
-
     final int number;
     final String nodeId;
     final GossipAddress address;
     final MemberClock clock;
-    final ArrayDeque<Waiting> inbox = new ArrayDeque<>();
+    final ArrayDeque<SimulatedDatagram> inbox = new ArrayDeque<>();
 
     @Nullable
     Gossiper engine;
@@ -37,8 +35,6 @@ final class SimulatedMember {
     double datagramsPerSecond;
     int queueLimit = PAUSED_QUEUE;
     boolean draining;
-    long stoppedAtNanos;
-    long receivedDatagrams;
 
     SimulatedMember(int number, String nodeId, GossipAddress address, MemberClock clock) {
         this.number = number;

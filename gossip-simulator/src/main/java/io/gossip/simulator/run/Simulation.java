@@ -68,10 +68,7 @@ public final class Simulation {
             case ROUND -> cluster.round(member, detail);
             case PUSH -> cluster.push(member, detail);
             case DELIVER ->
-                cluster.deliver(
-                        member,
-                        (byte[]) Objects.requireNonNull(cluster.queue.payload()),
-                        cluster.members[detail].address);
+                cluster.deliver(member, (SimulatedDatagram) Objects.requireNonNull(cluster.queue.payload()));
             case RESUME -> {
                 if (member.run == detail) {
                     cluster.resume(member);
@@ -117,6 +114,7 @@ public final class Simulation {
         for (int i = 0; i < samples; i++) {
             sampleNextWatched();
         }
+        cluster.reviewWaivers();
     }
 
     private void sampleNextWatched() {
@@ -161,7 +159,8 @@ public final class Simulation {
                 statistics.detectionNanos.stream().sorted().map(n -> n / 1e9).toList(),
                 statistics.accusations,
                 statistics.spreads(),
-                series(statistics));
+                series(statistics),
+                invariants.waiverUsage());
     }
 
     private RunResult.Totals totals(RunStatistics statistics) {

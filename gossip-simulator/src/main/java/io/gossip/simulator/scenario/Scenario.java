@@ -3,6 +3,7 @@ package io.gossip.simulator.scenario;
 
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
  * @param steps what is done, in the order of time
  * @param expectations what is to be seen
  * @param excused names of laws that this scenario breaks on purpose, sorted
+ * @param excusedWhereAffected x
  */
 public record Scenario(
         String name,
@@ -47,7 +49,8 @@ public record Scenario(
         long randomSeed,
         List<Step> steps,
         List<Expectation> expectations,
-        Set<String> excused) {
+        Set<String> excused,
+        Set<String> excusedWhereAffected) {
     /** The simulated time from the end of a process until the life line reports it, unless a scenario sets its own. */
     private static final Duration LIFE_LINE_DELAY = Duration.ofMillis(20);
 
@@ -75,11 +78,51 @@ public record Scenario(
                 .sorted((a, b) -> a.at().compareTo(b.at())) // stable: what is done at one moment keeps its order
                 .toList();
         expectations = List.copyOf(expectations);
-        excused = java.util.Collections.unmodifiableSet(new TreeSet<>(excused));
+        excused = Collections.unmodifiableSet(new TreeSet<>(excused));
+        excusedWhereAffected = Collections.unmodifiableSet(new TreeSet<>(excusedWhereAffected));
+        excusedWhereAffected.forEach(ScenarioValidator::requireScopable);
         ScenarioValidator.check(members, seedNodes, engine, duration, steps, expectations, name);
         EngineValidator engines = new EngineValidator(engine, members, nodeIdBytes);
         engines.checkInitialKeys(initialKeys, initialValueBytes);
         steps.forEach(step -> engines.check(step.action()));
+    }
+
+    /** Creates a scenario without scoped waivers. */
+    public Scenario(
+            String name,
+            String about,
+            int members,
+            MemberSet seedNodes,
+            Duration startEvery,
+            int initialKeys,
+            int initialValueBytes,
+            int nodeIdBytes,
+            EngineSettings engine,
+            NetworkSettings network,
+            Duration duration,
+            boolean endsEarly,
+            long randomSeed,
+            List<Step> steps,
+            List<Expectation> expectations,
+            Set<String> excused) {
+        this(
+                name,
+                about,
+                members,
+                seedNodes,
+                startEvery,
+                initialKeys,
+                initialValueBytes,
+                nodeIdBytes,
+                engine,
+                network,
+                duration,
+                endsEarly,
+                randomSeed,
+                steps,
+                expectations,
+                excused,
+                Set.of());
     }
 
     /** {@return when the last action is over and all members have started} */

@@ -29,6 +29,7 @@ public final class ScenarioBuilder {
     private final List<Scenario.Step> steps = new ArrayList<>();
     private final List<Expectation> expectations = new ArrayList<>();
     private final Set<String> excused = new TreeSet<>();
+    private final Set<String> excusedWhereAffected = new TreeSet<>();
 
     ScenarioBuilder(String name) {
         this.name = name;
@@ -51,6 +52,7 @@ public final class ScenarioBuilder {
         steps.addAll(from.steps());
         expectations.addAll(from.expectations());
         excused.addAll(from.excused());
+        excusedWhereAffected.addAll(from.excusedWhereAffected());
     }
 
     /** Another name (one word). */
@@ -270,6 +272,19 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /**
+     * Waives an invariant only for the members that a known limit of the protocol affects, and only while it does. The known
+     * limits are forged datagrams, reused generations and datagrams that arrive after their sender has stopped.
+     *
+     * @param invariant the name of the invariant
+     * @throws ScenarioException if no known limit can violate that invariant
+     */
+    public ScenarioBuilder excuseWhereAffected(String invariant) {
+        ScenarioValidator.requireScopable(invariant);
+        excusedWhereAffected.add(invariant);
+        return this;
+    }
+
     /** Replaces the actions. */
     public ScenarioBuilder steps(List<Scenario.Step> value) {
         steps.clear();
@@ -307,7 +322,8 @@ public final class ScenarioBuilder {
                 randomSeed,
                 steps,
                 expectations,
-                excused);
+                excused,
+                excusedWhereAffected);
     }
 
     /** What engines refuse, as far as the scenario is known. */

@@ -95,7 +95,7 @@ final class ScenarioParser {
             case "limits" -> builder.limits((int) words.whole(512, 65_507), (int) words.whole(1, 1_000_000));
             case "state-limit" -> builder.stateLimit(words.whole(1L << 20, 1L << 40));
             case "network" -> builder.network(NetworkParser.change(words));
-            case "excuse" -> builder.excuse(words.next("the name of a law"));
+            case "excuse" -> excuse(builder, words);
             case "expect" -> builder.expect(ExpectationParser.expectation(words));
             case "at" -> at(builder, words.positive(), words);
             default ->
@@ -104,6 +104,16 @@ final class ScenarioParser {
                                 + "interval, protocol, fanout, push-pause, older, rust-like, life-line, sealed, detector, detector-rule, grace, limits, "
                                 + "state-limit, network, excuse, expect or at, got '"
                                 + first + "'");
+        }
+    }
+
+    private static void excuse(ScenarioBuilder builder, LineTokenizer words) {
+        String invariant = words.next("the name of an invariant");
+        if (words.hasMore()) {
+            words.word("where-affected");
+            builder.excuseWhereAffected(invariant);
+        } else {
+            builder.excuse(invariant);
         }
     }
 

@@ -17,6 +17,7 @@ final class ScenarioPrinter {
         printer.engine(scenario.engine());
         printer.network(scenario.network());
         scenario.excused().forEach(law -> printer.line("excuse " + law));
+        scenario.excusedWhereAffected().forEach(law -> printer.line("excuse " + law + " where-affected"));
         scenario.steps().forEach(s -> printer.line("at " + QuantityFormat.text(s.at()) + " " + of(s.action())));
         scenario.expectations().forEach(e -> printer.line(of(e)));
         return printer.text.toString();

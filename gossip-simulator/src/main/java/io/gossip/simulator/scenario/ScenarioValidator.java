@@ -1,12 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.scenario;
 
+import io.gossip.simulator.law.LawBook;
 import java.time.Duration;
 import java.util.List;
 
 /** What must be true of a whole scenario. */
 final class ScenarioValidator {
+    /** The invariants that a known limit of the protocol can violate. */
+    private static final List<String> SCOPABLE = List.of(
+            LawBook.AGREEMENT_ON_KEYS,
+            LawBook.CONFIRMED_IS_KNOWN,
+            LawBook.NO_RESURRECTION_OF_KEYS,
+            LawBook.NO_RESURRECTION_OF_MEMBERS,
+            LawBook.NOTHING_OVERLOOKED,
+            LawBook.OWN_STATE);
+
     private ScenarioValidator() {}
+
+    static void requireScopable(String invariant) {
+        require(
+                SCOPABLE.contains(invariant),
+                "'" + invariant + "' cannot be waived with 'where-affected': expected one of "
+                        + String.join(", ", SCOPABLE));
+    }
 
     static void check(
             int members,

@@ -3,15 +3,49 @@ package io.gossip.simulator.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.law.Violation;
+import io.gossip.simulator.run.RunResult;
+import io.gossip.simulator.run.Simulation;
 import io.gossip.simulator.scenario.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random scenarios: {@code -Dgossip.randomSeed=N -Dgossip.scenarios=N} looks elsewhere, and for longer. */
 class ExplorerTest {
     @Test
-    void randomScenariosBreakNoLaw() {
-        long first = Long.getLong("gossip.randomSeed", 1L);
-        long count = Long.getLong("gossip.scenarios", 60L);
+    void aFewRandomScenariosViolateNoInvariant() {
+        explore(1, 4);
+    }
+
+    @Tag("slow")
+    @Test
+    void randomScenariosViolateNoInvariant() {
+        explore(Long.getLong("gossip.randomSeed", 1L), Long.getLong("gossip.scenarios", 60L));
+    }
+
+    @Test
+    void reportsTwoRunsThatDiffer() {
+        Scenario scenario = Scenario.parse("scenario twice\nduration 5s");
+        RunResult different = Simulation.run(scenario.toBuilder().randomSeed(2).build());
+
+        assertThat(Explorer.firstViolation(scenario, different, true).map(Violation::law))
+                .contains(LawBook.DETERMINISM);
+        assertThat(Explorer.firstViolation(scenario, Simulation.run(scenario), true))
+                .isEmpty();
+    }
+
+    @Test
+    void addsUpTheWaiversOfSeveralRuns() {
+        WaiverShare share = WaiverShare.NONE
+                .plus(Simulation.run(Scenario.parse("scenario unused\nduration 3s\nexcuse own-state where-affected")))
+                .plus(Simulation.run(Scenario.parse("scenario whole\nduration 1s\nexcuse own-state")));
+
+        assertThat(share).isEqualTo(new WaiverShare(1, 1, 3, 12));
+        assertThat(share.memberTimeFraction()).isEqualTo(0.25);
+    }
+
+    private static void explore(long first, long count) {
         Explorer.Outcome outcome = new Explorer(seed -> {}).explore(first, count, () -> true);
 
         assertThat(outcome.found().map(ExplorerTest::text)).isEmpty();
@@ -24,9 +58,20 @@ class ExplorerTest {
     }
 
     @Test
-    void textGivesARandomScenarioBack() {
-        for (long seed = 1; seed <= 500; seed++) {
+    void aFewRandomScenariosRoundTripAndHaveNoWholeRunWaiver() {
+        checkGenerated(30);
+    }
+
+    @Tag("slow")
+    @Test
+    void randomScenariosRoundTripAndHaveNoWholeRunWaiver() {
+        checkGenerated(500);
+    }
+
+    private static void checkGenerated(int count) {
+        for (long seed = 1; seed <= count; seed++) {
             Scenario scenario = RandomScenarios.of(seed);
+            assertThat(scenario.excused()).as("random seed %d", seed).isEmpty();
             assertThat(Scenario.parse(scenario.toString()))
                     .as("random seed %d", seed)
                     .isEqualTo(scenario);

@@ -21,9 +21,10 @@ class ReceiptCheckerTest {
     private static final NodeSnapshot WRITER = node("writer", 1, 5);
     private static final NodeSnapshot READER = node("reader", 2, 0);
 
-    private final ViolationLog log = new ViolationLog(Set.of());
+    private final Waivers waivers = new Waivers(2, Set.of(), Set.of());
+    private final ViolationLog log = new ViolationLog(waivers);
     private final WriteHistories histories = new WriteHistories();
-    private final ReceiptChecker law = new ReceiptChecker(log, histories);
+    private final ReceiptChecker law = new ReceiptChecker(log, waivers, histories);
 
     private static NodeSnapshot node(String id, int port, long maxVersion) {
         NodeIdentity identity = new NodeIdentity(id, 1, GossipAddress.parse("127.0.0.1:" + port));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.simulator.report.SummaryText;
 import io.gossip.simulator.scenario.Catalogue;
 import io.gossip.simulator.scenario.Scenario;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,37 +20,61 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CatalogueTest {
     private static final int LARGE = 300;
 
-    static Stream<String> fast() {
-        return Catalogue.names().stream().filter(name -> Catalogue.read(name).members() < LARGE);
+    /** A sample that runs in every build: a crash, a partition, a restart, clock faults, eviction and an attack. */
+    private static final List<String> QUICK = List.of(
+            "crash-is-noticed",
+            "leave",
+            "partition-longer-than-tombstones",
+            "restart-with-same-generation",
+            "clock-jumps",
+            "evicted-member-returns",
+            "lies-in-members-names");
+
+    static List<String> quick() {
+        return QUICK;
     }
 
-    static Stream<String> slow() {
+    static Stream<String> small() {
+        return Catalogue.names().stream()
+                .filter(name -> Catalogue.read(name).members() < LARGE && !QUICK.contains(name));
+    }
+
+    static Stream<String> large() {
         return Catalogue.names().stream().filter(name -> Catalogue.read(name).members() >= LARGE);
     }
 
+    @Tag("slow")
     @ParameterizedTest
-    @MethodSource("fast")
+    @MethodSource("small")
     void everyLawHolds(String name) {
         run(Catalogue.read(name), "");
     }
 
+    @Tag("slow")
     @ParameterizedTest
-    @MethodSource("fast")
+    @MethodSource("small")
     void everyLawHoldsWithNodeDefaults(String name) {
         run(Catalogue.read(name).withNodeDefaults(), " --node-defaults");
     }
 
     @Tag("simulation")
     @ParameterizedTest
-    @MethodSource("slow")
+    @MethodSource("large")
     void everyLawHoldsAmongHundreds(String name) {
         run(Catalogue.read(name), "");
     }
 
     @Tag("simulation")
     @ParameterizedTest
-    @MethodSource("slow")
+    @MethodSource("large")
     void everyLawHoldsAmongHundredsWithNodeDefaults(String name) {
+        run(Catalogue.read(name).withNodeDefaults(), " --node-defaults");
+    }
+
+    @ParameterizedTest
+    @MethodSource("quick")
+    void invariantsHoldInASampleOfScenarios(String name) {
+        run(Catalogue.read(name), "");
         run(Catalogue.read(name).withNodeDefaults(), " --node-defaults");
     }
 
@@ -87,6 +112,9 @@ class CatalogueTest {
         for (String name : Catalogue.names()) {
             assertThat(Catalogue.read(name).name()).isEqualTo(name);
             assertThat(Catalogue.read(name).about()).as(name).isNotEmpty();
+            assertThat(Catalogue.read(name).excused())
+                    .as("whole-run waivers of %s", name)
+                    .isEmpty();
         }
     }
 }

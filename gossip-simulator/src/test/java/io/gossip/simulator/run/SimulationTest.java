@@ -3,6 +3,8 @@ package io.gossip.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.law.Violation;
 import io.gossip.simulator.scenario.Catalogue;
 import io.gossip.simulator.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,19 @@ class SimulationTest {
         assertThat(series.bytesPerMemberSecond()
                         .get(series.bytesPerMemberSecond().size() - 1))
                 .isLessThan(3 * typical);
+    }
+
+    @Test
+    void reportsAnExceptionInAnEngineStep() {
+        ClusterDriver cluster = new ClusterDriver(Scenario.builder("throws").build());
+        cluster.start(cluster.members[1], false);
+
+        cluster.with(cluster.members[1], access -> {
+            throw new IllegalStateException("bug");
+        });
+
+        assertThat(cluster.invariants.violations()).extracting(Violation::law).containsExactly(LawBook.TOTAL);
+        assertThat(cluster.members[1].isRunning()).isFalse();
     }
 
     @Test
