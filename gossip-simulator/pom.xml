@@ -12,7 +12,7 @@
 
   <artifactId>gossip-simulator</artifactId>
   <name>gossip simulator</name>
-  <description>Whole clusters of real engines in one thread under virtual time, with faults and laws.</description>
+  <description>Whole clusters of real engines in one thread under virtual time, with fault injection and invariant checks.</description>
 
   <properties>
     <japicmp.skip>false</japicmp.skip>

@@ -32,7 +32,7 @@ final class SimulateCommandTest {
         Run run = Run.of("simulate", "leave", "--json", json.toString(), "--html", html.toString());
 
         assertThat(run.status()).as(run.err()).isZero();
-        assertThat(run.out()).startsWith("leave: all laws held\n");
+        assertThat(run.out()).startsWith("leave: all invariants held\n");
         JsonNode read = new ObjectMapper().readTree(json.toFile());
         assertThat(read.get("scenario").asText()).isEqualTo("leave");
         assertThat(read.get("passed").asBoolean()).isTrue();
@@ -40,7 +40,7 @@ final class SimulateCommandTest {
     }
 
     @Test
-    void aBrokenLawIsStatusOneAndSaysHowToReplay() throws IOException {
+    void violationExitsWithStatusOneAndPrintsTheReplayCommand() throws IOException {
         String file = file("""
                 scenario paused
                 members 3
@@ -53,7 +53,7 @@ final class SimulateCommandTest {
         Run run = Run.of("simulate", file, "--random-seed", "7");
 
         assertThat(run.status()).isEqualTo(1);
-        assertThat(run.out()).contains("broken: no-false-deaths");
+        assertThat(run.out()).contains("violated: no-false-deaths");
         assertThat(run.err()).isEqualTo("replay: gossip simulate " + file + " --random-seed 7\n");
     }
 
@@ -71,10 +71,10 @@ final class SimulateCommandTest {
     }
 
     @Test
-    void readsScenariosAsEditorsSaveThem() throws IOException {
+    void readsCommonEncodingsAndLineEndings() throws IOException {
         String text = "scenario t\nabout M\u00fcller\ninterval 100ms\nexpect converged within 20s\n";
         for (byte[] saved : List.of(
-                text.getBytes(ISO_8859_1), // the name of a person is no reason to refuse it
+                text.getBytes(ISO_8859_1), // a Latin-1 character in the description is no reason to reject the file
                 ("\uFEFF" + text).getBytes(UTF_8),
                 ("\uFEFF" + text).getBytes(UTF_16LE),
                 text.replace("\n", "\r\n").getBytes(UTF_8))) {
@@ -87,7 +87,7 @@ final class SimulateCommandTest {
         Run run =
                 Run.of("simulate", Files.write(directory.resolve("saved"), key).toString());
         assertThat(run.status()).isEqualTo(2);
-        assertThat(run.err()).contains("line 2: this line is not in UTF-8");
+        assertThat(run.err()).contains("line 2: this line is not valid UTF-8");
     }
 
     @Test
@@ -107,7 +107,7 @@ final class SimulateCommandTest {
     }
 
     @Test
-    void printsWhatClustersOfSeveralSizesCost() throws IOException {
+    void printsTheScaleStudy() throws IOException {
         Path json = directory.resolve("scale.json");
         Run run = Run.of(
                 "simulate", "--scale-study", "--members", "3", "--node-id-bytes", "20", "--json", json.toString());
@@ -124,13 +124,13 @@ final class SimulateCommandTest {
         assertThat(run.out()).contains("| 3 | 9 B | V2 |", "| 20 | 40 B | V2 |").doesNotContain("V0", "NaN");
         assertThat(Run.of("simulate", "--scale-study", "--members", "3", "--real-engines", "2")
                         .err())
-                .contains("--real-engines must be at least 1 and leave two");
+                .contains("--real-engines must be at least 1 and at most --members minus 2");
     }
 
     @Test
-    void wrongUsageIsStatusTwo() throws IOException {
+    void usageErrorExitsWithStatusTwo() throws IOException {
         assertThat(Run.of("simulate").err())
-                .contains("give one of FILE, --explore, --detection-study, --scale-study and --list");
+                .contains("specify exactly one of FILE, --explore, --detection-study, --scale-study and --list");
         assertThat(Run.of("simulate", "--explore", "leave").status()).isEqualTo(2);
         assertThat(Run.of("simulate", "no-such-scenario").err()).contains("cannot read no-such-scenario: no such file");
         Run mistake = Run.of("simulate", file("scenario a\nmembres 3\n"));

@@ -45,49 +45,59 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip simulate}: whole clusters in virtual time. */
+/** The command {@code gossip simulate}, which runs whole clusters in virtual time. */
 @Command(
         name = "simulate",
-        description = "Run a cluster in virtual time, with faults, and judge it by the laws.",
+        description = "Simulate a cluster with faults in virtual time, and check its invariants.",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         footer = {
             "",
-            "FILE is a scenario file, or the name of one of the catalogue (--list).",
-            "Exit status: 0 all laws held, 1 a law was broken, 2 wrong usage or no such scenario."
+            "FILE is a scenario file, or the name of a built-in scenario (see --list).",
+            "Exit status: 0 all invariants held, 1 an invariant was violated, 2 usage error or invalid scenario."
         })
 public final class SimulateCommand implements Callable<Integer> {
-    private static final int LAW_BROKEN = 1;
+    private static final int INVARIANT_VIOLATED = 1;
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "what to run")
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "the scenario to run")
     @Nullable
     String file;
 
-    @Option(names = "--list", description = "list the catalogue")
+    @Option(names = "--list", description = "list the built-in scenarios")
     boolean list;
 
-    @Option(names = "--explore", description = "run random scenarios until one breaks a law, and make that one small")
+    @Option(
+            names = "--explore",
+            description = "run random scenarios until one violates an invariant, then shrink and print it")
     boolean explore;
 
-    @Option(names = "--minutes", paramLabel = "N", description = "how long to explore; default: 10, or as --count says")
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            description = "time limit for --explore (default: 10, or none with --count)")
     @Nullable
     Double minutes;
 
-    @Option(names = "--count", paramLabel = "N", description = "how many scenarios to explore")
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            description = "maximum number of scenarios for --explore (default: no limit)")
     @Nullable
     Long count;
 
     @Option(
             names = "--random-seed",
             paramLabel = "S",
-            description = "instead of the scenario's; with --explore that of the first scenario, default: the time")
+            description =
+                    "random seed (default: the scenario's; the current time for --explore; 1 for --detection-study)")
     @Nullable
     Long randomSeed;
 
     @Option(
             names = "--detector",
             paramLabel = "RULE",
-            description = "self-doubting or reference, instead of the scenario's; a study compares both unless told")
+            description =
+                    "failure detector mode, self-doubting or reference (default: the scenario's; both for --detection-study)")
     @Nullable
     DetectorRule detector;
 
@@ -103,7 +113,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Nullable
     Path json;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "write the result as a page with plots")
+    @Option(names = "--html", paramLabel = "FILE", description = "write the result as an HTML page with plots")
     @Nullable
     Path html;
 
@@ -119,12 +129,12 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        int asked = (file != null ? 1 : 0) + (explore ? 1 : 0) + (list ? 1 : 0) + study.asked();
-        if (asked != 1) {
-            throw wrongUsage("give one of FILE, --explore, --detection-study, --scale-study and --list");
+        int selectedModes = (file != null ? 1 : 0) + (explore ? 1 : 0) + (list ? 1 : 0) + study.selectedModes();
+        if (selectedModes != 1) {
+            throw usageError("specify exactly one of FILE, --explore, --detection-study, --scale-study and --list");
         }
         if (nodeDefaults && file == null) {
-            throw wrongUsage("--node-defaults applies only to a scenario: give FILE");
+            throw usageError("--node-defaults applies only to a single scenario; specify FILE");
         }
         if (study.scale) {
             return studyScale();
@@ -153,7 +163,7 @@ public final class SimulateCommand implements Callable<Integer> {
         streams.out().print(SummaryText.of(result));
         streams.out()
                 .printf(
-                        "  %.1f s of wall time, %.1f virtual seconds each%n",
+                        "  %.1f s of wall time, %.1f virtual seconds per second%n",
                         wallSeconds, result.virtualSeconds() / wallSeconds);
         write(json, JsonReport.of(result) + "\n");
         write(html, HtmlReport.of(result));
@@ -163,7 +173,7 @@ public final class SimulateCommand implements Callable<Integer> {
             streams.err()
                     .println("replay: gossip simulate " + file + " --random-seed " + chosen.randomSeed() + options);
         }
-        return result.passed() ? 0 : LAW_BROKEN;
+        return result.passed() ? 0 : INVARIANT_VIOLATED;
     }
 
     private int study() {
@@ -171,7 +181,7 @@ public final class SimulateCommand implements Callable<Integer> {
         try {
             plan = study.plan(detector, randomSeed == null ? 1 : randomSeed);
         } catch (ScenarioException e) {
-            throw wrongUsage(String.valueOf(e.getMessage()));
+            throw usageError(String.valueOf(e.getMessage()));
         }
         List<DetectionRow> rows = new ArrayList<>();
         long start = System.nanoTime();
@@ -189,29 +199,28 @@ public final class SimulateCommand implements Callable<Integer> {
     private int studyScale() {
         List<Integer> members = study.membersOr(List.of(10, 30, 100, 300));
         if (members.stream().anyMatch(n -> n < 2 || n > 10_000)) {
-            throw wrongUsage("--members must be between 2 and 10000, were " + members);
+            throw usageError("--members must be between 2 and 10000, got " + members);
         }
         if (study.nodeIdBytes.stream().anyMatch(n -> n < 1 || n > 1_024)) {
-            throw wrongUsage("--node-id-bytes must be between 1 and 1024, were " + study.nodeIdBytes);
+            throw usageError("--node-id-bytes must be between 1 and 1024, got " + study.nodeIdBytes);
         }
         Integer engines = study.realEngines;
         if (engines != null && (engines < 1 || members.stream().anyMatch(n -> engines > n - 2))) {
-            throw wrongUsage(
-                    "--real-engines must be at least 1 and leave two of the --members to the model, was " + engines);
+            throw usageError("--real-engines must be at least 1 and at most --members minus 2, got " + engines);
         }
         if (engines != null && study.protocol != null && study.protocol != ProtocolVersion.V2) {
-            throw wrongUsage("--real-engines goes with --protocol v2 only");
+            throw usageError("--real-engines requires protocol v2; use --protocol v2 or omit --protocol");
         }
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        ScaleStudy measuring = new ScaleStudy(threads::getCurrentThreadCpuTime);
+        ScaleStudy scaleStudy = new ScaleStudy(threads::getCurrentThreadCpuTime);
         List<String> rows = new ArrayList<>();
         streams.out().print(ScaleRow.HEAD);
         for (int size : members) {
             for (int idBytes : study.nodeIdBytes) {
                 for (ProtocolVersion protocol : study.protocols()) {
                     ScaleRow row = engines == null
-                            ? measuring.measure(size, idBytes, protocol)
-                            : measuring.measureModelled(size, idBytes, engines);
+                            ? scaleStudy.measure(size, idBytes, protocol)
+                            : scaleStudy.measureModelled(size, idBytes, engines);
                     streams.out().print(row.markdown());
                     streams.out().flush();
                     rows.add(row.json());
@@ -224,19 +233,21 @@ public final class SimulateCommand implements Callable<Integer> {
 
     private int explore() {
         long first = randomSeed != null ? randomSeed : System.currentTimeMillis();
-        double most = minutes != null ? minutes : count != null ? Double.MAX_VALUE : 10;
+        double maxMinutes = minutes != null ? minutes : count != null ? Double.MAX_VALUE : 10;
         long start = System.nanoTime();
         Explorer.Outcome outcome = new Explorer(seed -> {}, detector == null ? DetectorSettings.DEFAULT_RULE : detector)
                 .explore(
-                        first, count != null ? count : Long.MAX_VALUE, () -> (System.nanoTime() - start) / 60e9 < most);
+                        first,
+                        count != null ? count : Long.MAX_VALUE,
+                        () -> (System.nanoTime() - start) / 60e9 < maxMinutes);
         double wallSeconds = (System.nanoTime() - start) / 1e9;
         streams.out()
                 .printf(
                         "%d scenarios from random seed %d, %.0f virtual seconds in %.1f s%n",
                         outcome.scenarios(), first, outcome.virtualSeconds(), wallSeconds);
         printWaivers(outcome);
-        outcome.found().ifPresent(this::tell);
-        return outcome.found().isPresent() ? LAW_BROKEN : 0;
+        outcome.found().ifPresent(this::printViolation);
+        return outcome.found().isPresent() ? INVARIANT_VIOLATED : 0;
     }
 
     /** Prints to standard error, because scripts read the summary line and the shrunk scenario from standard output. */
@@ -254,9 +265,9 @@ public final class SimulateCommand implements Callable<Integer> {
                         100 * waivers.memberTimeFraction());
     }
 
-    private void tell(Explorer.Found found) {
-        streams.out().println("broken: " + found.violation());
-        streams.out().println("smallest scenario, breaks: " + found.smallestViolation());
+    private void printViolation(Explorer.Found found) {
+        streams.out().println("violated: " + found.violation());
+        streams.out().println("the shrunk scenario below violates: " + found.smallestViolation());
         streams.out().print(found.smallest());
         streams.err().println("replay: " + found.replayCommand());
         RunResult result = Simulation.run(found.smallest());
@@ -271,9 +282,9 @@ public final class SimulateCommand implements Callable<Integer> {
                     ? listed.get()
                     : Scenario.parse(BomText.decode(Files.readAllBytes(Path.of(source))));
         } catch (ScenarioException e) {
-            throw wrongUsage(source + ": " + e.getMessage());
+            throw usageError(source + ": " + e.getMessage());
         } catch (IOException | RuntimeException e) {
-            throw wrongUsage("cannot read " + source + ": " + Failures.reason(e));
+            throw usageError("cannot read " + source + ": " + Failures.reason(e));
         }
     }
 
@@ -287,7 +298,7 @@ public final class SimulateCommand implements Callable<Integer> {
         }
     }
 
-    private ParameterException wrongUsage(String message) {
+    private ParameterException usageError(String message) {
         return new ParameterException(Objects.requireNonNull(spec).commandLine(), message);
     }
 }

@@ -12,30 +12,30 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options of the studies of {@code gossip simulate}. Initial values are the defaults. */
+/** The options for the studies of {@code gossip simulate}. The initial values are the defaults. */
 final class StudyOptions {
     @Option(
             names = "--detection-study",
-            description = "measure how soon a crashed member is called dead, and how often a running one is")
+            description = "measure the detection time and false positives of the failure detector")
     boolean study;
 
     @Option(
             names = "--scale-study",
-            description = "measure what clusters of several sizes cost, and print a table; takes a while")
+            description = "measure traffic, latency and CPU time for several cluster sizes (can take minutes)")
     boolean scale;
 
     @Option(
             names = "--members",
             paramLabel = "N",
             split = ",",
-            description = "study: members (default: 10,30,100, for --scale-study 300 as well)")
+            description = "studies: cluster sizes (default: 10,30,100, and also 300 for --scale-study)")
     @Nullable
     List<Integer> members;
 
     @Option(
             names = "--protocol",
             paramLabel = "VERSION",
-            description = "study: v0, v1 or v2 (default: v0, for --scale-study all in turn)")
+            description = "studies: protocol version v0, v1 or v2 (default: v0, or all three for --scale-study)")
     @Nullable
     ProtocolVersion protocol;
 
@@ -49,7 +49,8 @@ final class StudyOptions {
     @Option(
             names = "--real-engines",
             paramLabel = "N",
-            description = "scale study: so many members are engines, in v2, the others modelled (default: all)")
+            description =
+                    "scale study: run only N real engines, with protocol v2, and model the other members (default: all are real)")
     @Nullable
     Integer realEngines;
 
@@ -57,35 +58,38 @@ final class StudyOptions {
             names = "--loss",
             paramLabel = "PERCENT",
             split = ",",
-            description = "study: loss in percent (default: 0,25,50)")
+            description = "detection study: packet loss in percent (default: 0,25,50)")
     List<Double> losses = List.of(0.0, 25.0, 50.0);
 
     @Option(
             names = "--intervals",
             paramLabel = "DURATION",
             split = ",",
-            description = "study: gossip intervals (default: 100ms,1s)")
+            description = "detection study: gossip intervals (default: 100ms,1s)")
     List<Duration> intervals = List.of(Duration.ofMillis(100), Duration.ofSeconds(1));
 
     @Option(
             names = "--initial-interval",
             paramLabel = "DURATION",
-            description = "study: gap between heartbeats assumed at first (default: 5s)")
+            description = "detection study: initially assumed time between heartbeats (default: 5s)")
     Duration initialInterval = Duration.ofSeconds(5);
 
     @Option(
             names = "--warm-up",
             paramLabel = "ROUNDS",
-            description = "study: rounds before anything happens (default: ${DEFAULT-VALUE})")
+            description = "detection study: rounds before the event (default: ${DEFAULT-VALUE})")
     int warmUp = 300;
 
     @Option(
             names = "--watch",
             paramLabel = "ROUNDS",
-            description = "study: rounds watched afterwards (default: ${DEFAULT-VALUE})")
+            description = "detection study: rounds observed after the event (default: ${DEFAULT-VALUE})")
     int watch = 60;
 
-    @Option(names = "--runs", paramLabel = "N", description = "study: runs per row (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            description = "detection study: runs per row (default: ${DEFAULT-VALUE})")
     int runs = 1;
 
     @Option(
@@ -93,16 +97,16 @@ final class StudyOptions {
             paramLabel = "EVENT",
             converter = EventName.class,
             description =
-                    "study: crash, pause:DURATION, or deaf:PERCENT of what is sent to one member lost (default: crash)")
+                    "detection study: the fault of one member: crash, pause:DURATION, or deaf:PERCENT to lose that much of its incoming traffic (default: crash)")
     Event event = new Event.Crash();
 
-    int asked() {
+    int selectedModes() {
         return (study ? 1 : 0) + (scale ? 1 : 0);
     }
 
     List<Integer> membersOr(List<Integer> defaults) {
-        List<Integer> told = members;
-        return told == null ? defaults : told;
+        List<Integer> given = members;
+        return given == null ? defaults : given;
     }
 
     DetectionPlan plan(@Nullable DetectorRule rule, long randomSeed) {
@@ -118,7 +122,7 @@ final class StudyOptions {
                 randomSeed);
     }
 
-    /** {@code crash}, {@code pause:10s}, {@code deaf:90}. */
+    /** Parses {@code crash}, {@code pause:10s} or {@code deaf:90}. */
     static final class EventName implements picocli.CommandLine.ITypeConverter<Event> {
         @Override
         public Event convert(String text) {

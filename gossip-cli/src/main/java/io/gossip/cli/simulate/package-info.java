@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** {@code gossip simulate}: clusters in virtual time. */
+/** Implements {@code gossip simulate}, which runs clusters in virtual time. */
 @NullMarked
 package io.gossip.cli.simulate;
 

@@ -13,31 +13,31 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * Runs random scenarios until one breaks a law, and makes that one small.
+ * Runs random scenarios until one violates an invariant, and then shrinks that scenario.
  *
- * <p><b>Threads:</b> confined; several explorers may run in several threads.
+ * <p><b>Threads:</b> not thread-safe. Separate explorers can run concurrently.
  */
 public final class Explorer {
-    /** Every how manieth scenario is run twice, to see whether it gives the same run. */
+    /** One scenario in this many is run twice, to check determinism. */
     private static final int REPEAT_EVERY = 16;
 
     private final LongConsumer progress;
     private final DetectorRule rule;
 
     /**
-     * An explorer.
+     * Creates an explorer whose members use the default failure detector mode.
      *
-     * @param progress is told the random seed of each scenario before it runs
+     * @param progress receives the random seed of each scenario before it runs
      */
     public Explorer(LongConsumer progress) {
         this(progress, DetectorSettings.DEFAULT_RULE);
     }
 
     /**
-     * An explorer of members with a certain failure detector.
+     * Creates an explorer whose members use the given failure detector mode.
      *
-     * @param progress is told the random seed of each scenario before it runs
-     * @param rule what all detectors make of their own condition
+     * @param progress receives the random seed of each scenario before it runs
+     * @param rule the failure detector mode
      */
     public Explorer(LongConsumer progress, DetectorRule rule) {
         this.progress = progress;
@@ -45,17 +45,17 @@ public final class Explorer {
     }
 
     /**
-     * A scenario that broke a law.
+     * A scenario that violated an invariant.
      *
-     * @param randomSeed the random seed that made the scenario
-     * @param found the scenario as it was found
-     * @param violation the first law it broke
-     * @param smallest what is left of it when everything that did not matter is taken away
-     * @param smallestViolation the first law that this one breaks
+     * @param randomSeed the random seed that generated the scenario
+     * @param found the scenario as it was generated
+     * @param violation its first violation
+     * @param smallest the shrunk scenario, which still violates the same invariant
+     * @param smallestViolation the first violation of the shrunk scenario
      */
     public record Found(
             long randomSeed, Scenario found, Violation violation, Scenario smallest, Violation smallestViolation) {
-        /** {@return what to type to see it again} */
+        /** {@return the command line that reproduces the violation} */
         public String replayCommand() {
             return "gossip simulate --explore --random-seed " + randomSeed + " --count 1 --detector "
                     + found.engine().detectorRule().word();
@@ -63,12 +63,12 @@ public final class Explorer {
     }
 
     /**
-     * What came of a search.
+     * The result of an exploration.
      *
-     * @param scenarios how many ran to their end
-     * @param virtualSeconds how much virtual time they took together
-     * @param found what broke a law; empty if nothing did
-     * @param waivers x
+     * @param scenarios the number of scenarios that were run
+     * @param virtualSeconds their total virtual time
+     * @param found the scenario that violated an invariant, or empty if none did
+     * @param waivers the extent to which the scenarios waived invariants
      */
     public record Outcome(long scenarios, double virtualSeconds, Optional<Found> found, WaiverShare waivers) {
         /** Creates an outcome without waivers. */
@@ -78,18 +78,18 @@ public final class Explorer {
     }
 
     /**
-     * Searches.
+     * Runs random scenarios with consecutive random seeds, and stops at the first violation.
      *
-     * @param firstRandomSeed of the first scenario; the others follow by one
-     * @param count most scenarios to run
-     * @param goOn asked before each scenario
-     * @return what came of it
+     * @param firstRandomSeed the random seed of the first scenario
+     * @param count the maximum number of scenarios
+     * @param shouldContinue called before each scenario; {@code false} ends the exploration
+     * @return the result
      */
-    public Outcome explore(long firstRandomSeed, long count, BooleanSupplier goOn) {
+    public Outcome explore(long firstRandomSeed, long count, BooleanSupplier shouldContinue) {
         double virtualSeconds = 0;
         WaiverShare waivers = WaiverShare.NONE;
         for (long i = 0; i < count; i++) {
-            if (!goOn.getAsBoolean()) {
+            if (!shouldContinue.getAsBoolean()) {
                 return new Outcome(i, virtualSeconds, Optional.empty(), waivers);
             }
             long randomSeed = firstRandomSeed + i;
@@ -117,7 +117,9 @@ public final class Explorer {
             String fingerprint = Simulation.run(scenario).fingerprint();
             if (!fingerprint.equals(result.fingerprint())) {
                 return Optional.of(new Violation(
-                        LawBook.DETERMINISM, 0, "two runs gave " + result.fingerprint() + " and " + fingerprint));
+                        LawBook.DETERMINISM,
+                        0,
+                        "two runs gave the different fingerprints " + result.fingerprint() + " and " + fingerprint));
             }
         }
         return Optional.empty();

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The same scenario with only its first members. */
+/** Reduces a scenario to its first members, for shrinking. */
 final class MemberReducer {
-    private final int most;
+    private final int max;
 
-    private MemberReducer(int most) {
-        this.most = most;
+    private MemberReducer(int max) {
+        this.max = max;
     }
 
-    static Scenario of(Scenario scenario, int most) {
-        MemberReducer fewer = new MemberReducer(most);
+    static Scenario of(Scenario scenario, int max) {
+        MemberReducer fewer = new MemberReducer(max);
         List<Scenario.Step> steps = new ArrayList<>();
         for (Scenario.Step step : scenario.steps()) {
             Action action = fewer.action(step.action());
@@ -31,10 +31,10 @@ final class MemberReducer {
                 .filter(e -> !(e instanceof Expectation.Sees) && !(e instanceof Expectation.Reads))
                 .toList();
         return scenario.toBuilder()
-                .members(most)
-                .seedNodes(scenario.seedNodes().upTo(most))
-                .older(scenario.engine().older().upTo(most))
-                .rustLike(scenario.engine().rustLike().upTo(most))
+                .members(max)
+                .seedNodes(scenario.seedNodes().upTo(max))
+                .older(scenario.engine().older().upTo(max))
+                .rustLike(scenario.engine().rustLike().upTo(max))
                 .steps(steps)
                 .expectations(untouched)
                 .build();
@@ -58,21 +58,21 @@ final class MemberReducer {
         }
         if (action instanceof Action.Forget a) return of(a.who(), Action.Forget::new);
         if (action instanceof Action.Link a) {
-            MemberSet to = a.to().upTo(most);
+            MemberSet to = a.to().upTo(max);
             return to.ranges().isEmpty() ? null : of(a.from(), from -> new Action.Link(from, to, a.loss()));
         }
         if (action instanceof Action.Partition a) {
             return new Action.Partition(
-                    a.groups().stream().map(g -> g.upTo(most)).toList());
+                    a.groups().stream().map(g -> g.upTo(max)).toList());
         }
         if (action instanceof Action.Churn a) {
-            return new Action.Churn(a.perSecond(), a.forHow(), a.spared().upTo(most));
+            return new Action.Churn(a.perSecond(), a.forHow(), a.spared().upTo(max));
         }
         return action;
     }
 
     private @Nullable Action of(MemberSet who, Function<MemberSet, Action> make) {
-        MemberSet rest = who.upTo(most);
+        MemberSet rest = who.upTo(max);
         return rest.ranges().isEmpty() ? null : make.apply(rest);
     }
 }

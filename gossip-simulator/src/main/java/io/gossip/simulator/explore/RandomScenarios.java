@@ -19,15 +19,17 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Scenarios by chance: a small cluster, a bad network, some faults and writes, then peace, in which all must agree.
+ * Generates random scenarios: a small cluster on an unreliable network, a period of faults and writes, and then a quiet
+ * period in which the cluster must converge.
  *
- * <p>Member 1, the seed node, runs at the end, and faults are over before agreement is asked for; so whatever a scenario
- * of this kind breaks is a law.
+ * <p>Member 1, the seed node, is running at the end, and all faults end before convergence is required. Any violation
+ * therefore indicates a bug. Faults that reach a known limit of the protocol waive invariants only
+ * {@linkplain ScenarioBuilder#excuseWhereAffected where they have an effect}.
  */
 public final class RandomScenarios {
     private static final int FAULT_MILLIS = 25_000;
-    private static final Duration PEACE = Duration.ofSeconds(40);
-    private static final Duration LONG_PEACE = Duration.ofSeconds(150);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration LONG_CONVERGENCE_TIMEOUT = Duration.ofSeconds(150);
     private static final int SMALL_DATAGRAM_BYTES = 1_400;
     private static final int SMALL_STATE_BYTES = 3_000;
 
@@ -36,19 +38,19 @@ public final class RandomScenarios {
 
     private final RandomGenerator random;
 
-    /** A generator of its own, so that a random seed still stands for the same faults. */
+    /** A separate generator, so that a random seed keeps producing the same faults. */
     private final RandomGenerator bulk;
 
-    /** Likewise, for fragment loss and the values that suffer from it. */
+    /** Another separate generator, for fragment loss and the large values that it affects. */
     private final RandomGenerator fragments;
 
     private final int members;
-    private final boolean maySeal;
+    private final boolean mayAuthenticate;
     private final ScenarioBuilder builder;
     private Duration tombstoneGrace = Duration.ZERO;
-    private boolean lies;
-    private boolean restartsSame;
-    private boolean fillsSlowly;
+    private boolean hasForgeries;
+    private boolean reusesGeneration;
+    private boolean catchesUpSlowly;
 
     private RandomScenarios(long randomSeed) {
         this.random = new SplittableRandom(randomSeed);
@@ -58,23 +60,23 @@ public final class RandomScenarios {
         this.builder = Scenario.builder("explored-" + Long.toUnsignedString(randomSeed))
                 .members(members)
                 .randomSeed(randomSeed);
-        // A generator of its own, so that a random seed still stands for the same faults.
-        RandomGenerator ages = new SplittableRandom(~randomSeed);
-        if (ages.nextInt(4) == 0) {
-            builder.older(MemberSet.range(1 + ages.nextInt(members), members));
+        // A separate generator, so that a random seed keeps producing the same faults.
+        RandomGenerator features = new SplittableRandom(~randomSeed);
+        if (features.nextInt(4) == 0) {
+            builder.older(MemberSet.range(1 + features.nextInt(members), members));
         }
-        if (ages.nextInt(4) == 0) {
-            builder.rustLike(MemberSet.of(1 + ages.nextInt(members)));
+        if (features.nextInt(4) == 0) {
+            builder.rustLike(MemberSet.of(1 + features.nextInt(members)));
         }
-        if (ages.nextInt(3) == 0) {
-            builder.lifeLine(Duration.ofMillis(1 + ages.nextInt(300)));
+        if (features.nextInt(3) == 0) {
+            builder.lifeLine(Duration.ofMillis(1 + features.nextInt(300)));
         }
-        if (ages.nextInt(12) == 0) {
+        if (features.nextInt(12) == 0) {
             builder.at(Duration.ofSeconds(5), new Action.Hostile(Attack.ANSWER, 10, Duration.ofSeconds(10)));
         }
-        maySeal = ages.nextBoolean();
-        for (int waits = ages.nextBoolean() ? ages.nextInt(8) : 0; waits > 0; waits--) {
-            writeAndAwait(ages);
+        mayAuthenticate = features.nextBoolean();
+        for (int waits = features.nextBoolean() ? features.nextInt(8) : 0; waits > 0; waits--) {
+            writeAndAwait(features);
         }
     }
 
@@ -88,9 +90,9 @@ public final class RandomScenarios {
     }
 
     /**
-     * The scenario of a random seed.
+     * Generates the scenario for a random seed.
      *
-     * @return always the same for the same random seed
+     * @return a scenario that depends only on the random seed
      */
     public static Scenario of(long randomSeed) {
         return new RandomScenarios(randomSeed).scenario();
@@ -103,9 +105,9 @@ public final class RandomScenarios {
         for (int i = 0; i < faults; i++) {
             fault(Duration.ofMillis(random.nextInt(FAULT_MILLIS)));
         }
-        peace();
+        endFaults();
         Scenario open = builder.build();
-        return maySeal && allHaveTheSecret(open) ? builder.sealed(true).build() : open;
+        return mayAuthenticate && allHaveTheSecret(open) ? builder.sealed(true).build() : open;
     }
 
     private static boolean allHaveTheSecret(Scenario scenario) {
@@ -128,7 +130,7 @@ public final class RandomScenarios {
         builder.initialKeys(keys, valueBytes)
                 .grace(tombstoneGrace, deadNodeGrace)
                 .limits(datagramBytes, 10_000);
-        fillsSlowly = datagramBytes == SMALL_DATAGRAM_BYTES && keys * valueBytes > SMALL_STATE_BYTES;
+        catchesUpSlowly = datagramBytes == SMALL_DATAGRAM_BYTES && keys * valueBytes > SMALL_STATE_BYTES;
         if (datagramBytes == FULL_DATAGRAM_BYTES && members <= 8 && bulk.nextBoolean()) {
             exceedStateLimit();
         }
@@ -140,7 +142,7 @@ public final class RandomScenarios {
         }
     }
 
-    /** Members write values that do not compress, some of them larger than a packet, while single fragments are lost. */
+    /** Adds the loss of single fragments, and incompressible values of which some are larger than a packet. */
     private void loseFragments() {
         Loss loss = new Loss.PerFragment((1 + fragments.nextInt(25)) / 100.0, 1_500);
         builder.at(Duration.ofMillis(fragments.nextInt(FAULT_MILLIS / 4)), new Action.Network(new Change.ToLoss(loss)));
@@ -154,7 +156,7 @@ public final class RandomScenarios {
         }
     }
 
-    /** Members write more than fits the smallest state limit, and delete it when the faults end. */
+    /** Adds writes that exceed the smallest state limit, and deletes them when the faults end. */
     private void exceedStateLimit() {
         builder.stateLimit(1 << 20);
         for (int bursts = 1 + bulk.nextInt(4); bursts > 0; bursts--) {
@@ -208,8 +210,7 @@ public final class RandomScenarios {
 
     private Latency logNormal(Duration median, double sigma) {
         if (median.toMillis() * Math.exp(3 * sigma) > 1_000) {
-            // Datagrams that outlive their sender by seconds are its own voice, which nobody can tell from a living
-            // one.
+            // A datagram that outlives its sender by seconds cannot be distinguished from that of a running member.
             builder.excuseWhereAffected(LawBook.NO_RESURRECTION_OF_MEMBERS);
         }
         return new Latency.LogNormal(median, sigma);
@@ -218,7 +219,7 @@ public final class RandomScenarios {
     private void fault(Duration at) {
         switch (random.nextInt(18)) {
             case 0, 1, 2 ->
-                builder.at(at, new Action.Writes(1 + random.nextInt(20), lasting(at), 1 + random.nextInt(6)));
+                builder.at(at, new Action.Writes(1 + random.nextInt(20), randomDuration(at), 1 + random.nextInt(6)));
             case 3 ->
                 builder.at(at, new Action.Write(some(), "color", "red" + random.nextInt(5), random.nextBoolean()));
             case 4 -> builder.at(at, new Action.Delete(some(), "key" + (1 + random.nextInt(5))));
@@ -227,11 +228,12 @@ public final class RandomScenarios {
             case 8 -> builder.at(at, new Action.Crash(some()));
             case 9, 10 -> restart(at);
             case 11 -> leave(at);
-            case 12 -> builder.at(at, new Action.Pause(some(), lasting(at)));
+            case 12 -> builder.at(at, new Action.Pause(some(), randomDuration(at)));
             case 13 -> clocks(at);
             case 14 -> slow(at);
             case 15 -> builder.at(at, new Action.Forget(some()));
-            case 16 -> builder.at(at, new Action.Churn((1 + random.nextInt(10)) / 10.0, lasting(at), MemberSet.of(1)));
+            case 16 ->
+                builder.at(at, new Action.Churn((1 + random.nextInt(10)) / 10.0, randomDuration(at), MemberSet.of(1)));
             default -> hostile(at);
         }
     }
@@ -243,10 +245,10 @@ public final class RandomScenarios {
 
     private void restart(Duration at) {
         boolean same = random.nextInt(3) == 0;
-        restartsSame |= same;
+        reusesGeneration |= same;
         if (same) {
-            // Who starts anew with an old generation and overtakes the old versions and heartbeats before any peer
-            // shows them cannot know of the old keys, and nobody else can tell them from new ones.
+            // If a member restarts with its old generation, and passes its old versions and heartbeats before a peer
+            // shows them to it, it cannot know of its old keys. Other members cannot distinguish them from new ones.
             builder.excuseWhereAffected(LawBook.AGREEMENT_ON_KEYS);
         }
         builder.at(at, new Action.Restart(some(), same));
@@ -268,45 +270,46 @@ public final class RandomScenarios {
 
     private void slow(Duration at) {
         builder.at(at, new Action.Slow(some(), 5 + random.nextInt(60), 1 + random.nextInt(100)));
-        // A peer that lags repeats old heartbeats, and they rise: evidence, though false, that a member lives.
+        // A slow member can process a queued datagram seconds after its sender has stopped.
         builder.excuseWhereAffected(LawBook.NO_RESURRECTION_OF_MEMBERS);
     }
 
     private void hostile(Duration at) {
         List<Attack> attacks = List.of(Attack.GARBAGE, Attack.MUTATE, Attack.SPOOF, Attack.INVENT, Attack.LIE);
         Attack attack = attacks.get(random.nextInt(attacks.size()));
-        builder.at(at, new Action.Hostile(attack, 1 + random.nextInt(30), lasting(at)));
+        builder.at(at, new Action.Hostile(attack, 1 + random.nextInt(30), randomDuration(at)));
         if (attack == Attack.SPOOF || attack == Attack.LIE) {
-            // Nothing in the protocol proves who speaks: what is said in a member's name is believed.
-            lies = true;
+            // The protocol does not authenticate senders, so members accept what is sent in another member's name.
+            hasForgeries = true;
         }
         if (attack != Attack.GARBAGE && attack != Attack.MUTATE) {
             builder.excuseWhereAffected(LawBook.OWN_STATE);
         }
     }
 
-    private void peace() {
+    private void endFaults() {
         Duration at = Duration.ofMillis(FAULT_MILLIS);
         builder.at(at, new Action.Heal())
                 .at(at, new Action.Network(new Change.ToLoss(new Loss.Uniform(0))))
                 .at(at, new Action.Network(new Change.ToLatency(new Latency.Constant(Duration.ofMillis(1)))))
                 .at(at, new Action.Slow(MemberSet.range(1, members), 0, 0))
                 .at(at, new Action.Restart(MemberSet.of(1), false));
-        if (lies) {
-            // Two who each remember a forged heartbeat of the other do not meet again: see the catalogue.
+        if (hasForgeries) {
+            // Two members that have removed each other with forged heartbeats do not meet again, so nobody is removed
+            // here. See the known limits in docs/reference/simulator.md.
             builder.grace(tombstoneGrace, Duration.ofHours(24))
                     .excuseWhereAffected(LawBook.NOTHING_OVERLOOKED)
                     .excuseWhereAffected(LawBook.CONFIRMED_IS_KNOWN)
                     .excuseWhereAffected(LawBook.NO_RESURRECTION_OF_KEYS)
                     .excuseWhereAffected(LawBook.AGREEMENT_ON_KEYS);
         }
-        // Versions are renumbered once a minute at most, and forged heartbeats take as long to be disbelieved. A small
-        // datagram that tells of twenty members and more has room for few entries beside them.
-        boolean takesLong = lies || restartsSame || fillsSlowly;
-        builder.expect(new Expectation.Converged(takesLong ? LONG_PEACE : PEACE));
+        // A member renumbers its versions at most once a minute, and a forged heartbeat takes as long to be discarded.
+        // A small datagram with the digest of twenty or more members has capacity for only a few entries.
+        boolean takesLong = hasForgeries || reusesGeneration || catchesUpSlowly;
+        builder.expect(new Expectation.Converged(takesLong ? LONG_CONVERGENCE_TIMEOUT : CONVERGENCE_TIMEOUT));
     }
 
-    private Duration lasting(Duration at) {
+    private Duration randomDuration(Duration at) {
         return Duration.ofMillis(Math.max(1, Math.min(random.nextInt(10_000), FAULT_MILLIS - 1 - at.toMillis())));
     }
 

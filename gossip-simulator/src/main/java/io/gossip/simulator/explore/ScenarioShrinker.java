@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Takes away from a scenario whatever it can while the same law is still broken: first actions, then members, then
- * settings; what is left is usually short enough to read.
+ * Shrinks a scenario for as long as it violates the same invariant. It removes actions first, then members, and then
+ * settings. The result is usually short enough to read.
  *
- * <p><b>Source:</b> the idea of delta debugging (Zeller, Hildebrandt, <i>Simplifying and Isolating Failure-Inducing
- * Input</i>, 2002), greedy and without its guarantees.
+ * <p><b>Source:</b> a greedy form of delta debugging, without its guarantees (Zeller, Hildebrandt, <i>Simplifying and
+ * Isolating Failure-Inducing Input</i>, 2002).
  */
 final class ScenarioShrinker {
-    private static final int MOST_RUNS = 300;
+    private static final int MAX_RUNS = 300;
 
     private final String law;
     private int runs;
@@ -35,12 +35,12 @@ final class ScenarioShrinker {
     Scenario shrink(Scenario scenario) {
         Scenario smallest = scenario;
         boolean smaller = true;
-        while (smaller && runs < MOST_RUNS) {
+        while (smaller && runs < MAX_RUNS) {
             Scenario before = smallest;
             smallest = withFewerSteps(smallest);
             smallest = withFewerMembers(smallest);
-            smallest = withPlainSettings(smallest);
-            smallest = withShorterSteps(smallest);
+            smallest = withDefaultSettings(smallest);
+            smallest = withEarlierSteps(smallest);
             smaller = !smallest.equals(before);
         }
         return smallest;
@@ -68,8 +68,8 @@ final class ScenarioShrinker {
     private Scenario withFewerMembers(Scenario scenario) {
         Scenario smallest = scenario;
         for (int members = Math.max(1, smallest.members() / 2); members < smallest.members(); members++) {
-            int most = members;
-            Scenario candidate = attempt(smallest, s -> MemberReducer.of(s, most));
+            int max = members;
+            Scenario candidate = attempt(smallest, s -> MemberReducer.of(s, max));
             if (!candidate.equals(smallest)) {
                 return candidate;
             }
@@ -77,9 +77,9 @@ final class ScenarioShrinker {
         return smallest;
     }
 
-    private Scenario withPlainSettings(Scenario scenario) {
+    private Scenario withDefaultSettings(Scenario scenario) {
         NetworkSettings plain = NetworkSettings.DEFAULT;
-        List<Function<Scenario, Scenario>> ideas = List.of(
+        List<Function<Scenario, Scenario>> simplifications = List.of(
                 s -> s.toBuilder().network(new Change.ToLoss(plain.loss())).build(),
                 s -> s.toBuilder()
                         .network(new Change.ToLatency(plain.latency()))
@@ -109,14 +109,14 @@ final class ScenarioShrinker {
                         .grace(Duration.ofMinutes(10), s.engine().deadNodeGrace())
                         .build());
         Scenario smallest = scenario;
-        for (Function<Scenario, Scenario> idea : ideas) {
-            smallest = attempt(smallest, idea);
+        for (Function<Scenario, Scenario> simplification : simplifications) {
+            smallest = attempt(smallest, simplification);
         }
         return smallest;
     }
 
-    /** What lasts, lasts half as long; what waits, waits half as long. */
-    private Scenario withShorterSteps(Scenario scenario) {
+    /** Tries to move each action to half of its start time. */
+    private Scenario withEarlierSteps(Scenario scenario) {
         Scenario smallest = scenario;
         for (int i = 0; i < smallest.steps().size(); i++) {
             int index = i;
@@ -134,17 +134,18 @@ final class ScenarioShrinker {
         return Duration.ofMillis(duration.toMillis() / 2);
     }
 
-    private Scenario attempt(Scenario scenario, Function<Scenario, Scenario> idea) {
-        if (runs >= MOST_RUNS) {
+    private Scenario attempt(Scenario scenario, Function<Scenario, Scenario> simplification) {
+        if (runs >= MAX_RUNS) {
             return scenario;
         }
         Scenario candidate;
         try {
-            candidate = idea.apply(scenario).toBuilder().asLongAsNeeded().build();
+            candidate =
+                    simplification.apply(scenario).toBuilder().asLongAsNeeded().build();
         } catch (ScenarioException e) {
             return scenario;
         }
-        if (candidate.equals(scenario) || losesItsEnd(candidate)) {
+        if (candidate.equals(scenario) || cannotConverge(candidate)) {
             return scenario;
         }
         runs++;
@@ -152,8 +153,10 @@ final class ScenarioShrinker {
         return !result.passed() && result.violations().get(0).law().equals(law) ? candidate : scenario;
     }
 
-    /** Agreement can only be asked of a cluster that was healed: a partition that never ends proves nothing. */
-    private static boolean losesItsEnd(Scenario candidate) {
+    /**
+     * Convergence can be expected only after the faults have ended. A permanent partition would be a trivial failure.
+     */
+    private static boolean cannotConverge(Scenario candidate) {
         return candidate.expectations().stream().anyMatch(Expectation.Converged.class::isInstance)
                 && UnhealedFaults.areIn(candidate);
     }

@@ -6,21 +6,21 @@ import io.gossip.simulator.scenario.NetworkSettings.Change;
 import io.gossip.simulator.scenario.NetworkSettings.Loss;
 import io.gossip.simulator.scenario.Scenario;
 
-/** Whether faults of a scenario last beyond its end, so that no agreement may be asked of it. */
+/** Detects faults that last until the end of a scenario, in which case convergence cannot be expected. */
 final class UnhealedFaults {
     private UnhealedFaults() {}
 
     static boolean areIn(Scenario scenario) {
-        boolean cut = false;
+        boolean partitioned = false;
         boolean slow = false;
         boolean lossy = !scenario.network().loss().equals(new Loss.Uniform(0));
         boolean firstDown = false;
         for (Scenario.Step step : scenario.steps()) {
             Action action = step.action();
             if (action instanceof Action.Partition || action instanceof Action.Link) {
-                cut = true;
+                partitioned = true;
             } else if (action instanceof Action.Heal) {
-                cut = false;
+                partitioned = false;
             } else if (action instanceof Action.Slow s) {
                 slow = s.perSecond() > 0;
             } else if (action instanceof Action.Network n && n.change() instanceof Change.ToLoss loss) {
@@ -33,7 +33,7 @@ final class UnhealedFaults {
                 firstDown = false;
             }
         }
-        return cut || slow || lossy || firstDown;
+        return partitioned || slow || lossy || firstDown;
     }
 
     private static boolean isFirst(int[] numbers) {

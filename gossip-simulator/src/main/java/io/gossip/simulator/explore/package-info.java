@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Looks for scenarios that break a law, and makes those it finds small. */
+/** Searches for invariant violations with random scenarios, and shrinks the scenarios that it finds. */
 @NullMarked
 package io.gossip.simulator.explore;
 

@@ -10,14 +10,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Who is known to have ended is dead at once, and stays so whatever others still tell of it. */
+/** Checks {@code gone-stays-gone}: relayed heartbeats must not revive a member whose process is known to have ended. */
 final class ConfirmedCrashChecker {
     private static final long RELAY_WINDOW_NANOS = 10_000_000_000L;
     private static final int RELAY_WINDOW_INTERVALS = 10;
 
     private final ViolationLog log;
     private final WriteHistories histories;
-    /** By the number of the member that knows; when it learnt that, by its own clock, ns. */
+    /**
+     * For each observer's number, the crashes that it knows of, with the time on its own clock at which it learnt of
+     * them.
+     */
     private final Map<Integer, Map<NodeIdentity, Long>> knownCrashes = new HashMap<>();
 
     ConfirmedCrashChecker(ViolationLog log, WriteHistories histories) {
@@ -33,7 +36,10 @@ final class ConfirmedCrashChecker {
         knownCrashes.computeIfAbsent(number, observer -> new HashMap<>()).put(member, localNanos);
     }
 
-    /** What was on its way when the process ended still speaks for it. */
+    /**
+     * Ends the check for the member at this address, because its datagrams that were in flight count as direct
+     * heartbeats.
+     */
     void heard(int number, GossipAddress source) {
         Map<NodeIdentity, Long> known = knownCrashes.get(number);
         if (known != null) {
@@ -55,8 +61,8 @@ final class ConfirmedCrashChecker {
                 if (since != null && localNanos - since <= windowNanos && !histories.isRunning(alive.identity())) {
                     log.report(
                             LawBook.GONE_STAYS_GONE,
-                            config.self() + " takes " + alive.identity()
-                                    + " for live, whose process it knows to be gone");
+                            config.self() + " considers " + alive.identity()
+                                    + " live, although it knows that its process has ended");
                 }
             }
         }

@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One member's picture of the cluster, kept from its events alone, and the laws that can be judged by it. */
+/**
+ * Rebuilds one member's snapshot from its events alone, and checks the invariants that depend on the order of events.
+ */
 final class EventReplayChecker {
     private static final class Copy {
         MemberState state;
@@ -61,8 +63,8 @@ final class EventReplayChecker {
                 log.report(LawBook.SNAPSHOT_PLUS_EVENTS, self + " lists " + identity + " twice");
             }
             Long removed = removedAt.remove(identity);
-            // Who runs now is rightly listed, even if it has ended by the time of the next look.
-            // Who never ran was forged, and so was the heartbeat that it was removed with.
+            // A running member may be listed again, even if it stops before the next sample. An identity that never ran
+            // was forged, and so was the heartbeat with which it was removed.
             if (removed != null && histories.of(identity) != null && !histories.isRunning(identity)) {
                 relisted.put(
                         identity, new Relisting(removed, waivers.covers(LawBook.NO_RESURRECTION_OF_MEMBERS, identity)));
@@ -85,7 +87,8 @@ final class EventReplayChecker {
     private void state(NodeIdentity identity, MemberState state) {
         Copy copy = copies.get(identity);
         if (copy == null) {
-            log.report(LawBook.SNAPSHOT_PLUS_EVENTS, self + " calls " + identity + ", not listed, " + state);
+            log.report(
+                    LawBook.SNAPSHOT_PLUS_EVENTS, self + " reports the unlisted member " + identity + " as " + state);
         } else {
             copy.state = state;
             copy.isEvicted &= state != MemberState.LIVE;
@@ -105,7 +108,7 @@ final class EventReplayChecker {
     private void changed(ClusterEvent.KeysChanged event) {
         Copy copy = copies.get(event.identity());
         if (copy == null) {
-            log.report(LawBook.SNAPSHOT_PLUS_EVENTS, self + " has keys of " + event.identity() + ", not listed");
+            log.report(LawBook.SNAPSHOT_PLUS_EVENTS, self + " reports keys of the unlisted member " + event.identity());
             return;
         }
         if (isEviction(event)) {
@@ -144,7 +147,9 @@ final class EventReplayChecker {
         return event.reset() && event.changes().isEmpty() && event.maxVersion() == 0 && event.lastGcVersion() == 0;
     }
 
-    /** After an eviction, the member knows as much of the owner as a joining member does. */
+    /**
+     * Resets the copy, because after an eviction the member knows no more about the owner than a joining member does.
+     */
     private void evict(NodeIdentity owner, Copy copy) {
         if (copy.state == MemberState.LIVE) {
             log.report(LawBook.LIVE_MEMBERS_FIRST, self + " evicts the keys of " + owner + ", which is live");
@@ -182,7 +187,7 @@ final class EventReplayChecker {
         if (snapshot.members().size() != copies.size()) {
             log.report(
                     LawBook.SNAPSHOT_PLUS_EVENTS,
-                    self + " lists " + snapshot.members().size() + " members, by its events " + copies.size());
+                    self + " lists " + snapshot.members().size() + " members, but its events give " + copies.size());
         }
         for (MemberSnapshot member : snapshot.members()) {
             String difference = difference(copies.get(member.identity()), member);
@@ -192,14 +197,15 @@ final class EventReplayChecker {
             long heartbeat = member.node().heartbeat();
             heartbeats.put(member.identity(), heartbeat);
             Relisting relisting = relisted.remove(member.identity());
-            // One that runs may well speak of lower heartbeats than it was removed with: those may have been forged.
+            // A running member may have a lower heartbeat than it was removed with, because that one may have been
+            // forged.
             if (relisting != null
                     && Long.compareUnsigned(heartbeat, relisting.removedAtHeartbeat()) <= 0
                     && !histories.isRunning(member.identity())) {
                 log.report(
                         LawBook.NO_RESURRECTION_OF_MEMBERS,
                         relisting.isWaived(),
-                        "at %s, %s is listed again with heartbeat %d, it was removed at %d"
+                        "at %s, %s is listed again with heartbeat %d, but it was removed with heartbeat %d"
                                 .formatted(self, member.identity(), heartbeat, relisting.removedAtHeartbeat()));
             }
         }
@@ -210,20 +216,20 @@ final class EventReplayChecker {
             return "no event listed it";
         }
         if (copy.state != member.state()) {
-            return "is " + member.state() + ", by its events " + copy.state;
+            return "is " + member.state() + ", but its events give " + copy.state;
         }
         if (copy.maxVersion != member.node().maxVersion()
                 || copy.lastGcVersion != member.node().lastGcVersion()) {
             return "has gc " + member.node().lastGcVersion() + " max "
-                    + member.node().maxVersion() + ", by its events gc " + copy.lastGcVersion + " max "
+                    + member.node().maxVersion() + ", but its events give gc " + copy.lastGcVersion + " max "
                     + copy.maxVersion;
         }
         if (copy.keys.size() != member.node().entries().size()) {
-            return "has " + member.node().entries().size() + " keys, by its events " + copy.keys.size();
+            return "has " + member.node().entries().size() + " keys, but its events give " + copy.keys.size();
         }
         for (KeyMutation entry : member.node().entries()) {
             if (!Objects.equals(copy.keys.get(entry.key()), entry)) {
-                return "has " + entry + ", by its events " + copy.keys.get(entry.key());
+                return "has " + entry + ", but its events give " + copy.keys.get(entry.key());
             }
         }
         return null;

@@ -20,53 +20,64 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The laws that hold in every run, judged from outside the engines. Members are told apart by number.
+ * The checker for the invariants ("laws") of a simulation run. It observes what engines send and report, and never
+ * reads their internals. Members are identified by their numbers, which start at 1.
  *
- * <p>Some laws need a whole picture per member; these are judged for watched members only, which are all of them in small
- * runs and some in large ones.
+ * <p>Some invariants require a full replica of a member's snapshot. They are checked only for <i>watched</i> members:
+ * all members in a small run, and a sample in a large one.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class LawBook {
-    /** An engine takes any input without throwing. */
+    /** An engine handles any input without throwing an exception. */
     public static final String TOTAL = "total";
     /** No member sends to its own address. */
     public static final String NO_MESSAGE_TO_SELF = "no-message-to-self";
-    /** No datagram is longer than configured. */
+    /** No datagram exceeds the configured size. */
     public static final String DATAGRAM_SIZE = "datagram-size";
-    /** Members, strangers, keys and bytes held stay within the configured bounds. */
+    /** The numbers of listed members, unverified members and stored bytes stay within the configured limits. */
     public static final String BOUNDED_MEMORY = "bounded-memory";
-    /** Only members that are not live are evicted, they stay so until they are live, and their keys never block a write. */
+    /**
+     * Only members that are not live are evicted, they stay evicted until they are live, and their keys never block a
+     * write.
+     */
     public static final String LIVE_MEMBERS_FIRST = "live-members-first";
-    /** What anyone holds of a member is what that member wrote at that version. */
+    /** Every entry in a copy of a member's state was written by that member, at that version. */
     public static final String OWN_STATE = "own-state";
-    /** A copy that claims to include the latest write of a key holds no earlier one, and holds it if it is a plain value. */
+    /**
+     * A copy that claims to include the latest write of a key holds no earlier write, and holds that write if it is an
+     * ordinary value.
+     */
     public static final String NOTHING_OVERLOOKED = "nothing-overlooked";
     /** The pair (last GC version, max version) of a listed member never decreases. */
     public static final String VERSIONS_NEVER_DECREASE = "versions-never-decrease";
-    /** Who saw a key deleted never sees it again with that version or an older one. */
+    /** A member that has seen a key deleted never sees it again with that version or an older one. */
     public static final String NO_RESURRECTION_OF_KEYS = "no-resurrection-of-keys";
     /** A removed member is listed again only with a greater heartbeat, or while it runs. */
     public static final String NO_RESURRECTION_OF_MEMBERS = "no-resurrection-of-members";
-    /** A snapshot and the events after it give the next snapshot. */
+    /** Applying the subsequent events to a snapshot yields the next snapshot. */
     public static final String SNAPSHOT_PLUS_EVENTS = "snapshot-plus-events";
-    /** A member pushes only what is new to it, to few others, and not more often than it may. */
+    /**
+     * A member pushes only updates that are new to it, to a few peers, and no more often than its push pause allows.
+     */
     public static final String PACED_PUSHES = "paced-pushes";
-    /** A member's heartbeat counts its rounds, SYNs and SYN-ACKs, not what is pushed to it. */
+    /** A member's heartbeat counts its rounds, SYNs and SYN-ACKs, but not the pushes that it receives. */
     public static final String HEARTBEATS = "heartbeats";
-    /** Whose process is known to have ended is not taken for live again because of what others tell. */
+    /** Relayed heartbeats do not revive a member whose process is known to have ended. */
     public static final String GONE_STAYS_GONE = "gone-stays-gone";
-    /** Who is said to have confirmed a write has got it. */
+    /** A member that is reported to have confirmed a write has received it. */
     public static final String CONFIRMED_IS_KNOWN = "confirmed-is-known";
-    /** Once all is quiet, all running members agree within a bound. */
+    /** After the last action, all running members converge within the time that the scenario allows. */
     public static final String AGREEMENT = "agreement";
-    /** Agreement includes every key. */
+    /**
+     * Convergence includes all keys. This name is used only in waivers; a violation is reported as {@link #AGREEMENT}.
+     */
     public static final String AGREEMENT_ON_KEYS = "agreement-on-keys";
-    /** No running member is called dead, where the scenario says so. */
+    /** No running member is declared dead, if the scenario requires that. */
     public static final String NO_FALSE_DEATHS = "no-false-deaths";
-    /** What a scenario expects comes true in time. */
+    /** The scenario's timed expectations are met. */
     public static final String EXPECTATION = "expectation";
-    /** The same scenario gives the same run, bit for bit. */
+    /** The same scenario produces the same run, bit for bit. */
     public static final String DETERMINISM = "determinism";
 
     private final Waivers waivers;
@@ -129,7 +140,7 @@ public final class LawBook {
         this.maxMembers = maxMembers;
     }
 
-    /** {@return the names of all laws, sorted} */
+    /** {@return the names of all invariants, sorted} */
     public static Set<String> names() {
         return new TreeSet<>(List.of(
                 TOTAL,
@@ -155,16 +166,15 @@ public final class LawBook {
     }
 
     /**
-     * Whether a member's whole picture is kept.
+     * Returns whether a member is watched, and should therefore be passed to {@link #sampled}.
      *
-     * @param number from 1
-     * @return whether it should be sampled
+     * @param number the member's number
      */
     public boolean isWatched(int number) {
         return watched[number];
     }
 
-    /** Sets the time that violations carry (virtual time since the start, ns). */
+    /** Sets the current virtual time, in nanoseconds since the start of the run. Violations and waivers refer to it. */
     public void now(long nanos) {
         log.now(nanos);
         waivers.now(nanos);
@@ -172,21 +182,21 @@ public final class LawBook {
     }
 
     /**
-     * A violation that the run itself found.
+     * Records a violation that the caller has detected.
      *
-     * @param law its name
-     * @param text what was seen
+     * @param law the name of the invariant
+     * @param text a description of what was observed
      */
     public void broken(String law, String text) {
         log.report(law, text);
     }
 
     /**
-     * A member began a run.
+     * Reports that a member has started.
      *
-     * @param number from 1
+     * @param number the member's number
      * @param own its own state
-     * @param snapshot what it knows
+     * @param snapshot its initial snapshot of the cluster
      */
     public void started(int number, NodeSnapshot own, ClusterSnapshot snapshot) {
         pushes.started(number);
@@ -199,17 +209,18 @@ public final class LawBook {
         }
     }
 
-    /** A member stopped. */
+    /** Reports that a member has stopped. */
     public void stopped(NodeIdentity self) {
         histories.stopped(self);
         waiverTracker.stepEnded(); // an engine that throws stops in the middle of a step
     }
 
-    /** A member hands out a datagram. */
+    /** Checks a datagram that a member sends. */
     public void sent(NodeIdentity self, Effect.Send send) {
         if (send.datagram().length > datagramBytes) {
             log.report(
-                    DATAGRAM_SIZE, self + " sends " + send.datagram().length + " bytes, the limit is " + datagramBytes);
+                    DATAGRAM_SIZE,
+                    self + " sends " + send.datagram().length + " bytes, but the limit is " + datagramBytes);
         }
         if (send.target().equals(self.gossipAddress())) {
             log.report(NO_MESSAGE_TO_SELF, self + " sends to itself: " + send.purpose());
@@ -217,12 +228,12 @@ public final class LawBook {
     }
 
     /**
-     * A member has done a step, and all that it reported in it was told here.
+     * Reports the end of an engine step. The events of the step must already have been passed to {@link #changed}.
      *
-     * @param number from 1
-     * @param config how it is configured
-     * @param localNanos its own monotonic time, ns
-     * @param effects what it handed out
+     * @param number the member's number
+     * @param config its configuration
+     * @param localNanos its monotonic clock, in nanoseconds
+     * @param effects the effects of the step
      */
     public void stepped(int number, GossipConfig config, long localNanos, List<Effect> effects) {
         pushes.stepped(number, config, localNanos, effects);
@@ -231,35 +242,37 @@ public final class LawBook {
     }
 
     /**
-     * A member is about to wait until the others know all that it has written.
+     * Reports that a member is about to wait until the others have received all its writes.
      *
-     * @param snapshot what it knows now
-     * @return the input that begins the wait
+     * @param snapshot its current snapshot
+     * @param timeout the maximum time to wait
+     * @return the engine input that starts the wait
      */
     public Input.KnowledgeAwaited awaits(ClusterSnapshot snapshot, Duration timeout) {
         return receipts.awaits(snapshot, timeout);
     }
 
-    /** A wait is over. */
+    /** Checks the result of a wait that has ended. */
     public void settled(Effect.KnowledgeSettled settled) {
         receipts.settled(settled);
     }
 
     /**
-     * A member is about to learn that a process has ended.
+     * Reports that a member is about to learn that a process has ended.
      *
-     * @param number who learns it, from 1
-     * @param localNanos the learner's own monotonic time, ns
+     * @param number the number of the member that learns it
+     * @param gone the member whose process has ended
+     * @param localNanos the monotonic clock of the member that learns it, in nanoseconds
      */
     public void processGone(int number, NodeIdentity gone, long localNanos) {
         confirmedCrashes.processGone(number, gone, localNanos);
     }
 
     /**
-     * A datagram is about to be handed to a member.
+     * Reports that a member is about to process a datagram.
      *
-     * @param number from 1
-     * @param source where it came from
+     * @param number the member's number
+     * @param source the source address of the datagram
      */
     public void heard(int number, GossipAddress source) {
         confirmedCrashes.heard(number, source);
@@ -308,9 +321,11 @@ public final class LawBook {
     }
 
     /**
-     * A member reports a change.
+     * Checks an event that a member has emitted.
      *
-     * @param number from 1
+     * @param number the member's number
+     * @param self its identity
+     * @param event the event
      */
     public void changed(int number, NodeIdentity self, ClusterEvent event) {
         if (event instanceof ClusterEvent.KeysChanged keys) {
@@ -330,10 +345,10 @@ public final class LawBook {
     }
 
     /**
-     * A look at a member.
+     * Checks a sample of a member's state.
      *
-     * @param number from 1
-     * @param snapshot what it knows now
+     * @param number the member's number
+     * @param snapshot its current snapshot
      * @param stats its counters
      */
     public void sampled(int number, ClusterSnapshot snapshot, EngineStats stats) {
@@ -352,29 +367,30 @@ public final class LawBook {
             log.report(
                     BOUNDED_MEMORY,
                     snapshot.self() + " lists " + listed + " members and " + stats.hearsay()
-                            + " by hearsay, the limit is " + maxMembers);
+                            + " unverified members, but the limit is " + maxMembers);
         }
     }
 
     /**
-     * The state bound of a member.
+     * Checks that a member stays within its state limit.
      *
-     * @param config how it is configured
+     * @param config its configuration
      * @param stats its counters
      */
     public void bounded(GossipConfig config, EngineStats stats) {
         if (stats.stateBytes() > config.maxStateBytes()) {
             log.report(
                     BOUNDED_MEMORY,
-                    config.self() + " holds " + stats.stateBytes() + " bytes, the limit is " + config.maxStateBytes());
+                    config.self() + " holds " + stats.stateBytes() + " bytes, but the limit is "
+                            + config.maxStateBytes());
         }
     }
 
     /**
-     * A member has rejected a local write because of the state limit.
+     * Checks that a member was right to reject a local write because of the state limit.
      *
-     * @param config how it is configured
-     * @param snapshot what it knows now
+     * @param config its configuration
+     * @param snapshot its current snapshot
      */
     public void rejectedWrite(GossipConfig config, ClusterSnapshot snapshot) {
         for (MemberSnapshot member : snapshot.members()) {
@@ -387,17 +403,17 @@ public final class LawBook {
         }
     }
 
-    /** {@return the first violations, in the order in which they were seen} */
+    /** {@return the first 20 violations, in the order in which they were detected} */
     public List<Violation> violations() {
         return log.violations();
     }
 
-    /** {@return how many violations there were} */
+    /** {@return the total number of violations, without waived ones} */
     public long count() {
         return log.count();
     }
 
-    /** {@return how many there were of excused laws} */
+    /** {@return the number of violations that a waiver covered} */
     public long excusedCount() {
         return log.waivedCount();
     }

@@ -13,7 +13,7 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.state.NodeSnapshot;
 import java.util.List;
 
-/** What bounds the news that members send unasked: there must be some, few get it, and there is a pause in between. */
+/** Checks the limits of eager push: each push needs a new update, goes to a few peers, and respects the push pause. */
 final class PushChecker {
     private final ViolationLog log;
     private final long[] updates;
@@ -48,19 +48,20 @@ final class PushChecker {
         long sinceNanos = localNanos - pushedAtNanos[number];
         boolean isTooSoon =
                 pushes[number] > 1 && sinceNanos < config.pushPause().toNanos();
-        // One more where members are among them that do not pass it on.
+        // A push has one more target if some peers do not forward pushes.
         if (isTooSoon || targets > config.fanout() + 1 || pushes[number] > updates[number]) {
             log.report(
                     LawBook.PACED_PUSHES,
-                    "%s pushes to %d members, %d ns after the last time, for the time no. %d with %d changes learnt"
+                    "%s pushes to %d members, %d ns after its previous push; this is push number %d after %d updates"
                             .formatted(config.self(), targets, sinceNanos, pushes[number], updates[number]));
         }
         pushedAtNanos[number] = localNanos;
     }
 
     /**
-     * Members that push count rounds and the messages that may begin or answer a handshake. Whoever was told more of itself than
-     * it knew has moved its heartbeat past that.
+     * Checks that the heartbeat of a member that pushes counts only rounds and handshake messages. A member that has
+     * received a claim about itself beyond its own state is skipped, because it has moved its heartbeat past that
+     * claim.
      */
     static void checkHeartbeat(ViolationLog log, ClusterSnapshot snapshot, EngineStats stats) {
         if (stats.renumberings() > 0 || stats.implausibleClaims() > 0) {
@@ -80,7 +81,8 @@ final class PushChecker {
             if (pushes && node.heartbeat() > maxHeartbeat) {
                 log.report(
                         LawBook.HEARTBEATS,
-                        snapshot.self() + " has the heartbeat " + node.heartbeat() + ", counted are " + maxHeartbeat);
+                        snapshot.self() + " has the heartbeat " + node.heartbeat()
+                                + ", but its rounds and handshakes allow at most " + maxHeartbeat);
             }
         }
     }

@@ -15,7 +15,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** A member that was live all through a wait, still runs, and is not named at its end, has got what was waited for. */
+/**
+ * Checks {@code confirmed-is-known}. A member must have received the awaited writes if it was live throughout the wait,
+ * is still running, and is not reported as missing.
+ */
 final class ReceiptChecker {
     private record Wait(NodeIdentity writer, long version, Set<NodeIdentity> readers) {}
 
@@ -26,7 +29,10 @@ final class ReceiptChecker {
     private final WriteHistories histories;
     private final Map<Long, Wait> waits = new HashMap<>();
 
-    /** By watched reader and writer: the greatest version that it ever had. It may have forgotten the writer since. */
+    /**
+     * The highest version that each watched reader has ever had of each writer. The reader may have removed the writer
+     * since.
+     */
     private final Map<NodeIdentity, Map<NodeIdentity, Long>> reached = new HashMap<>();
 
     /** The pairs for which the writer has ever waited. An engine retains what such a reader confirmed for later waits. */
@@ -126,7 +132,7 @@ final class ReceiptChecker {
                 log.report(
                         LawBook.CONFIRMED_IS_KNOWN,
                         waivers.covers(LawBook.CONFIRMED_IS_KNOWN, mayBeForged ? wait.writer : null),
-                        "%s takes its version %d for known to %s, which has had %d"
+                        "%s reports its version %d as confirmed by %s, which has reached only version %d"
                                 .formatted(wait.writer, wait.version, reader, had));
             }
         }

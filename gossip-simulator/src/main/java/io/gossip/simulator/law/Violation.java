@@ -4,14 +4,14 @@ package io.gossip.simulator.law;
 import java.util.Locale;
 
 /**
- * A law that was broken.
+ * A violation of an invariant.
  *
- * @param law its name
- * @param atNanos virtual time since the start of the run, ns
- * @param text what was seen and what should have been
+ * @param law the name of the invariant
+ * @param atNanos the virtual time since the start of the run, in nanoseconds
+ * @param text a description of what was observed and what was expected
  */
 public record Violation(String law, long atNanos, String text) {
-    /** {@return one line} */
+    /** {@return the violation as one line of text} */
     @Override
     public String toString() {
         return String.format(Locale.ROOT, "%s at %.3f s: %s", law, atNanos / 1e9, text);

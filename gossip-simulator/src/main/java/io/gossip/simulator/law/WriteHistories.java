@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What every member itself wrote, version by version: the truth that copies are compared with. */
+/** The writes of every identity, by version. Copies are compared with these histories. */
 final class WriteHistories {
-    /** One identity's writes; several at one version only if the same generation was started twice. */
+    /** The writes of one identity. A version has several writes only if the same generation was started twice. */
     static final class History {
         private final Map<Long, List<KeyMutation>> byVersion = new HashMap<>();
         private final Map<String, Long> latestByKey = new HashMap<>();
@@ -53,7 +53,10 @@ final class WriteHistories {
             return latestByKey.getOrDefault(key, 0L);
         }
 
-        /** {@return the writes up to a version that are plain values and the latest of their keys} */
+        /**
+         * {@return the writes up to a version that are the latest of their keys, without tombstones and values with a
+         * time to live}
+         */
         Stream<KeyMutation> latestValuesUpTo(long version) {
             return latestByKey.values().stream()
                     .filter(latest -> Long.compareUnsigned(latest, version) <= 0)
@@ -106,7 +109,8 @@ final class WriteHistories {
     void changed(ClusterEvent.KeysChanged own) {
         History history = histories.get(own.identity());
         if (history == null) {
-            throw new IllegalStateException("was never started: " + own.identity());
+            throw new IllegalStateException(
+                    "received an event from a member that was never started: " + own.identity());
         }
         history.latestRun().maxVersion = own.maxVersion();
         for (KeyChange change : own.changes()) {
@@ -117,7 +121,7 @@ final class WriteHistories {
         }
     }
 
-    /** {@return what a change stored; null when it only dropped something} */
+    /** {@return the entry that a change stored, or null if it only dropped an expired entry} */
     static @Nullable KeyMutation mutation(KeyChange change) {
         return switch (change.kind()) {
             case SET -> new KeyMutation(change.key(), change.value(), change.version(), EntryStatus.SET);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** What must hold in every run, whoever runs it. Sees what members report and what they send, never the inside of an engine. */
+/** Checks invariants against what members send and report, without access to the internals of an engine. */
 @NullMarked
 package io.gossip.simulator.law;
 

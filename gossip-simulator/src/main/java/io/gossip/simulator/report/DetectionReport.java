@@ -5,11 +5,11 @@ import io.gossip.simulator.study.DetectionRow;
 import java.util.List;
 import java.util.Locale;
 
-/** The rows of a study of failure detection: as a Markdown table for people, as JSON for programs. */
+/** Formats the results of a failure detection study as a Markdown table or as JSON. */
 public final class DetectionReport {
     private DetectionReport() {}
 
-    /** {@return the two lines that stand above the rows, ended} */
+    /** {@return the two header lines of the table, each with a line terminator} */
     public static String header() {
         return """
                 | interval | members | loss | what happens | rule | first | median | last | missed | false: by, against, others | per member-hour | datagrams |
@@ -18,10 +18,10 @@ public final class DetectionReport {
     }
 
     /**
-     * One line of the table.
+     * Formats one row of the table.
      *
-     * @param row what it shows
-     * @return the line, ended
+     * @param row the result of one combination
+     * @return the line, with a line terminator
      */
     public static String line(DetectionRow row) {
         return String.format(
@@ -48,10 +48,10 @@ public final class DetectionReport {
     }
 
     /**
-     * All rows as one JSON array.
+     * Formats all rows as a JSON array.
      *
-     * @param rows what they show
-     * @return one line of JSON, without a line end
+     * @param rows the results
+     * @return one line of JSON, without a line terminator
      */
     public static String json(List<DetectionRow> rows) {
         JsonWriter json = new JsonWriter();

@@ -9,7 +9,7 @@ import io.gossip.simulator.run.RunResult.Spread;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A run as one page that needs nothing else: no script, no network. */
+/** Formats the result of a run as a self-contained HTML page that needs neither scripts nor network access. */
 public final class HtmlReport {
     private static final String STYLE = "body{font:15px/1.45 system-ui,sans-serif;max-width:780px;margin:2em auto;"
             + "padding:0 1em;color:#1f2937;background:#fff}pre{background:#f3f4f6;padding:1em;overflow:auto}"
@@ -22,10 +22,10 @@ public final class HtmlReport {
     private HtmlReport() {}
 
     /**
-     * Draws a run.
+     * Formats a result.
      *
-     * @param result what came of it
-     * @return a whole HTML document
+     * @param result the result of a run
+     * @return a complete HTML document
      */
     public static String of(RunResult result) {
         HtmlReport report = new HtmlReport();
@@ -45,13 +45,16 @@ public final class HtmlReport {
                 .append("</h1><p>")
                 .append(escaped(result.scenario().about()))
                 .append("<p class=\"")
-                .append(result.passed() ? "ok\">All laws held: " : "bad\">Laws were broken. Judged: ")
+                .append(
+                        result.passed()
+                                ? "ok\">All invariants held. Checked: "
+                                : "bad\">Invariants were violated. Checked: ")
                 .append(escaped(String.join(", ", LawBook.names())))
                 .append(".<pre>")
                 .append(escaped(SummaryText.of(result)))
                 .append("</pre>");
         plots(result);
-        html.append("<h2>The scenario</h2><pre>")
+        html.append("<h2>Scenario</h2><pre>")
                 .append(escaped(result.scenario().toString()))
                 .append("</pre></html>");
     }
@@ -62,15 +65,15 @@ public final class HtmlReport {
             spreads.add(new SvgPlot.Curve(spread.label(), steps(spread.points())));
         }
         if (!spreads.isEmpty()) {
-            plot("Share of members that know a write", "seconds since the write", spreads);
+            plot("Fraction of members that have received a write", "seconds since the write", spreads);
         }
         Series series = result.series();
         plot(
                 "Live members",
                 "virtual seconds",
                 List.of(
-                        over(series, "run", series.running()),
-                        over(series, "seen live by a member, on the average", series.liveSeen())));
+                        over(series, "running", series.running()),
+                        over(series, "considered live, mean over members", series.liveSeen())));
         plot(
                 "Bytes sent",
                 "virtual seconds",
@@ -81,9 +84,9 @@ public final class HtmlReport {
                 List.of(over(series, "datagrams per member and second", series.datagramsPerMemberSecond())));
         if (!result.detectionSeconds().isEmpty()) {
             plot(
-                    "Time to notice a crash",
+                    "Crash detection time",
                     "seconds since the crash",
-                    List.of(new SvgPlot.Curve("share noticed", distribution(result.detectionSeconds()))));
+                    List.of(new SvgPlot.Curve("fraction detected", distribution(result.detectionSeconds()))));
         }
     }
 

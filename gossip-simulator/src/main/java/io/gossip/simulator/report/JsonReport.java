@@ -6,17 +6,17 @@ import io.gossip.simulator.run.RunResult;
 import io.gossip.simulator.run.RunResult.Point;
 import io.gossip.simulator.run.RunResult.Spread;
 
-/** A run as one JSON object. */
+/** Formats the result of a run as a JSON object. */
 public final class JsonReport {
     private final JsonWriter json = new JsonWriter();
 
     private JsonReport() {}
 
     /**
-     * Writes a run down.
+     * Formats a result.
      *
-     * @param result what came of it
-     * @return one line of JSON, without a line end
+     * @param result the result of a run
+     * @return one line of JSON, without a line terminator
      */
     public static String of(RunResult result) {
         JsonReport report = new JsonReport();

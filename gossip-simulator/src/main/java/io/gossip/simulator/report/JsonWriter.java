@@ -4,7 +4,7 @@ package io.gossip.simulator.report;
 import java.util.List;
 import java.util.Locale;
 
-/** Writes JSON, with no more of it than reports need. */
+/** A minimal JSON writer for the reports. */
 final class JsonWriter {
     private final StringBuilder json = new StringBuilder();
     private boolean first = true;

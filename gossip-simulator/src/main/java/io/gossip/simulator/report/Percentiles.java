@@ -3,11 +3,13 @@ package io.gossip.simulator.report;
 
 import java.util.List;
 
-/** Reads percentiles from sorted values. */
+/** Computes percentiles and means. */
 final class Percentiles {
     private Percentiles() {}
 
-    /** {@return the smallest value that {@code share} of the values do not exceed; NaN of none} */
+    /**
+     * {@return the smallest value that a fraction {@code share} of the values do not exceed, or NaN if there are none}
+     */
     static double of(List<Double> ascending, double share) {
         if (ascending.isEmpty()) {
             return Double.NaN;

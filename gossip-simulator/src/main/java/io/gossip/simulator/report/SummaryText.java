@@ -7,18 +7,20 @@ import io.gossip.simulator.run.RunResult.Point;
 import io.gossip.simulator.run.RunResult.Spread;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** A run in some lines for people. */
+/** Formats the result of a run as a short text for people. */
 public final class SummaryText {
     private final StringBuilder text = new StringBuilder();
 
     private SummaryText() {}
 
     /**
-     * Sums a run up.
+     * Summarizes a result.
      *
-     * @param result what came of it
-     * @return some lines, each ended
+     * @param result the result of a run
+     * @return several lines, each with a line terminator
      */
     public static String of(RunResult result) {
         SummaryText summary = new SummaryText();
@@ -29,7 +31,7 @@ public final class SummaryText {
     }
 
     private void head(RunResult result) {
-        line("%s: %s", result.scenario().name(), result.passed() ? "all laws held" : "LAWS BROKEN");
+        line("%s: %s", result.scenario().name(), result.passed() ? "all invariants held" : "INVARIANTS VIOLATED");
         if (!result.scenario().about().isEmpty()) {
             line("  %s", result.scenario().about());
         }
@@ -44,25 +46,25 @@ public final class SummaryText {
     private void measured(RunResult result) {
         RunResult.Totals totals = result.totals();
         line(
-                "  %d datagrams, %d bytes (longest %d), %d lost, %d dropped by full queues",
+                "  %d datagrams, %d bytes (largest datagram %d), %d lost, %d dropped by full queues",
                 totals.datagrams(), totals.bytes(), totals.largestDatagram(), totals.lost(), totals.overflowed());
         line(
                 "  per member and second: %.0f bytes, %.1f datagrams",
                 Percentiles.mean(result.series().bytesPerMemberSecond()),
                 Percentiles.mean(result.series().datagramsPerMemberSecond()));
         line(
-                "  %d cluster events, %d resets, %d renumberings, %d false deaths, longest digest %d bytes, %d partial",
+                "  %d cluster events, %d resets, %d renumberings, %d false deaths, largest digest %d bytes, %d partial digests",
                 totals.clusterEvents(),
                 totals.resets(),
                 totals.renumberings(),
                 totals.falseDeaths(),
                 totals.digestBytes(),
                 totals.partialDigests());
-        result.convergedSeconds().ifPresent(s -> line("  all agreed %.2f s after the last action", s));
+        result.convergedSeconds().ifPresent(s -> line("  converged %.2f s after the last action", s));
         List<Double> detected = result.detectionSeconds();
         if (!detected.isEmpty()) {
             line(
-                    "  crashes were noticed after %.2f s (median), %.2f s (99 %%), %.2f s (last), %d times",
+                    "  crash detection took %.2f s (median), %.2f s (p99), %.2f s (maximum), in %d detections",
                     Percentiles.of(detected, 0.5),
                     Percentiles.of(detected, 0.99),
                     Percentiles.of(detected, 1),
@@ -76,7 +78,7 @@ public final class SummaryText {
         if (!points.isEmpty()) {
             Point last = points.get(points.size() - 1);
             line(
-                    "  '%s' at %.1f s: half knew it after %.2f s, %.1f %% after %.2f s",
+                    "  write '%s' at %.1f s: reached 50 %% of members after %.2f s, and %.1f %% after %.2f s",
                     spread.label(), spread.atSeconds(), timeOfHalf(points), 100 * last.y(), last.x());
         }
     }
@@ -91,39 +93,39 @@ public final class SummaryText {
 
     private void violations(RunResult result) {
         for (Violation violation : result.violations()) {
-            line("  broken: %s", violation);
+            line("  violated: %s", violation);
         }
         long more = result.violationCount() - result.violations().size();
         if (more > 0) {
             line("  and %d more", more);
         }
         if (result.excusedCount() > 0) {
-            line(
-                    "  %d breaches of excused laws: %s",
-                    result.excusedCount(), result.scenario().excused());
+            Set<String> waived = new TreeSet<>(result.scenario().excused());
+            waived.addAll(result.scenario().excusedWhereAffected());
+            line("  %d violations were waived (waivers: %s)", result.excusedCount(), String.join(", ", waived));
         }
     }
 
-    @SuppressWarnings("AnnotateFormatMethod") // its annotation is in a library that we do not have
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is in a library that is not a dependency
     private void line(String format, Object... values) {
         text.append(String.format(Locale.ROOT, format, values)).append('\n');
     }
 
     /**
-     * One line of a table of runs.
+     * Summarizes a result in one line, for a table of runs.
      *
-     * @param result what came of a run
-     * @return name, verdict and how long agreement took
+     * @param result the result of a run
+     * @return the scenario's name, the time to convergence and the outcome
      */
     public static String oneLine(RunResult result) {
         String verdict =
-                result.passed() ? "ok" : "BROKEN " + result.violations().get(0);
+                result.passed() ? "ok" : "VIOLATED " + result.violations().get(0);
         String agreed = result.convergedSeconds().isPresent()
                 ? String.format(Locale.ROOT, "%.2f s", result.convergedSeconds().getAsDouble())
                 : "-";
         return String.format(
                 Locale.ROOT,
-                "%-36s %5d members %8.1f virtual s  agreed after %8s  %s",
+                "%-36s %5d members %8.1f virtual s  converged after %8s  %s",
                 result.scenario().name(),
                 result.scenario().members(),
                 result.virtualSeconds(),

@@ -5,7 +5,7 @@ import io.gossip.simulator.run.RunResult.Point;
 import java.util.List;
 import java.util.Locale;
 
-/** A plot of some curves with axes, as an SVG element. */
+/** Draws curves with axes as an SVG element. */
 final class SvgPlot {
     private static final int WIDTH = 720;
     private static final int HEIGHT = 260;
@@ -17,28 +17,28 @@ final class SvgPlot {
         "#2563eb", "#d97706", "#059669", "#dc2626", "#7c3aed", "#0891b2", "#be185d", "#4d7c0f"
     };
 
-    /** One line of a plot. */
+    /** One curve of a plot. */
     record Curve(String label, List<Point> points) {}
 
     private final StringBuilder svg = new StringBuilder();
-    private final double mostX;
-    private final double mostY;
+    private final double maxX;
+    private final double maxY;
 
-    private SvgPlot(double mostX, double mostY) {
-        this.mostX = mostX > 0 ? mostX : 1;
-        this.mostY = mostY > 0 ? mostY : 1;
+    private SvgPlot(double maxX, double maxY) {
+        this.maxX = maxX > 0 ? maxX : 1;
+        this.maxY = maxY > 0 ? maxY : 1;
     }
 
     static String of(String xLabel, List<Curve> curves) {
-        double mostX = 0;
-        double mostY = 0;
+        double maxX = 0;
+        double maxY = 0;
         for (Curve curve : curves) {
             for (Point point : curve.points()) {
-                mostX = Math.max(mostX, point.x());
-                mostY = Math.max(mostY, point.y());
+                maxX = Math.max(maxX, point.x());
+                maxY = Math.max(maxY, point.y());
             }
         }
-        SvgPlot plot = new SvgPlot(mostX, mostY * 1.05);
+        SvgPlot plot = new SvgPlot(maxX, maxY * 1.05);
         plot.draw(xLabel, curves);
         return plot.svg.toString();
     }
@@ -46,8 +46,8 @@ final class SvgPlot {
     private void draw(String xLabel, List<Curve> curves) {
         add("<svg viewBox=\"0 0 %d %d\" role=\"img\">", WIDTH, HEIGHT + 18 * curves.size());
         for (int i = 0; i <= TICKS; i++) {
-            double x = mostX * i / TICKS;
-            double y = mostY * i / TICKS;
+            double x = maxX * i / TICKS;
+            double y = maxY * i / TICKS;
             add("<line class=\"grid\" x1=\"%d\" y1=\"%.1f\" x2=\"%d\" y2=\"%.1f\"/>", LEFT, y(y), WIDTH - 10, y(y));
             add("<text x=\"%d\" y=\"%.1f\" text-anchor=\"end\">%s</text>", LEFT - 6, y(y) + 4, number(y));
             add("<text x=\"%.1f\" y=\"%d\" text-anchor=\"middle\">%s</text>", x(x), HEIGHT - BOTTOM + 16, number(x));
@@ -73,18 +73,18 @@ final class SvgPlot {
     }
 
     private double x(double value) {
-        return LEFT + value / mostX * (WIDTH - 10 - LEFT);
+        return LEFT + value / maxX * (WIDTH - 10 - LEFT);
     }
 
     private double y(double value) {
-        return HEIGHT - BOTTOM - value / mostY * (HEIGHT - BOTTOM - TOP);
+        return HEIGHT - BOTTOM - value / maxY * (HEIGHT - BOTTOM - TOP);
     }
 
     private static String number(double value) {
         return value >= 100 ? String.format(Locale.ROOT, "%,.0f", value) : String.format(Locale.ROOT, "%.3g", value);
     }
 
-    @SuppressWarnings("AnnotateFormatMethod") // its annotation is in a library that we do not have
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is in a library that is not a dependency
     private void add(String format, Object... values) {
         svg.append(String.format(Locale.ROOT, format, values));
     }

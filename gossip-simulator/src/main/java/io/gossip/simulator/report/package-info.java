@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** What came of a run, for people, for programs, and as a page to look at. */
+/** Formats simulation results as text, JSON and HTML. */
 @NullMarked
 package io.gossip.simulator.report;
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Does to the world what the scenario says, when it says so. */
+/** Performs the actions of a scenario at their scheduled times. */
 final class ActionRunner {
     private final ClusterDriver cluster;
     private final RandomGenerator random;
@@ -35,7 +35,6 @@ final class ActionRunner {
         }
     }
 
-    /** The chain that knows every kind of action. */
     private void perform(Action action) {
         if (action instanceof Action.Write a) {
             forEachRunning(a.who(), m -> write(m, a));
@@ -89,17 +88,17 @@ final class ActionRunner {
         }
     }
 
-    private void forEachRunning(MemberSet who, Consumer<SimulatedMember> what) {
+    private void forEachRunning(MemberSet who, Consumer<SimulatedMember> task) {
         forEachMember(who, member -> {
             if (member.isRunning()) {
-                what.accept(member);
+                task.accept(member);
             }
         });
     }
 
-    private void forEachMember(MemberSet who, Consumer<SimulatedMember> what) {
+    private void forEachMember(MemberSet who, Consumer<SimulatedMember> task) {
         for (int number : who.numbers()) {
-            what.accept(cluster.members[number]);
+            task.accept(cluster.members[number]);
         }
     }
 
@@ -154,7 +153,7 @@ final class ActionRunner {
 
     private static void slow(SimulatedMember member, Action.Slow slow) {
         member.datagramsPerSecond = slow.perSecond();
-        member.queueLimit = slow.perSecond() == 0 ? SimulatedMember.PAUSED_QUEUE : slow.queue();
+        member.queueLimit = slow.perSecond() == 0 ? SimulatedMember.SOCKET_BUFFER_DATAGRAMS : slow.queue();
         if (slow.perSecond() == 0) {
             member.inbox.clear();
         }
@@ -194,19 +193,19 @@ final class ActionRunner {
         }
     }
 
-    /** Does something at a rate for a while. */
-    private void repeat(double perSecond, Duration forHow, Runnable what) {
+    /** Runs a task at a fixed rate for a duration. */
+    private void repeat(double perSecond, Duration forHow, Runnable task) {
         long gap = Math.max(1, (long) (1e9 / perSecond));
         long end = cluster.nowNanos + forHow.toNanos();
-        scheduleRepetition(gap, end, what);
+        scheduleRepetition(gap, end, task);
     }
 
-    private void scheduleRepetition(long gapNanos, long endNanos, Runnable what) {
+    private void scheduleRepetition(long gapNanos, long endNanos, Runnable task) {
         long at = cluster.nowNanos + gapNanos;
         if (at < endNanos) {
             cluster.planTask(at, () -> {
-                what.run();
-                scheduleRepetition(gapNanos, endNanos, what);
+                task.run();
+                scheduleRepetition(gapNanos, endNanos, task);
             });
         }
     }

@@ -22,10 +22,10 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Sends members what they should not believe. Its datagrams are neither lost nor delayed. */
+/** Sends invalid and forged datagrams to simulated members. Its datagrams are neither lost nor delayed. */
 final class Attacker {
-    private static final int OUTSIDER = 0;
-    private static final int MAX_GARBAGE = 300;
+    private static final int OWN_ADDRESS = 0;
+    private static final int MAX_GARBAGE_BYTES = 300;
     private static final int PHANTOM_ADDRESSES = 1_000;
 
     private final ClusterDriver cluster;
@@ -46,7 +46,7 @@ final class Attacker {
             return;
         }
         switch (kind) {
-            case GARBAGE -> deliver(victim, OUTSIDER, garbage());
+            case GARBAGE -> deliver(victim, OWN_ADDRESS, garbage());
             case MUTATE -> mutate(victim, false);
             case SPOOF -> mutate(victim, true);
             case INVENT -> invent(victim);
@@ -66,11 +66,11 @@ final class Attacker {
     }
 
     private byte[] garbage() {
-        byte[] bytes = new byte[random.nextInt(MAX_GARBAGE)];
+        byte[] bytes = new byte[random.nextInt(MAX_GARBAGE_BYTES)];
         random.nextBytes(bytes);
         RecentDatagrams.Overheard real = cluster.recent.pick(random);
         if (real != null && random.nextBoolean()) {
-            // A proper header lets the rest be read at all.
+            // A valid header makes the decoder read the rest.
             System.arraycopy(real.datagram(), 0, bytes, 0, Math.min(4, Math.min(bytes.length, real.datagram().length)));
         }
         return bytes;
@@ -86,7 +86,7 @@ final class Attacker {
         for (int i = 0; i < changes && bytes.length > 0; i++) {
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
         }
-        deliver(victim, spoofed ? real.sender() : OUTSIDER, bytes);
+        deliver(victim, spoofed ? real.sender() : OWN_ADDRESS, bytes);
     }
 
     private void invent(SimulatedMember victim) {
@@ -95,14 +95,15 @@ final class Attacker {
                 1,
                 MemberFactory.address(cluster.members.length + random.nextInt(PHANTOM_ADDRESSES)));
         NodeDigest entry = new NodeDigest(phantom, 1 + invented++, 0, 1);
-        send(victim, OUTSIDER, new Message.Syn(Digest.of(List.of(entry)), "simulated"));
+        send(victim, OWN_ADDRESS, new Message.Syn(Digest.of(List.of(entry)), "simulated"));
         KeyMutation key = new KeyMutation("key", "invented", 1, EntryStatus.SET);
-        send(victim, OUTSIDER, new Message.Ack(new Delta(List.of(new NodeDelta(phantom, 0, 0, List.of(key), 1)))));
+        send(victim, OWN_ADDRESS, new Message.Ack(new Delta(List.of(new NodeDelta(phantom, 0, 0, List.of(key), 1)))));
     }
 
     /**
-     * The question that a phantom's SYN leads to goes to an address where nobody is. It can be answered all the same: questions
-     * have no numbers, and the heartbeats that an answer shows are told to everybody who asks.
+     * Invents a member and responds in its name. The victim's request goes to an unused address, but the attacker does
+     * not need to see it: requests have no ids, and the heartbeats that a response must show are available to any
+     * sender.
      */
     private void answer(SimulatedMember victim) {
         GossipAddress address = MemberFactory.address(cluster.members.length + (int) (invented % PHANTOM_ADDRESSES));

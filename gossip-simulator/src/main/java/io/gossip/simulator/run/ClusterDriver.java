@@ -29,7 +29,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The members, the network between them and the time: all that actions act on. */
+/**
+ * Drives the engines of a simulated cluster. It owns the members, the network, the event queue and the virtual time.
+ */
 final class ClusterDriver {
     private static final Input ROUND_DUE = new Input.RoundDue();
     private static final Input WOKEN = new Input.Woken();
@@ -68,7 +70,9 @@ final class ClusterDriver {
         }
     }
 
-    /** A stream of its own for each purpose, so that a change in one place does not move all the others. */
+    /**
+     * Creates a separate random generator for each purpose, so that a change in one place does not affect the others.
+     */
     RandomGenerator random(int purpose, int detail) {
         long mixed = scenario.randomSeed() * 0x9e3779b97f4a7c15L + purpose * 0xbf58476d1ce4e5b9L + detail;
         return new SplittableRandom(new SplittableRandom(mixed).nextLong());
@@ -87,7 +91,7 @@ final class ClusterDriver {
         queue.add(atNanos, EventCode.of(Kind.TASK, 0, 0), task);
     }
 
-    // lives of members
+    // Member life cycle
 
     void start(SimulatedMember member, boolean sameGeneration) {
         stop(member);
@@ -138,7 +142,10 @@ final class ClusterDriver {
         }
     }
 
-    /** Who took a member for live, and can reach where it was, finds no process there any more. */
+    /**
+     * Simulates the life line: each member that considers the process live and can reach its host learns that it has
+     * ended.
+     */
     private void processGone(SimulatedMember gone, NodeIdentity identity) {
         if (gone.isRunning() && gone.identity().equals(identity)) {
             return;
@@ -190,7 +197,9 @@ final class ClusterDriver {
         }
     }
 
-    /** A frozen member goes on: the timer that fired meanwhile comes first, then what arrived. */
+    /**
+     * Resumes a paused member. It handles the timers that fired during the pause first, and then the queued datagrams.
+     */
     void resume(SimulatedMember member) {
         if (!member.paused) {
             return;
@@ -215,7 +224,7 @@ final class ClusterDriver {
         }
     }
 
-    // datagrams
+    // Datagrams
 
     void deliver(SimulatedMember member, SimulatedDatagram datagram) {
         if (!member.isRunning() || !factory.reads(member.number, datagram.bytes())) {
@@ -260,7 +269,7 @@ final class ClusterDriver {
         }
     }
 
-    /** Puts a datagram on the wire. */
+    /** Passes a datagram to the network. */
     void send(SimulatedMember from, GossipAddress target, byte[] datagram) {
         SimulatedMember to = byAddress.get(target);
         int copies = to == null ? 0 : network.copies(from.number, to.number, datagram.length);
@@ -275,7 +284,7 @@ final class ClusterDriver {
         }
     }
 
-    // engines
+    // Engine steps
 
     void handle(SimulatedMember member, Input input) {
 
@@ -349,7 +358,7 @@ final class ClusterDriver {
         invariants.stepped(member.number, member.engine().config(), member.clock.localNanos(nowNanos), effects);
     }
 
-    /** The member with an address; null for an unknown one. */
+    /** {@return the member with this address, or null if there is none} */
     @Nullable
     SimulatedMember at(GossipAddress address) {
         return byAddress.get(address);

@@ -17,8 +17,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether all running members agree: each sees exactly the running members live, with the max version and the
- * visible keys that their owners have. Stops at the first who does not, and begins with that one the next time.
+ * Checks whether the cluster has converged: each running member sees exactly the running members as live, with their
+ * owners' max versions and visible keys. A check stops at the first member that differs, and the next check starts
+ * there.
  */
 final class ConvergenceChecker {
     private final ClusterDriver cluster;
@@ -29,7 +30,7 @@ final class ConvergenceChecker {
         this.cluster = cluster;
     }
 
-    /** {@return what is still missing; null when all agree} */
+    /** {@return a description of the first difference, or null if the cluster has converged} */
     @Nullable
     String missing() {
         Map<NodeIdentity, NodeSnapshot> ownStates = new HashMap<>();
@@ -58,7 +59,8 @@ final class ConvergenceChecker {
     private @Nullable String missing(SimulatedMember member, Map<NodeIdentity, NodeSnapshot> ownStates) {
         List<NodeIdentity> live = Objects.requireNonNull(cluster.with(member, ClusterAccess::liveNodes));
         if (live.size() != ownStates.size()) {
-            return member.identity() + " sees " + live.size() + " live members of " + ownStates.size();
+            return member.identity() + " sees " + live.size() + " live members, but " + ownStates.size()
+                    + " are running";
         }
         ClusterSnapshot snapshot = Objects.requireNonNull(cluster.with(member, ClusterAccess::snapshot));
         for (MemberSnapshot copy : snapshot.members()) {
@@ -75,21 +77,21 @@ final class ConvergenceChecker {
 
     private @Nullable String difference(NodeSnapshot copy, @Nullable NodeSnapshot own) {
         if (own == null) {
-            return "does not run";
+            return "is considered live but is not running";
         }
         if (cluster.invariants.isWaived(LawBook.AGREEMENT_ON_KEYS, own.identity())) {
             return null;
         }
         if (copy.maxVersion() != own.maxVersion()) {
-            return "has max version " + copy.maxVersion() + ", its owner " + own.maxVersion();
+            return "has max version " + copy.maxVersion() + ", but its owner has " + own.maxVersion();
         }
         if (copy.entries().equals(own.entries())) {
             return null;
         }
-        // Tombstones and limited values are collected by each member's own clock.
+        // Each member collects tombstones and values with a time to live by its own clock, so these may differ.
         List<KeyMutation> copied = permanentValues(copy);
         List<KeyMutation> owned = permanentValues(own);
-        return copied.equals(owned) ? null : "has " + copied + ", its owner " + owned;
+        return copied.equals(owned) ? null : "has " + copied + ", but its owner has " + owned;
     }
 
     private static List<KeyMutation> permanentValues(NodeSnapshot node) {

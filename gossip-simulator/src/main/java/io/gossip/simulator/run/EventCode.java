@@ -1,25 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.run;
 
-/** A planned event in one number: what happens, to whom, and one more detail. */
+/** Packs a scheduled event into one {@code long}: its kind, a member number and one detail. */
 final class EventCode {
-    /** What can be planned. */
+    /** The kinds of scheduled events. */
     enum Kind {
-        /** A member's first start; detail: unused. */
+        /** A member starts for the first time. */
         START(0),
-        /** A member's next round; detail: the run it belongs to. */
+        /** A member's next round is due. The detail is the member's run. */
         ROUND(1),
-        /** A datagram arrives at a member; detail: number of the sender. */
+        /** A datagram arrives at a member. The payload is a {@link SimulatedDatagram}. */
         DELIVER(2),
-        /** A paused member goes on; detail: the run. */
+        /** A paused member resumes. The detail is the member's run. */
         RESUME(3),
-        /** A slow member takes its next datagram; detail: the run. */
+        /** A slow member processes its next datagram. The detail is the member's run. */
         DRAIN(4),
-        /** A member that said goodbye stops; detail: the run. */
+        /** A member stops after a graceful leave. The detail is the member's run. */
         STOP(5),
-        /** Something that goes on for a while takes its next step; payload: a {@link Runnable}. */
+        /** A task is due. The payload is a {@link Runnable}. */
         TASK(6),
-        /** A member may push what is new; detail: the run. */
+        /** A member's engine is woken, for example to push updates. The detail is the member's run. */
         PUSH(7);
 
         private final long code;

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is going to happen, in the order of time, and at one moment in the order in which it was planned.
+ * A priority queue of scheduled events, ordered by time and then by insertion.
  *
- * <p>A four-way heap over parallel arrays: a datagram on its way costs no object but its bytes.
+ * <p>It is a 4-ary heap over parallel arrays, so that an event needs no object apart from its payload.
  */
 final class EventQueue {
     private static final int WAYS = 4;
@@ -48,12 +48,14 @@ final class EventQueue {
         put(hole, atNanos, order, eventCode, eventPayload);
     }
 
-    /** {@return the time of the next event; {@link Long#MAX_VALUE} when there is none} */
+    /** {@return the time of the next event, or {@link Long#MAX_VALUE} if the queue is empty} */
     long nextNanos() {
         return size == 0 ? Long.MAX_VALUE : times[0];
     }
 
-    /** Takes the next event; its parts are read by the methods below. */
+    /**
+     * Removes the next event, and makes it available through {@link #timeNanos}, {@link #code} and {@link #payload}.
+     */
     void take() {
         timeNanos = times[0];
         code = codes[0];

@@ -16,7 +16,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Looks again and again whether what a scenario expects has come true, and says so when it has not in time. */
+/** Polls the expectations of a scenario, and reports a violation for each one that is not met by its deadline. */
 final class ExpectationChecker {
     private final ClusterDriver cluster;
     private final long pollNanos;
@@ -29,7 +29,7 @@ final class ExpectationChecker {
                 Math.max(1_000_000, cluster.scenario.engine().interval().toNanos() / 2);
     }
 
-    /** {@return whether something may still be seen, or missed} */
+    /** {@return whether an expectation has been neither met nor missed yet} */
     boolean isOpen() {
         return open > 0;
     }
@@ -58,22 +58,23 @@ final class ExpectationChecker {
                 watch(quiet, quiet + converged.within().toNanos(), LawBook.AGREEMENT, "", condition);
             } else if (expectation instanceof Expectation.Sees sees) {
                 long at = sees.at().toNanos();
-                String what = "members " + sees.who() + " see " + sees.seen() + (sees.live() ? " live" : " dead");
-                watch(at, at + sees.within().toNanos(), LawBook.EXPECTATION, what + ": ", () -> missing(sees));
+                String description =
+                        "members " + sees.who() + " see " + sees.seen() + (sees.live() ? " live" : " dead");
+                watch(at, at + sees.within().toNanos(), LawBook.EXPECTATION, description + ": ", () -> missing(sees));
             } else if (expectation instanceof Expectation.Reads reads) {
                 long at = reads.at().toNanos();
-                String what = "members " + reads.who() + " read " + reads.key() + " of " + reads.owner();
-                watch(at, at + reads.within().toNanos(), LawBook.EXPECTATION, what + ": ", () -> missing(reads));
+                String description = "members " + reads.who() + " read " + reads.key() + " of " + reads.owner();
+                watch(at, at + reads.within().toNanos(), LawBook.EXPECTATION, description + ": ", () -> missing(reads));
             }
         }
     }
 
-    private void watch(long atNanos, long deadlineNanos, String law, String what, Condition condition) {
+    private void watch(long atNanos, long deadlineNanos, String invariant, String description, Condition condition) {
         open++;
-        plan(atNanos, deadlineNanos, law, what, condition);
+        plan(atNanos, deadlineNanos, invariant, description, condition);
     }
 
-    private void plan(long atNanos, long deadlineNanos, String law, String what, Condition condition) {
+    private void plan(long atNanos, long deadlineNanos, String invariant, String description, Condition condition) {
         cluster.planTask(atNanos, () -> {
             String missing = condition.missing();
             if (missing == null) {
@@ -82,9 +83,14 @@ final class ExpectationChecker {
             }
             if (cluster.nowNanos >= deadlineNanos) {
                 open--;
-                cluster.invariants.broken(law, what + missing);
+                cluster.invariants.broken(invariant, description + missing);
             } else {
-                plan(Math.min(deadlineNanos, cluster.nowNanos + pollNanos), deadlineNanos, law, what, condition);
+                plan(
+                        Math.min(deadlineNanos, cluster.nowNanos + pollNanos),
+                        deadlineNanos,
+                        invariant,
+                        description,
+                        condition);
             }
         });
     }

@@ -7,22 +7,22 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** Who must not call whom dead. */
+/** The pairs of members in which the first must never declare the second dead while it is running. */
 final class FalseDeathRules {
-    private record Ban(BitSet who, BitSet whom) {}
+    private record Rule(BitSet who, BitSet whom) {}
 
-    private final List<Ban> bans = new ArrayList<>();
+    private final List<Rule> rules = new ArrayList<>();
 
     FalseDeathRules(Scenario scenario) {
         for (Expectation expectation : scenario.expectations()) {
             if (expectation instanceof Expectation.Spares spares) {
-                bans.add(new Ban(SimulatedNetwork.bits(spares.who()), SimulatedNetwork.bits(spares.whom())));
+                rules.add(new Rule(SimulatedNetwork.bits(spares.who()), SimulatedNetwork.bits(spares.whom())));
             }
         }
     }
 
     boolean forbids(int observer, int accused) {
-        return bans.stream()
-                .anyMatch(ban -> ban.who().get(observer) && ban.whom().get(accused));
+        return rules.stream()
+                .anyMatch(rule -> rule.who().get(observer) && rule.whom().get(accused));
     }
 }

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.run;
 
-/** A member's own clocks: a monotonic one that may be fast or slow and jump ahead, and a wall clock that may jump. */
+/**
+ * The clocks of a member: a monotonic clock that can drift and jump forward, and a wall clock that can jump either way.
+ */
 final class MemberClock {
     private long trueBaseNanos;
     private long localBaseNanos;
@@ -17,7 +19,7 @@ final class MemberClock {
         return localBaseNanos + (rate == 1 ? elapsed : (long) (elapsed * rate));
     }
 
-    /** {@return true time that passes while this clock counts {@code localNanos}} */
+    /** {@return the virtual time that passes while this clock advances by {@code localNanos}} */
     long trueDelay(long localNanos) {
         return rate == 1 ? localNanos : Math.max(1, (long) (localNanos / rate));
     }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Who takes part, and as what: names, addresses, configurations. */
+/** Creates the members of a scenario, with their node ids, addresses and configurations. */
 final class MemberFactory {
     private static final int PORT = 7_946;
 
@@ -29,7 +29,7 @@ final class MemberFactory {
 
     MemberFactory(Scenario scenario) {
         this.scenario = scenario;
-        // Room for four times what there is, so that little of it is pushed out by chance.
+        // Four times the required capacity makes evictions by hash collision rare.
         this.shared = new SharedInstances(Math.min(1 << 18, 4 * scenario.members() * (1 + scenario.initialKeys())));
         this.older = SimulatedNetwork.bits(scenario.engine().older());
         this.rustLike = SimulatedNetwork.bits(scenario.engine().rustLike());
@@ -39,11 +39,11 @@ final class MemberFactory {
         }
     }
 
-    /** Members by number; index 0 stays for the outsider. */
+    /** {@return the members, indexed by number} Index 0 provides the attacker's address. */
     SimulatedMember[] members(RandomGenerator random) {
         SimulatedMember[] members = new SimulatedMember[scenario.members() + 1];
         for (int number = 0; number < members.length; number++) {
-            // Any origin, as monotonic clocks have.
+            // A monotonic clock has an arbitrary origin.
             MemberClock clock = new MemberClock(1 + (random.nextLong() >>> 20));
             members[number] = new SimulatedMember(number, nodeId(number), address(number), clock);
         }
@@ -79,7 +79,7 @@ final class MemberFactory {
             config.pushPause(Duration.ZERO).quickStart(false).adaptive(false);
         }
         if (speaksV2()) {
-            // Each kind in a version of its own, so that all three meet.
+            // Each kind of member uses a different protocol version, so that all three versions meet.
             config.protocolVersion(
                     hasExtensions(number)
                             ? ProtocolChoice.AUTO
@@ -95,12 +95,12 @@ final class MemberFactory {
         return scenario.engine().protocol() == ProtocolVersion.V2;
     }
 
-    /** Whether a member would look beyond the header of a datagram. */
+    /** {@return whether a member would read beyond the header of the datagram} */
     boolean reads(int number, byte[] datagram) {
         return hasExtensions(number) || datagram.length < 3 || datagram[2] != ProtocolVersion.V2.code();
     }
 
-    /** Whether a member pushes news, joins quickly and has a life line. */
+    /** {@return whether a member has eager push, quick start and the life line} */
     boolean hasExtensions(int number) {
         return !older.get(number) && !rustLike.get(number);
     }

@@ -4,7 +4,7 @@ package io.gossip.simulator.run;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Some datagrams that members sent lately, for attackers who overhear. */
+/** A ring buffer of recently sent datagrams, which attackers copy and modify. */
 final class RecentDatagrams {
     private static final int MAX_KEPT = 64;
 

@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * What came of a run. The same scenario gives the same result, bit for bit.
+ * The result of a simulation run. The same scenario always produces the same result.
  *
- * @param scenario what was run
- * @param violations the first laws broken, in the order in which that was seen; empty when all held
- * @param violationCount how many there were
- * @param excusedCount how many of excused laws
- * @param fingerprint of everything sent and reported, in hexadecimal
- * @param totals counters
- * @param virtualSeconds how much virtual time went by
- * @param convergedSeconds how long after the last action all running members agreed; empty if they did not, or nobody
- *     asked
- * @param detectionSeconds from the crash of a member to the moment others call it dead, ascending
- * @param accusations who called whom dead, in the order in which it happened, at most 100,000
- * @param spreads how the first writes spread
- * @param series what was measured over time
+ * @param scenario the scenario that was run
+ * @param violations the first violations, in the order in which they were detected; empty if all invariants held
+ * @param violationCount the total number of violations, without waived ones
+ * @param excusedCount the number of violations that a waiver covered
+ * @param fingerprint a hash of all datagrams and events, in hexadecimal
+ * @param totals the counters of the run
+ * @param virtualSeconds the virtual time that elapsed
+ * @param convergedSeconds the time from the last action until convergence; empty if the cluster did not converge or the
+ *     scenario does not expect it to
+ * @param detectionSeconds the times from a crash until an observer declared the member dead, in ascending order
+ * @param accusations the first 100,000 declarations of death, in chronological order
+ * @param spreads the propagation of the first writes
+ * @param series the measurements over time
  * @param waiverUsage the extent to which invariants were waived
  */
 public record RunResult(
@@ -76,27 +76,27 @@ public record RunResult(
                 WaiverUsage.NONE);
     }
 
-    /** {@return whether every law held} */
+    /** {@return whether all invariants held} */
     public boolean passed() {
         return violationCount == 0;
     }
 
     /**
-     * Counters of a whole run.
+     * The counters of a whole run.
      *
-     * @param datagrams handed out for sending
-     * @param bytes their total length
-     * @param lost datagrams that never arrived
-     * @param overflowed datagrams that found a full queue
-     * @param largestDatagram length of the longest, bytes
-     * @param clusterEvents changes that members reported
-     * @param falseDeaths times a running member was called dead
-     * @param running members that run at the end
-     * @param resets node states dropped and fetched anew, by members that run at the end
-     * @param renumberings times members moved their versions past what others held, by members that run at the end
-     * @param partialDigests messages with a part of the digest, by members that run at the end
-     * @param digestBytes longest digest at the end
-     * @param stateBytes most bytes of keys and values that one member holds at the end
+     * @param datagrams the number of datagrams sent
+     * @param bytes their total size
+     * @param lost the number of datagrams that the network lost
+     * @param overflowed the number of datagrams that a full receive queue dropped
+     * @param largestDatagram the size of the largest datagram, in bytes
+     * @param clusterEvents the number of events that members emitted
+     * @param falseDeaths how often a running member was declared dead
+     * @param running the number of members that are running at the end
+     * @param resets how often those members dropped a copy and fetched it again
+     * @param renumberings how often those members moved their versions past the copies that others held
+     * @param partialDigests how many of their messages contained only part of the digest
+     * @param digestBytes the size of the largest digest at the end, in bytes
+     * @param stateBytes the largest size of keys and values that one member holds at the end, in bytes
      */
     public record Totals(
             long datagrams,
@@ -114,30 +114,30 @@ public record RunResult(
             long stateBytes) {}
 
     /**
-     * A member called another one dead.
+     * A declaration by one member that another one is dead.
      *
-     * @param atSeconds when
-     * @param observer number of the member that did
-     * @param accused number of the member that was called dead
-     * @param running whether that one was running, so that the accusation is false
-     * @param paused whether that one was frozen at that moment
+     * @param atSeconds the virtual time since the start of the run
+     * @param observer the number of the member that made the declaration
+     * @param accused the number of the member that was declared dead
+     * @param running whether that member was running, which makes this a false positive
+     * @param paused whether that member was paused
      */
     public record Accusation(double atSeconds, int observer, int accused, boolean running, boolean paused) {}
 
     /**
-     * One point of a curve.
+     * A point on a curve.
      *
-     * @param x seconds
-     * @param y what is measured
+     * @param x the time, in seconds
+     * @param y the measured value
      */
     public record Point(double x, double y) {}
 
     /**
-     * How one write spread.
+     * The propagation of one write.
      *
-     * @param label what was written by whom
-     * @param atSeconds when
-     * @param points seconds since the write, and the share of running members that know it, 0 to 1
+     * @param label the writer's node id and the key
+     * @param atSeconds the virtual time of the write
+     * @param points the seconds since the write, and the fraction of running members that have received it, from 0 to 1
      */
     public record Spread(String label, double atSeconds, List<Point> points) {
         public Spread {
@@ -146,13 +146,13 @@ public record RunResult(
     }
 
     /**
-     * What was measured over time, in pieces of equal length.
+     * Measurements over time, in buckets of equal length.
      *
-     * @param pieceSeconds length of one piece
-     * @param bytesPerMemberSecond sent bytes per running member and second
-     * @param datagramsPerMemberSecond sent datagrams per running member and second
-     * @param liveSeen live members that a member sees on the average
-     * @param running members that run
+     * @param pieceSeconds the length of one bucket
+     * @param bytesPerMemberSecond the bytes sent per running member and second
+     * @param datagramsPerMemberSecond the datagrams sent per running member and second
+     * @param liveSeen the mean number of members that a member considers live
+     * @param running the number of running members
      */
     public record Series(
             double pieceSeconds,

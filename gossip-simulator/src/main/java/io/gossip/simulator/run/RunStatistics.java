@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
-/** Counts what happens in a run, and folds all of it into one fingerprint. */
+/** Collects the statistics of a run, and hashes everything that happens into a fingerprint. */
 final class RunStatistics {
     private static final int BUCKETS = 240;
     private static final int MAX_TRACKED_WRITES = 8;
     private static final int MAX_DETECTIONS = 100_000;
     private static final int MAX_ACCUSATIONS = 100_000;
 
-    /** A write whose spreading is followed. */
+    /** A write whose propagation is measured. */
     private static final class TrackedWrite {
         final String label;
         final long atNanos;
@@ -55,7 +55,7 @@ final class RunStatistics {
     int largestDatagram;
     int running;
 
-    /** Pieces of time that are over; the run may end long before its time is up. */
+    /** The number of time buckets that have ended. A run can end long before its maximum duration. */
     int completedBuckets;
 
     long fingerprint = 0xcbf29ce484222325L;
@@ -94,7 +94,7 @@ final class RunStatistics {
         fold(nowNanos, member.number, -member.run);
     }
 
-    /** From now on others are right to call it dead, and the time they take measures no detector. */
+    /** Notes a graceful leave. Others may now declare the member dead, and their delay is not a detection time. */
     void leaving(SimulatedMember member) {
         stoppedAt.put(member.identity(), Long.MIN_VALUE);
     }
@@ -151,12 +151,14 @@ final class RunStatistics {
         } else if (isFalsePositive) {
             falseDeaths++;
             if (falseDeathsForbidden || falseDeathRules.forbids(observer.number, accused.number)) {
-                cluster.invariants.broken(LawBook.NO_FALSE_DEATHS, observer.identity() + " calls " + dead + " dead");
+                cluster.invariants.broken(
+                        LawBook.NO_FALSE_DEATHS,
+                        observer.identity() + " declares the running member " + dead + " dead");
             }
         }
     }
 
-    /** Follows how a write spreads; of many writes only the first few. */
+    /** Measures the propagation of a write. Only the first few writes of a run are tracked. */
     void track(String label, SimulatedMember owner, long version, long nowNanos) {
         if (writes.size() < MAX_TRACKED_WRITES) {
             TrackedWrite write = new TrackedWrite(label, nowNanos, owner.identity(), version);

@@ -8,10 +8,10 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One member: its engine while it runs, its clocks, and the datagrams that wait for it. */
+/** A simulated member: its engine while it runs, its clocks and its receive queue. */
 final class SimulatedMember {
-    /** What a socket buffer holds for a frozen process. */
-    static final int PAUSED_QUEUE = 256;
+    /** The number of datagrams that the socket buffer of a paused process holds. */
+    static final int SOCKET_BUFFER_DATAGRAMS = 256;
 
     final int number;
     final String nodeId;
@@ -24,7 +24,7 @@ final class SimulatedMember {
 
     @Nullable
     NodeIdentity identity;
-    /** How often it was started; what was planned for an earlier run is void. */
+    /** The number of starts so far. Events that were scheduled for an earlier run are ignored. */
     int run;
 
     boolean paused;
@@ -33,7 +33,7 @@ final class SimulatedMember {
     boolean leaving;
     boolean inBurst;
     double datagramsPerSecond;
-    int queueLimit = PAUSED_QUEUE;
+    int queueLimit = SOCKET_BUFFER_DATAGRAMS;
     boolean draining;
 
     SimulatedMember(int number, String nodeId, GossipAddress address, MemberClock clock) {
@@ -47,7 +47,7 @@ final class SimulatedMember {
         return engine != null;
     }
 
-    /** Whether it takes part and means to go on. */
+    /** {@return whether the member is running and has not begun to leave} */
     boolean isStaying() {
         return engine != null && !leaving;
     }

@@ -22,7 +22,7 @@ final class SimulatedNetwork {
     private NetworkSettings settings;
     private int @Nullable [] groups;
 
-    /** Members by number; index 0 is the outsider. */
+    /** Creates a network for members that are indexed by number. Index 0 is the attacker. */
     SimulatedNetwork(SimulatedMember[] members, NetworkSettings settings, RandomGenerator random) {
         this.members = members;
         this.settings = settings;
@@ -62,13 +62,13 @@ final class SimulatedNetwork {
         return bits;
     }
 
-    /** Whether anything can get from one member to another at all. */
+    /** {@return whether no network partition separates two members} */
     boolean connects(int from, int to) {
         int[] groupOf = groups;
         return groupOf == null || from == 0 || to == 0 || groupOf[from] == groupOf[to];
     }
 
-    /** {@return how often a datagram arrives: 0, 1 or 2} */
+    /** {@return the number of copies of a datagram that arrive: 0, 1 or 2} */
     int copies(int from, int to, int bytes) {
         if (bytes > settings.datagramLimit() || !connects(from, to) || isLost(to, bytes)) {
             return 0;
@@ -99,7 +99,7 @@ final class SimulatedNetwork {
         throw new AssertionError("unhandled loss: " + loss);
     }
 
-    /** {@return how long one copy takes, ns} */
+    /** {@return the delay of one copy, in nanoseconds} */
     long delayNanos() {
         long delay = latencyNanos();
         if (settings.reorder() > 0 && random.nextDouble() < settings.reorder()) {

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Runs scenarios: as many engines as there are members, one thread, virtual time that jumps from event to event.
+ * Runs a scenario as a discrete-event simulation, with one engine per member, on one thread and in virtual time.
  *
- * <p>The engines are the ones that run in production and talk in real datagrams. All chance comes from the scenario's
- * random seed, so a scenario always gives the same result.
+ * <p>The engines are the production engines, and they exchange real datagrams. Every random choice derives from the
+ * scenario's random seed, so a scenario always produces the same result.
  *
- * <p><b>Threads:</b> a run is confined to its thread; several runs may go on in several threads.
+ * <p><b>Threads:</b> a run uses only the calling thread. Several threads can run scenarios concurrently.
  */
 public final class Simulation {
     private final ClusterDriver cluster;
@@ -33,9 +33,9 @@ public final class Simulation {
     }
 
     /**
-     * Runs a scenario from start to end.
+     * Runs a scenario to its end. Violations are returned in the result and are not thrown.
      *
-     * @return what came of it
+     * @return the result of the run
      */
     public static RunResult run(Scenario scenario) {
         return new Simulation(scenario).run();
@@ -84,7 +84,7 @@ public final class Simulation {
         }
     }
 
-    // samples
+    // Sampling
 
     private void planSamples() {
         long bucketNanos = cluster.statistics.bucketNanos;
@@ -136,7 +136,7 @@ public final class Simulation {
         }
     }
 
-    // the end
+    // The result
 
     private RunResult result() {
         for (SimulatedMember member : cluster.members) {

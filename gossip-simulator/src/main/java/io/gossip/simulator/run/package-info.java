@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** One run: real engines, one event queue, virtual time, a network with faults. One random seed replays it bit for bit. */
+/** Runs a scenario deterministically, with real engines, virtual time and a faulty network. */
 @NullMarked
 package io.gossip.simulator.run;
 

@@ -5,29 +5,28 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Something that is done to the cluster at a moment, or for a while. */
+/** A fault or an operation that a scenario applies to the cluster, either at one moment or for a duration. */
 public sealed interface Action {
-    /** {@return how long it goes on after its moment} */
+    /** {@return how long the action lasts, or zero if it is instantaneous} */
     default Duration lasts() {
         return Duration.ZERO;
     }
 
-    /** {@return the members that it is done to, where it names them} */
+    /** {@return the members that the action applies to, or an empty set if it has no such parameter} */
     default MemberSet who() {
         return new MemberSet(List.of());
     }
 
     /**
-     * Members set one of their keys, to a value as {@link ValueText} has it; {@code limited}: to be collected later.
+     * Members set one of their keys to a value in the syntax of {@link ValueText}. If {@code limited} is true, the
+     * value has a time to live.
      */
     record Write(MemberSet who, String key, String value, boolean limited) implements Action {}
 
     /** Members delete one of their keys. */
     record Delete(MemberSet who, String key) implements Action {}
 
-    /**
-     * Members write, delete and touch so many keys of their own at random; {@code perSecond} is for the whole cluster.
-     */
+    /** Random members write, delete and touch {@code keys} of their own keys. The rate is the total for the cluster. */
     record Writes(double perSecond, Duration forHow, int keys) implements Action {
         @Override
         public Duration lasts() {
@@ -35,7 +34,10 @@ public sealed interface Action {
         }
     }
 
-    /** Members wait until those that they take for live know all that they have written, at most for so long. */
+    /**
+     * Members wait, for at most {@code forHow}, until the members that they consider live have received all their
+     * writes.
+     */
     record Await(MemberSet who, Duration forHow) implements Action {
         @Override
         public Duration lasts() {
@@ -43,36 +45,42 @@ public sealed interface Action {
         }
     }
 
-    /** The network behaves differently from now on. */
+    /** A network setting changes. */
     record Network(NetworkSettings.Change change) implements Action {}
 
-    /** Only members of the same group reach each other (disjoint); those in no group are one more group. */
+    /** The network is partitioned into disjoint groups. The members that no group contains form one more group. */
     record Partition(List<MemberSet> groups) implements Action {
-        /** Copies the list. */
+        /** Creates a partition with an immutable copy of the list. */
         public Partition {
             groups = List.copyOf(groups);
         }
     }
 
-    /** Some links, in one direction, lose a share of 0 to 1, more than the others. */
+    /**
+     * The links from some members to others lose an additional fraction of datagrams, from 0 to 1, in that direction
+     * only.
+     */
     record Link(MemberSet from, MemberSet to, double loss) implements Action {}
 
-    /** Partition and faulty links are gone. */
+    /** All network partitions and link faults end. */
     record Heal() implements Action {}
 
-    /** Members stop at once, without a word. */
+    /** Members stop immediately, without notifying anyone. */
     record Crash(MemberSet who) implements Action {}
 
     /**
-     * Members start again with nothing but their initial keys; running ones crash before. They have the generation
-     * they had, or their wall clock's milliseconds.
+     * Members restart with only their initial keys. A running member crashes first. The generation is either the
+     * previous one or the member's wall clock time in milliseconds.
      */
     record Restart(MemberSet who, boolean sameGeneration) implements Action {}
 
-    /** Members say goodbye and stop two seconds later. */
+    /** Members leave gracefully and stop two seconds later. */
     record Leave(MemberSet who) implements Action {}
 
-    /** Members are frozen, as by SIGSTOP: no rounds, datagrams wait (256 at most). Clocks go on. */
+    /**
+     * Members are suspended, as by SIGSTOP. They run no rounds and queue up to 256 datagrams, and their clocks keep
+     * running.
+     */
     record Pause(MemberSet who, Duration forHow) implements Action {
         @Override
         public Duration lasts() {
@@ -80,26 +88,32 @@ public sealed interface Action {
         }
     }
 
-    /** The clocks of members run {@code factor} times as fast from now on, 0.1 to 10, and their timers with them. */
+    /**
+     * The clocks and timers of members run {@code factor} times as fast from now on. The factor is between 0.1 and 10.
+     */
     record Drift(MemberSet who, double factor) implements Action {}
 
-    /** The monotonic clocks of members jump ahead. */
+    /** The monotonic clocks of members jump forward. */
     record Jump(MemberSet who, Duration by) implements Action {}
 
     /**
-     * The wall clocks of members jump ahead, or back by a negative time; seen in the generation of their next start.
+     * The wall clocks of members jump forward, or backward if the duration is negative. This affects their next
+     * generation.
      */
     record WallJump(MemberSet who, Duration by) implements Action {}
 
-    /** Members take in so many datagrams per second, 0: as many as come; what waits is bounded, the rest dropped. */
+    /**
+     * Members process {@code perSecond} datagrams per second, queue up to {@code queue} and drop the rest. A rate of 0
+     * removes the limit.
+     */
     record Slow(MemberSet who, double perSecond, int queue) implements Action {}
 
-    /** Operators of members take every dead member off the list. */
+    /** An operator removes all dead members from the lists of these members. */
     record Forget(MemberSet who) implements Action {}
 
     /**
-     * Random members crash, but for those spared, and come back with a new generation after 1 to 5 intervals; at the
-     * end all are back.
+     * Random members, except the spared ones, crash and restart with a new generation after 1 to 5 gossip intervals.
+     * All of them are running again when the action ends.
      */
     record Churn(double perSecond, Duration forHow, MemberSet spared) implements Action {
         @Override
@@ -108,7 +122,7 @@ public sealed interface Action {
         }
     }
 
-    /** Someone attacks the cluster, with so many datagrams per second. */
+    /** An attacker sends datagrams at the given rate. */
     record Hostile(Attack kind, double perSecond, Duration forHow) implements Action {
         @Override
         public Duration lasts() {
@@ -116,19 +130,19 @@ public sealed interface Action {
         }
     }
 
-    /** What an attacker does. */
+    /** The kinds of attack. */
     enum Attack {
-        /** Random bytes from an address of its own. */
+        /** Random bytes from the attacker's own address. */
         GARBAGE,
-        /** Datagrams that members sent, with some bytes changed, from an address of its own. */
+        /** Copies of real datagrams with some bytes changed, from the attacker's own address. */
         MUTATE,
-        /** The same with the source address of the member that sent them. */
+        /** Copies of real datagrams with some bytes changed, from the address of their original sender. */
         SPOOF,
-        /** Well-formed messages from an address of its own that invent members and their keys. */
+        /** Well-formed messages from the attacker's own address that invent members and their keys. */
         INVENT,
-        /** Members that do not exist, each at an address of its own, which answer once when they are asked. */
+        /** Invented members, each at its own address, that respond once to a request. */
         ANSWER,
-        /** Well-formed messages in the name of a member, with heartbeats and versions beyond what is true. */
+        /** Well-formed messages in the name of a member, with heartbeats and versions beyond the true ones. */
         LIE;
 
         String word() {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what stands behind {@code at TIME}. */
+/** Parses the action that follows {@code at TIME}. */
 final class ActionParser {
     private static final String VERBS =
             "write, write-ttl, delete, writes, await, network, partition, link, heal, crash, restart, "
@@ -44,12 +44,12 @@ final class ActionParser {
 
     private static Duration forHow(LineTokenizer words) {
         words.word("for");
-        return words.positive();
+        return words.nonNegativeDuration();
     }
 
     private static Duration by(LineTokenizer words, boolean ahead) {
         words.word("by");
-        return ahead ? words.positive() : words.duration();
+        return ahead ? words.nonNegativeDuration() : words.duration();
     }
 
     private static double factor(LineTokenizer words) {
@@ -63,7 +63,7 @@ final class ActionParser {
         double rate = words.rate();
         Duration forHow = forHow(words);
         words.word("keys");
-        return new Action.Writes(rate, forHow, (int) words.whole(1, 10_000));
+        return new Action.Writes(rate, forHow, (int) words.integer(1, 10_000));
     }
 
     private static Action partition(LineTokenizer words) {
@@ -95,7 +95,7 @@ final class ActionParser {
         words.word("to");
         double rate = words.rate();
         words.word("queue");
-        return new Action.Slow(who, rate, (int) words.whole(1, 100_000));
+        return new Action.Slow(who, rate, (int) words.integer(1, 100_000));
     }
 
     private static Action churn(LineTokenizer words) {

@@ -8,31 +8,34 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** The scenarios that come with the simulator; what each proves stands in its {@code about} line. */
+/** The built-in scenarios. The {@code about} line of each one says what it demonstrates. */
 public final class Catalogue {
     private static final String FOLDER = "/io/gossip/simulator/scenarios/";
 
     private Catalogue() {}
 
-    /** {@return the names of all scenarios, in the order of the table} */
+    /** {@return the names of all built-in scenarios, in the order of the catalogue} */
     public static List<String> names() {
         return text("catalogue.txt").lines().filter(line -> !line.isBlank()).toList();
     }
 
     /**
-     * Reads one of them.
+     * Reads a built-in scenario.
      *
      * @param name one of {@link #names()}
+     * @throws ScenarioException if there is no scenario with this name
      */
     public static Scenario read(String name) {
-        return find(name).orElseThrow(() -> new ScenarioException("there is no scenario '" + name + "'"));
+        return find(name)
+                .orElseThrow(() -> new ScenarioException(
+                        "the catalogue has no scenario '" + name + "'; 'gossip simulate --list' prints the names"));
     }
 
     /**
-     * Reads one of them if it exists.
+     * Reads a built-in scenario if it exists.
      *
      * @param name any text
-     * @return the scenario; empty if none has that name
+     * @return the scenario, or empty if there is none with this name
      */
     public static Optional<Scenario> find(String name) {
         return names().contains(name) ? Optional.of(Scenario.parse(text(name + ".scenario"))) : Optional.empty();

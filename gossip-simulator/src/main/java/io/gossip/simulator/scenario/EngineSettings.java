@@ -11,23 +11,24 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How every member is configured.
+ * The configuration of all members in a scenario.
  *
- * @param interval time between two rounds
- * @param protocol version that opens handshakes; with V2, older members take V1 and Rust-like ones V0, and neither read V2
- * @param fanout live members gossiped with in each round
- * @param phiThreshold suspicion above which a member counts as dead
- * @param initialInterval gap between heartbeats assumed at first
- * @param detectorRule what the detector makes of its own condition
+ * @param interval the gossip interval
+ * @param protocol the protocol version that starts handshakes. With V2, older members use V1, Rust-like members use V0,
+ *     and both drop V2 datagrams.
+ * @param fanout the number of live members that a member contacts per round
+ * @param phiThreshold the suspicion level above which a member is declared dead
+ * @param initialInterval the initially assumed time between heartbeats
+ * @param detectorRule the failure detector mode
  * @param tombstoneGrace how long tombstones are kept
- * @param deadNodeGrace how long dead members are listed
- * @param datagramBytes longest datagram a member sends
- * @param maxMembers most members listed
- * @param pushPause shortest time between two pushes of news; zero: it waits for the rounds
- * @param older members of the first release, which push nothing
- * @param rustLike members that behave as the reference does, which judge by its rule besides
- * @param lifeLine how soon members know that a process has ended; zero: silence tells
- * @param sealed whether members take every sender for one that knows their secret
+ * @param deadNodeGrace how long dead members stay listed
+ * @param datagramBytes the maximum size of a sent datagram, in bytes
+ * @param maxMembers the maximum number of listed members
+ * @param pushPause the minimum time between two eager pushes; zero disables eager push
+ * @param older the members that behave like the first release, which has no eager push
+ * @param rustLike the members that behave like chitchat: they have no eager push and use its failure detector
+ * @param lifeLine the delay until members learn that a process has ended; with zero, only the failure detector notices
+ * @param sealed whether members treat every sender as authenticated
  * @param stateBytes the state limit of each member, in bytes
  */
 public record EngineSettings(
@@ -107,18 +108,8 @@ public record EngineSettings(
     }
 
     /**
-     * Settings of which all members push news as they do by default.
-     *
-     * @param interval time between two rounds
-     * @param protocol version that opens handshakes
-     * @param fanout live members gossiped with in each round
-     * @param phiThreshold suspicion above which a member counts as dead
-     * @param initialInterval gap between heartbeats assumed at first
-     * @param detectorRule what the detector makes of its own condition
-     * @param tombstoneGrace how long tombstones are kept
-     * @param deadNodeGrace how long dead members are listed
-     * @param datagramBytes longest datagram a member sends
-     * @param maxMembers most members listed
+     * Creates settings in which all members use eager push with its default pause. The parameters have the meaning of
+     * the record components with the same names.
      */
     public EngineSettings(
             Duration interval,
@@ -150,11 +141,11 @@ public record EngineSettings(
     }
 
     /**
-     * The same for an engine.
+     * Converts these settings into an engine configuration.
      *
-     * @param self who is configured
-     * @return what may be completed
-     * @throws IllegalArgumentException if no engine runs so
+     * @param self the identity of the member
+     * @return a builder on which further settings can be changed
+     * @throws IllegalArgumentException if an engine would reject the settings
      */
     public GossipConfig.Builder config(NodeIdentity self) {
         return GossipConfig.builder(self, "simulated")
@@ -174,7 +165,7 @@ public record EngineSettings(
                 .maxMembers(maxMembers);
     }
 
-    /** {@return what scenarios call a version} */
+    /** {@return the scenario keyword for a protocol version} */
     static String word(ProtocolVersion version) {
         return version.name().toLowerCase(Locale.ROOT);
     }

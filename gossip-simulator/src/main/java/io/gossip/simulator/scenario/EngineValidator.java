@@ -7,34 +7,34 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 
-/** What engines refuse to run with or to write, asked of them before a run depends on it. */
+/** Checks settings and writes with the engine's own validation, so that a scenario is rejected before it runs. */
 final class EngineValidator {
     private static final GossipAddress ANY_ADDRESS = GossipAddress.of(new byte[] {10, 0, 0, 1}, 7_946);
 
     private final GossipConfig config;
 
     /**
-     * Asks about the settings.
+     * Checks the settings.
      *
-     * @throws ScenarioException if no engine runs so
+     * @throws ScenarioException if an engine would reject them
      */
     EngineValidator(EngineSettings settings, int members, int nodeIdBytes) {
         String nodeId = "n".repeat(Math.max(nodeIdBytes, ("n" + members).length()));
         try {
             config = settings.config(new NodeIdentity(nodeId, 1, ANY_ADDRESS)).build();
-        } catch (IllegalArgumentException refused) {
-            throw new ScenarioException(String.valueOf(refused.getMessage()));
+        } catch (IllegalArgumentException rejection) {
+            throw new ScenarioException(String.valueOf(rejection.getMessage()));
         }
     }
 
-    /** Asks about the keys that each member has from the start. */
+    /** Checks the keys that each member has at the start. */
     void checkInitialKeys(int keys, int valueBytes) {
         if (keys > 0) {
             checkWrite("key" + keys, "x".repeat(valueBytes));
         }
     }
 
-    /** Asks about what members write or delete. */
+    /** Checks the key and value of a write or deletion. */
     void check(Action action) {
         if (action instanceof Action.Write write) {
             checkWrite(write.key(), ValueText.expand(write.key(), write.value()));
@@ -46,8 +46,8 @@ final class EngineValidator {
     private void checkWrite(String key, String value) {
         try {
             config.requireWritable(key, value);
-        } catch (RefusedWriteException refused) {
-            throw new ScenarioException(String.valueOf(refused.getMessage()));
+        } catch (RefusedWriteException rejection) {
+            throw new ScenarioException(String.valueOf(rejection.getMessage()));
         }
     }
 }

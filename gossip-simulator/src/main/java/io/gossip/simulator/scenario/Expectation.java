@@ -4,46 +4,46 @@ package io.gossip.simulator.scenario;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What a scenario wants to see, beside the laws that hold in every run. */
+/** An outcome that a scenario requires in addition to the invariants of every run. */
 public sealed interface Expectation {
     /**
-     * Once nothing is done any more, all running members see each other live and hold the same keys of each other.
+     * After the last action, all running members see each other as live and hold the same keys.
      *
-     * @param within after the end of the last action
+     * @param within the time limit, from the end of the last action
      */
     record Converged(Duration within) implements Expectation {}
 
-    /** No running member is ever called dead. */
+    /** No running member is ever declared dead. */
     record NoFalseDeaths() implements Expectation {}
 
     /**
-     * Some members never call certain others dead while those run.
+     * Some members never declare certain other members dead while those are running.
      *
-     * @param who those who judge
-     * @param whom those who are judged
+     * @param who the observers
+     * @param whom the members that they must not declare dead
      */
     record Spares(MemberSet who, MemberSet whom) implements Expectation {}
 
     /**
-     * Members see others live, or not live.
+     * Members see other members as live, or as not live.
      *
-     * @param at from when on
-     * @param who those who look; ones that do not run are left out
-     * @param seen at whom
-     * @param live whether as live
-     * @param within how soon after {@code at} all of them must
+     * @param at the virtual time at which checking starts
+     * @param who the observers; those that are stopped, leaving or paused are skipped
+     * @param seen the observed members
+     * @param live whether they must be seen as live
+     * @param within the time limit, from {@code at}
      */
     record Sees(Duration at, MemberSet who, MemberSet seen, boolean live, Duration within) implements Expectation {}
 
     /**
-     * Members read a key of another.
+     * Members read a value for a key of another member.
      *
-     * @param at from when on
-     * @param who those who read; ones that do not run are left out
-     * @param owner number of the member whose key it is
-     * @param key which
-     * @param value what they read; null: nothing
-     * @param within how soon after {@code at} all of them must
+     * @param at the virtual time at which checking starts
+     * @param who the readers; those that are stopped, leaving or paused are skipped
+     * @param owner the number of the member that owns the key
+     * @param key the key
+     * @param value the expected value, or null if the key must be absent
+     * @param within the time limit, from {@code at}
      */
     record Reads(
             Duration at,

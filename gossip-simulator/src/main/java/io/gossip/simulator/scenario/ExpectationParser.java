@@ -3,7 +3,7 @@ package io.gossip.simulator.scenario;
 
 import java.time.Duration;
 
-/** Reads what stands behind the word {@code expect}. */
+/** Parses the expectation that follows the keyword {@code expect}. */
 final class ExpectationParser {
     private ExpectationParser() {}
 
@@ -12,7 +12,7 @@ final class ExpectationParser {
         return switch (what) {
             case "converged" -> {
                 words.word("within");
-                yield new Expectation.Converged(words.positive());
+                yield new Expectation.Converged(words.nonNegativeDuration());
             }
             case "no-false-deaths" -> new Expectation.NoFalseDeaths();
             default -> spares(what, words);
@@ -34,7 +34,7 @@ final class ExpectationParser {
             case "sees-live", "sees-dead" -> {
                 MemberSet seen = words.members();
                 words.word("within");
-                yield new Expectation.Sees(at, who, seen, what.equals("sees-live"), words.positive());
+                yield new Expectation.Sees(at, who, seen, what.equals("sees-live"), words.nonNegativeDuration());
             }
             case "reads" -> reads(at, who, words);
             default -> throw new ScenarioException("expected sees-live, sees-dead or reads, got '" + what + "'");
@@ -42,12 +42,12 @@ final class ExpectationParser {
     }
 
     private static Expectation reads(Duration at, MemberSet who, LineTokenizer words) {
-        int owner = (int) words.whole(1, 100_000);
+        int owner = (int) words.integer(1, 100_000);
         String key = words.next("a key");
         boolean nothing = words.isNext("nothing");
         words.word(nothing ? "nothing" : "value");
         String value = nothing ? null : words.next("a value");
         words.word("within");
-        return new Expectation.Reads(at, who, owner, key, value, words.positive());
+        return new Expectation.Reads(at, who, owner, key, value, words.nonNegativeDuration());
     }
 }

@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The words of one line, taken one by one; a word that begins with {@code #} begins a comment. */
+/** Splits a line into words and parses them one by one. A word that begins with {@code #} starts a comment. */
 final class LineTokenizer {
-    /** Also that of word processors and web pages, such as U+00A0, and a byte order mark. */
+    /** Includes the byte order mark, and spaces such as U+00A0 that come from word processors and web pages. */
     private static final Pattern SPACE = Pattern.compile("[\\s\uFEFF]+", Pattern.UNICODE_CHARACTER_CLASS);
 
     private final String[] words;
@@ -30,12 +30,12 @@ final class LineTokenizer {
         return peek().equals(word);
     }
 
-    /** The next word, which stays the next one; empty at the end of the line. */
+    /** {@return the next word without consuming it, or an empty string at the end of the line} */
     String peek() {
         return hasMore() ? words[next] : "";
     }
 
-    /** Whether a character was lost, because the file is not in UTF-8. */
+    /** {@return whether a character could not be decoded because the file is not in UTF-8} */
     boolean isGarbled() {
         return Stream.of(words).anyMatch(word -> word.indexOf('\uFFFD') >= 0);
     }
@@ -62,7 +62,7 @@ final class LineTokenizer {
         return QuantityFormat.duration(next("a duration like 100ms"));
     }
 
-    Duration positive() {
+    Duration nonNegativeDuration() {
         String text = next("a duration like 100ms");
         Duration duration = QuantityFormat.duration(text);
         if (duration.isNegative()) {
@@ -72,7 +72,7 @@ final class LineTokenizer {
     }
 
     double share() {
-        return QuantityFormat.share(next("a share like 5%"));
+        return QuantityFormat.share(next("a percentage like 5%"));
     }
 
     double rate() {
@@ -83,11 +83,11 @@ final class LineTokenizer {
         return QuantityFormat.number(next("a number"));
     }
 
-    long whole(long least, long most) {
-        return QuantityFormat.whole(next("a whole number"), least, most);
+    long integer(long min, long max) {
+        return QuantityFormat.integer(next("a whole number"), min, max);
     }
 
-    /** The constant that the next word stands for. */
+    /** {@return the constant whose keyword is the next word} */
     <E> E oneOf(E[] constants, Function<E, String> word) {
         String expected =
                 Stream.of(constants).map(word).collect(Collectors.joining(", ")).replaceFirst(", ([^,]*)$", " or $1");

@@ -5,16 +5,24 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Some members by number, from 1: {@code 3}, {@code 1-3}, {@code 1-3,7} (disjoint, not touching, ascending). */
+/**
+ * An immutable set of member numbers, written as {@code 3}, {@code 1-3} or {@code 1-3,7}. Numbers start at 1.
+ *
+ * @param ranges the ranges, in ascending order, neither overlapping nor adjacent
+ */
 public record MemberSet(List<Range> ranges) {
     /**
-     * Members from one number to another.
+     * An inclusive range of member numbers.
      *
-     * @param from first number, from 1
-     * @param to last number, not below {@code from}
+     * @param from the first number, at least 1
+     * @param to the last number, at least {@code from}
      */
     public record Range(int from, int to) {
-        /** Checks the numbers. */
+        /**
+         * Creates a range.
+         *
+         * @throws ScenarioException if the range is empty or outside 1 to 1,000,000
+         */
         public Range {
             if (from < 1 || to < from || to > 1_000_000) {
                 throw new ScenarioException("expected members like 3 or 1-3,7, got " + from + "-" + to);
@@ -22,7 +30,7 @@ public record MemberSet(List<Range> ranges) {
         }
     }
 
-    /** Sorts and joins the ranges. */
+    /** Creates a set from any ranges, which it sorts and merges. */
     public MemberSet {
         List<Range> sorted = new ArrayList<>(ranges);
         sorted.sort(Comparator.comparingInt(Range::from));
@@ -40,9 +48,9 @@ public record MemberSet(List<Range> ranges) {
     }
 
     /**
-     * One or more members.
+     * Returns the set of the given members.
      *
-     * @param numbers from 1
+     * @param numbers member numbers, starting at 1
      */
     public static MemberSet of(int... numbers) {
         List<Range> ranges = new ArrayList<>();
@@ -53,20 +61,20 @@ public record MemberSet(List<Range> ranges) {
     }
 
     /**
-     * The members from one number to another.
+     * Returns the set of the members in a range.
      *
-     * @param from first, from 1
-     * @param to last, inclusive
+     * @param from the first number, at least 1
+     * @param to the last number, inclusive
      */
     public static MemberSet range(int from, int to) {
         return new MemberSet(List.of(new Range(from, to)));
     }
 
     /**
-     * Reads the text form.
+     * Parses a set of members.
      *
-     * @param text like {@code 1-3,7}; {@code none} for no member
-     * @throws ScenarioException if it is not such a text
+     * @param text ranges such as {@code 1-3,7}, or {@code none} for the empty set
+     * @throws ScenarioException if the text is invalid
      */
     public static MemberSet parse(String text) {
         if (text.equals("none")) {
@@ -85,29 +93,29 @@ public record MemberSet(List<Range> ranges) {
         return new MemberSet(ranges);
     }
 
-    /** {@return all numbers, ascending} */
+    /** {@return all numbers in ascending order} */
     public int[] numbers() {
         return ranges.stream()
                 .flatMapToInt(r -> java.util.stream.IntStream.rangeClosed(r.from(), r.to()))
                 .toArray();
     }
 
-    /** {@return the greatest number; 0 when there is none} */
+    /** {@return the highest number, or 0 if the set is empty} */
     public int greatest() {
         return ranges.isEmpty() ? 0 : ranges.get(ranges.size() - 1).to();
     }
 
     /**
-     * Leaves out the members above a number.
+     * Returns this set without the members above a number.
      *
-     * @param most greatest number that may stay
-     * @return the rest, perhaps none
+     * @param max the highest number to keep
+     * @return the remaining members, possibly none
      */
-    public MemberSet upTo(int most) {
+    public MemberSet upTo(int max) {
         List<Range> kept = new ArrayList<>();
         for (Range range : ranges) {
-            if (range.from() <= most) {
-                kept.add(new Range(range.from(), Math.min(range.to(), most)));
+            if (range.from() <= max) {
+                kept.add(new Range(range.from(), Math.min(range.to(), max)));
             }
         }
         return new MemberSet(kept);

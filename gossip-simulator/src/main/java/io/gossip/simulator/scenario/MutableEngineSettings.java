@@ -5,7 +5,7 @@ import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
 
-/** {@link EngineSettings} in the making, to be changed one by one. */
+/** A mutable copy of {@link EngineSettings}, for the builder. */
 final class MutableEngineSettings {
     Duration interval;
     ProtocolVersion protocol;

@@ -6,7 +6,7 @@ import io.gossip.simulator.scenario.NetworkSettings.Latency;
 import io.gossip.simulator.scenario.NetworkSettings.Loss;
 import java.time.Duration;
 
-/** Reads what stands behind the word {@code network}. */
+/** Parses the setting that follows the keyword {@code network}. */
 final class NetworkParser {
     private NetworkParser() {}
 
@@ -17,7 +17,7 @@ final class NetworkParser {
             case "latency" -> new Change.ToLatency(latency(words));
             case "duplicate" -> new Change.ToDuplicate(words.share());
             case "reorder" -> reorder(words);
-            case "datagram-limit" -> new Change.ToDatagramLimit((int) words.whole(1, 65_507));
+            case "datagram-limit" -> new Change.ToDatagramLimit((int) words.integer(1, 65_507));
             default ->
                 throw new ScenarioException(
                         "expected loss, latency, duplicate, reorder or datagram-limit, got '" + setting + "'");
@@ -33,7 +33,7 @@ final class NetworkParser {
             words.word("per-fragment");
             double share = words.share();
             words.word("mtu");
-            return new Loss.PerFragment(share, (int) words.whole(Loss.PerFragment.MIN_MTU, 65_535));
+            return new Loss.PerFragment(share, (int) words.integer(Loss.PerFragment.MIN_MTU, 65_535));
         }
         return new Loss.Uniform(words.share());
     }
@@ -41,7 +41,7 @@ final class NetworkParser {
     private static Latency latency(LineTokenizer words) {
         if (words.isNext("log-normal")) {
             words.word("log-normal");
-            return new Latency.LogNormal(words.positive(), words.number());
+            return new Latency.LogNormal(words.nonNegativeDuration(), words.number());
         }
         String text = words.next("a duration like 1ms, a range like 1ms..5ms or 'log-normal'");
         int dots = text.indexOf("..");
@@ -51,7 +51,8 @@ final class NetworkParser {
         Duration least = notNegative(text, QuantityFormat.duration(text.substring(0, dots)));
         Duration most = QuantityFormat.duration(text.substring(dots + 2));
         if (most.compareTo(least) < 0) {
-            throw new ScenarioException("expected a range from short to long, got '" + text + "'");
+            throw new ScenarioException(
+                    "expected a latency range with the minimum first, like 1ms..5ms, got '" + text + "'");
         }
         return new Latency.Uniform(least, most);
     }
@@ -66,6 +67,6 @@ final class NetworkParser {
     private static Change reorder(LineTokenizer words) {
         double share = words.share();
         words.word("by");
-        return new Change.ToReorder(share, words.positive());
+        return new Change.ToReorder(share, words.nonNegativeDuration());
     }
 }

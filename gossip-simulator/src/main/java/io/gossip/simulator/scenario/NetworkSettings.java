@@ -4,43 +4,44 @@ package io.gossip.simulator.scenario;
 import java.time.Duration;
 
 /**
- * What the network does to datagrams on every link.
+ * The behaviour of the simulated network on every link.
  *
- * @param loss which are lost
- * @param latency how long they take
- * @param duplicate share that arrives twice, 0 to 1
- * @param reorder share that is held back and so overtaken, 0 to 1
- * @param reorderDelay for how long at most they are held back
- * @param datagramLimit longer ones are dropped, bytes
+ * @param loss the loss model
+ * @param latency the latency model
+ * @param duplicate the fraction of datagrams that arrive twice, from 0 to 1
+ * @param reorder the fraction of datagrams that are delayed so that others overtake them, from 0 to 1
+ * @param reorderDelay the maximum additional delay of those datagrams
+ * @param datagramLimit the size above which datagrams are dropped, in bytes
  */
 public record NetworkSettings(
         Loss loss, Latency latency, double duplicate, double reorder, Duration reorderDelay, int datagramLimit) {
-    /** Loses nothing, takes one millisecond, carries every datagram that UDP can. */
+    /** A network without loss, with a latency of one millisecond, that carries UDP datagrams of any size. */
     public static final NetworkSettings DEFAULT = new NetworkSettings(
             new Loss.Uniform(0), new Latency.Constant(Duration.ofMillis(1)), 0, 0, Duration.ZERO, 65_507);
 
-    /** Which datagrams are lost. */
+    /** A model of datagram loss. */
     public sealed interface Loss {
-        /** Each with the same chance (0 to 1). */
+        /** Every datagram is lost with the same probability, from 0 to 1. */
         record Uniform(double share) implements Loss {}
 
         /**
-         * In bursts: a two-state chain for each receiver, after Gilbert (Bell System Technical Journal 39, 1960).
+         * Loss occurs in bursts, following a two-state Markov chain per receiver (Gilbert, Bell System Technical
+         * Journal 39, 1960).
          *
-         * @param enter chance per datagram that a burst begins
-         * @param leave chance per datagram that it ends
-         * @param within share lost during a burst
+         * @param enter the probability per datagram that a burst begins
+         * @param leave the probability per datagram that a burst ends
+         * @param within the fraction of datagrams that are lost during a burst
          */
         record Burst(double enter, double leave, double within) implements Loss {}
 
         /**
-         * Each IP fragment with the same chance. A datagram is lost if one of its fragments is.
+         * Every IP fragment is lost with the same probability. A datagram is lost if any of its fragments is.
          *
-         * @param share chance per fragment, 0 to 1
-         * @param mtu largest IPv4 packet, bytes, at least {@value #MIN_MTU}
+         * @param share the probability per fragment, from 0 to 1
+         * @param mtu the maximum size of an IPv4 packet, in bytes; at least {@value #MIN_MTU}
          */
         record PerFragment(double share, int mtu) implements Loss {
-            /** The smallest MTU of IPv4, bytes. */
+            /** The minimum MTU of IPv4, in bytes. */
             public static final int MIN_MTU = 68;
 
             private static final int IP_HEADER_BYTES = 20;
@@ -53,69 +54,69 @@ public record NetworkSettings(
             }
 
             /**
-             * Counts the packets of a datagram.
+             * Returns the number of packets that carry a datagram.
              *
-             * @param datagramBytes its UDP payload
+             * @param datagramBytes the size of the UDP payload
              * @return at least 1
              */
             public int fragments(int datagramBytes) {
-                int room = mtu - IP_HEADER_BYTES;
-                int beyondLast = Math.max(0, UDP_HEADER_BYTES + datagramBytes - room);
-                int perFragment = room / 8 * 8; // offsets count in units of 8 bytes
+                int payloadBytes = mtu - IP_HEADER_BYTES;
+                int beyondLast = Math.max(0, UDP_HEADER_BYTES + datagramBytes - payloadBytes);
+                int perFragment = payloadBytes / 8 * 8; // offsets count in units of 8 bytes
                 return 1 + (beyondLast + perFragment - 1) / perFragment;
             }
         }
     }
 
-    /** How long datagrams take. */
+    /** A model of one-way latency. */
     public sealed interface Latency {
-        /** Always the same (one way). */
+        /** Every datagram has the same latency. */
         record Constant(Duration delay) implements Latency {}
 
         /**
-         * Any between two, each as likely.
+         * Latencies are uniformly distributed.
          *
-         * @param least shortest
-         * @param most longest
+         * @param least the minimum
+         * @param most the maximum
          */
         record Uniform(Duration least, Duration most) implements Latency {}
 
         /**
-         * Log-normal: mostly near the median, sometimes far above.
+         * Latencies are log-normally distributed: most are near the median, and a few are far above it.
          *
-         * @param median half of the datagrams take no longer
-         * @param sigma standard deviation of the logarithm; 0.5 is mild, 1.5 has a long tail
+         * @param median the median
+         * @param sigma the standard deviation of the logarithm; 0.5 is mild, and 1.5 gives a long tail
          */
         record LogNormal(Duration median, double sigma) implements Latency {}
     }
 
-    /** One setting that changes. */
+    /** A change to one network setting. */
     public sealed interface Change {
-        /** Another loss. */
+        /** Replaces the loss model. */
         record ToLoss(Loss loss) implements Change {}
 
-        /** Another latency. */
+        /** Replaces the latency model. */
         record ToLatency(Latency latency) implements Change {}
 
-        /** Another share of duplicates (0 to 1). */
+        /** Sets the fraction of duplicated datagrams, from 0 to 1. */
         record ToDuplicate(double share) implements Change {}
 
         /**
-         * Another disorder.
+         * Sets the reordering of datagrams.
          *
-         * @param share 0 to 1
-         * @param delay for how long at most
+         * @param share the fraction of datagrams that are delayed, from 0 to 1
+         * @param delay the maximum additional delay
          */
         record ToReorder(double share, Duration delay) implements Change {}
 
-        /** Another limit (longest datagram that passes). */
+        /** Sets the size of the largest datagram that the network delivers. */
         record ToDatagramLimit(int bytes) implements Change {}
     }
 
     /**
-     * These settings but for one.
+     * Returns a copy of these settings with one change.
      *
-     * @param change which, and its new value
+     * @param change the setting and its new value
      */
     public NetworkSettings with(Change change) {
         if (change instanceof Change.ToLoss to) {

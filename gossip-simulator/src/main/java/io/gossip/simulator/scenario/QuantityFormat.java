@@ -6,13 +6,15 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations, shares and numbers as scenarios spell them; what is printed is read back as the same value. */
+/**
+ * Parses and formats the durations, percentages, rates and numbers of scenarios. Formatted values parse back unchanged.
+ */
 final class QuantityFormat {
     private static final Pattern PART = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)(ns|us|ms|s|m|h|d|w)");
     private static final Pattern DURATION = Pattern.compile("-?(" + PART + ")+");
 
-    /** Some eleven years; a run counts in nanoseconds, of which a long holds 292 years. */
-    static final Duration LONGEST = Duration.ofHours(100_000);
+    /** About eleven years. A run counts nanoseconds in a {@code long}, which holds 292 years. */
+    static final Duration MAX_DURATION = Duration.ofHours(100_000);
 
     private QuantityFormat() {}
 
@@ -24,8 +26,9 @@ final class QuantityFormat {
         for (Matcher part = PART.matcher(text); part.find(); ) {
             nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(nanosPer(part.group(2)))));
         }
-        if (nanos.compareTo(BigDecimal.valueOf(LONGEST.toNanos())) > 0) {
-            throw new ScenarioException("expected a duration of at most " + text(LONGEST) + ", got '" + text + "'");
+        if (nanos.compareTo(BigDecimal.valueOf(MAX_DURATION.toNanos())) > 0) {
+            throw new ScenarioException(
+                    "expected a duration of at most " + text(MAX_DURATION) + ", got '" + text + "'");
         }
         return Duration.ofNanos(text.startsWith("-") ? -nanos.longValue() : nanos.longValue());
     }
@@ -65,9 +68,9 @@ final class QuantityFormat {
                 }
             }
         } catch (NumberFormatException e) {
-            // The same complaint as for any other text.
+            // Reported below, like any other invalid value.
         }
-        throw new ScenarioException("expected a share from 0% to 100%, got '" + text + "'");
+        throw new ScenarioException("expected a percentage from 0% to 100%, got '" + text + "'");
     }
 
     static String text(double share) {
@@ -86,7 +89,7 @@ final class QuantityFormat {
         return plain(BigDecimal.valueOf(value));
     }
 
-    /** Events per second: {@code 2.5/s}. */
+    /** Parses a rate of events per second, such as {@code 2.5/s}. */
     static double rate(String text) {
         if (!text.endsWith("/s")) {
             throw new ScenarioException("expected a rate like 2.5/s, got '" + text + "'");
@@ -102,16 +105,16 @@ final class QuantityFormat {
         return number(value) + "/s";
     }
 
-    static long whole(String text, long least, long most) {
+    static long integer(String text, long min, long max) {
         try {
             long value = Long.parseLong(text);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
         } catch (NumberFormatException e) {
-            // The same complaint as for any other text.
+            // Reported below, like any other invalid value.
         }
-        throw new ScenarioException("expected a whole number from " + least + " to " + most + ", got '" + text + "'");
+        throw new ScenarioException("expected a whole number from " + min + " to " + max + ", got '" + text + "'");
     }
 
     private static String plain(BigDecimal value) {

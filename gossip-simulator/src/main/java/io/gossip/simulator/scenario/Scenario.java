@@ -9,29 +9,30 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One run, described: who takes part, on what network, what is done to them and when, and what is to be seen.
+ * The description of a simulation run: its members, network, actions and expectations.
  *
- * <p>Made by {@link #builder} or read from text by {@link #parse}; {@link #toString} gives the text back.
+ * <p>Create one with {@link #builder} or {@link #parse}. {@link #toString} returns the text form.
  *
  * <p><b>Threads:</b> immutable.
  *
- * @param name one word
- * @param about what it proves, one line; may be empty
- * @param members how many, numbered from 1
- * @param seedNodes the members that all others know from the start
- * @param startEvery time between the starts of two members
- * @param initialKeys keys that each member has from the start
- * @param initialValueBytes length of their values
- * @param nodeIdBytes length that node ids are filled up to
- * @param engine how members are configured
- * @param network how the network behaves at first
- * @param duration virtual time that the run takes
- * @param endsEarly whether the run ends as soon as nothing more is to be done or to be seen
- * @param randomSeed start value of all that is left to chance
- * @param steps what is done, in the order of time
- * @param expectations what is to be seen
- * @param excused names of laws that this scenario breaks on purpose, sorted
- * @param excusedWhereAffected x
+ * @param name a name without white space
+ * @param about one line that says what the scenario demonstrates; may be empty
+ * @param members the number of members, which are numbered from 1
+ * @param seedNodes the seed nodes of all members
+ * @param startEvery the time between the starts of two members
+ * @param initialKeys the number of keys that each member has at its start
+ * @param initialValueBytes the size of their values
+ * @param nodeIdBytes the length to which node ids are padded
+ * @param engine the configuration of the members
+ * @param network the initial network settings
+ * @param duration the virtual time that the run takes, or its maximum if {@code endsEarly} is true
+ * @param endsEarly whether the run ends as soon as all actions and expectations are complete
+ * @param randomSeed the seed of all random choices
+ * @param steps the actions, in chronological order
+ * @param expectations the required outcomes
+ * @param excused the sorted names of the invariants that are waived for all members and the whole run
+ * @param excusedWhereAffected the sorted names of the invariants that have a scoped waiver; see
+ *     {@link ScenarioBuilder#excuseWhereAffected}
  */
 public record Scenario(
         String name,
@@ -55,27 +56,27 @@ public record Scenario(
     private static final Duration LIFE_LINE_DELAY = Duration.ofMillis(20);
 
     /**
-     * An action and its moment.
+     * An action and its start time.
      *
-     * @param at virtual time since the start of the run
-     * @param action what is done
+     * @param at the virtual time since the start of the run
+     * @param action the action
      */
     public record Step(Duration at, Action action) {
-        /** {@return when it is over} */
+        /** {@return the virtual time at which the action ends} */
         public Duration end() {
             return at.plus(action.lasts());
         }
     }
 
     /**
-     * Checks that the parts fit together.
+     * Creates and validates a scenario.
      *
-     * @throws ScenarioException if a member does not exist, something happens after the end, or engines refuse what they are
-     *     to run with or to write
+     * @throws ScenarioException if it names a member that does not exist, if an action or expectation ends after the
+     *     run, if an engine would reject a setting or a write, or if an invariant cannot have a scoped waiver
      */
     public Scenario {
         steps = steps.stream()
-                .sorted((a, b) -> a.at().compareTo(b.at())) // stable: what is done at one moment keeps its order
+                .sorted((a, b) -> a.at().compareTo(b.at())) // stable, so simultaneous actions keep their order
                 .toList();
         expectations = List.copyOf(expectations);
         excused = Collections.unmodifiableSet(new TreeSet<>(excused));
@@ -125,12 +126,16 @@ public record Scenario(
                 Set.of());
     }
 
-    /** {@return when the last action is over and all members have started} */
+    /** {@return the virtual time at which all members have started and the last action has ended} */
     public Duration quietFrom() {
         return ScenarioValidator.end(startEvery.multipliedBy(members), steps);
     }
 
-    /** Starts from the defaults (one word). */
+    /**
+     * Returns a builder with the default settings.
+     *
+     * @param name the name of the scenario, without white space
+     */
     public static ScenarioBuilder builder(String name) {
         return new ScenarioBuilder(name);
     }
@@ -146,16 +151,16 @@ public record Scenario(
                 .build();
     }
 
-    /** {@return a builder that starts from this scenario} */
+    /** {@return a builder that is initialized with this scenario} */
     public ScenarioBuilder toBuilder() {
         return new ScenarioBuilder(this);
     }
 
     /**
-     * Reads a scenario from its text.
+     * Parses the text form of a scenario.
      *
-     * @param text see docs/reference/simulator.md
-     * @throws ScenarioException naming the line and what was expected
+     * @param text a scenario in the syntax that docs/reference/simulator.md describes
+     * @throws ScenarioException if the text is invalid; the message gives the line and what was expected
      */
     public static Scenario parse(String text) {
         return new ScenarioParser().parse(text);

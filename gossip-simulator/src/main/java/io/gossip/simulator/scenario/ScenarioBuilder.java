@@ -11,7 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a scenario. <b>Threads:</b> confined. */
+/**
+ * A builder for a {@link Scenario}. Most values are validated by {@link #build}.
+ *
+ * <p><b>Threads:</b> not thread-safe.
+ */
 public final class ScenarioBuilder {
     private String name;
     private String about = "";
@@ -55,40 +59,41 @@ public final class ScenarioBuilder {
         excusedWhereAffected.addAll(from.excusedWhereAffected());
     }
 
-    /** Another name (one word). */
+    /** Sets the name, which must not contain white space. */
     public ScenarioBuilder name(String value) {
         name = value;
         return this;
     }
 
-    /** What the scenario proves (one line). */
+    /** Sets the line that says what the scenario demonstrates. */
     public ScenarioBuilder about(String value) {
         about = value.strip();
         return this;
     }
 
-    /** How many members there are (1 to 100,000); default 3. */
+    /** Sets the number of members, from 1 to 100,000. The default is 3. */
     public ScenarioBuilder members(int value) {
         members = value;
         return this;
     }
 
-    /** Whom all others know from the start; default member 1. */
+    /** Sets the seed nodes of all members. The default is member 1. */
     public ScenarioBuilder seedNodes(MemberSet value) {
         seedNodes = value;
         return this;
     }
 
-    /** Time between the starts of two members; default 10 ms. */
+    /** Sets the time between the starts of two members. The default is 10 ms. */
     public ScenarioBuilder startEvery(Duration value) {
         startEvery = value;
         return this;
     }
 
     /**
-     * Keys that each member has from the start; default one of 10 bytes.
+     * Sets the keys that each member has at its start. The default is one key with a value of 10 bytes.
      *
-     * @param valueBytes length of each value
+     * @param keys the number of keys
+     * @param valueBytes the size of each value
      */
     public ScenarioBuilder initialKeys(int keys, int valueBytes) {
         initialKeys = keys;
@@ -96,35 +101,35 @@ public final class ScenarioBuilder {
         return this;
     }
 
-    /** Length that node ids are filled up to (bytes); default: as short as they come. */
+    /** Sets the length to which node ids are padded, in bytes. By default, they are not padded. */
     public ScenarioBuilder nodeIdBytes(int value) {
         nodeIdBytes = value;
         return this;
     }
 
-    /** How members are configured; default {@link EngineSettings#DEFAULT}. */
+    /** Replaces the whole configuration of the members. The default is {@link EngineSettings#DEFAULT}. */
     public ScenarioBuilder engine(EngineSettings value) {
         engine = new MutableEngineSettings(value);
         return this;
     }
 
-    /** Time between two rounds; default 1 s. */
+    /** Sets the gossip interval. The default is 1 s. */
     public ScenarioBuilder interval(Duration value) {
         engine.interval = value;
         return this;
     }
 
-    /** Version that opens handshakes; default V0. */
+    /** Sets the protocol version that starts handshakes. The default is V0. */
     public ScenarioBuilder protocol(ProtocolVersion value) {
         engine.protocol = value;
         return this;
     }
 
     /**
-     * The detector.
+     * Configures the failure detector.
      *
-     * @param phiThreshold suspicion above which a member counts as dead
-     * @param initialInterval gap assumed at first
+     * @param phiThreshold the suspicion level above which a member is declared dead; the default is 8
+     * @param initialInterval the initially assumed time between heartbeats; the default is 5 s
      */
     public ScenarioBuilder detector(double phiThreshold, Duration initialInterval) {
         engine.phiThreshold = phiThreshold;
@@ -132,17 +137,17 @@ public final class ScenarioBuilder {
         return this;
     }
 
-    /** What the detector makes of its own condition; default {@link DetectorSettings#DEFAULT_RULE}. */
+    /** Sets the failure detector mode. The default is {@link DetectorSettings#DEFAULT_RULE}. */
     public ScenarioBuilder detectorRule(DetectorRule value) {
         engine.detectorRule = value;
         return this;
     }
 
     /**
-     * How long what is gone is remembered.
+     * Sets the grace periods.
      *
-     * @param tombstones grace period of deleted keys
-     * @param deadNodes grace period of dead members
+     * @param tombstones how long tombstones are kept; the default is 10 minutes
+     * @param deadNodes how long dead members stay listed; the default is 24 hours
      */
     public ScenarioBuilder grace(Duration tombstones, Duration deadNodes) {
         engine.tombstoneGrace = tombstones;
@@ -151,10 +156,10 @@ public final class ScenarioBuilder {
     }
 
     /**
-     * Limits of every member.
+     * Sets the limits of every member.
      *
-     * @param datagramBytes longest datagram sent
-     * @param maxMembers most members listed
+     * @param datagramBytes the maximum size of a sent datagram; the default is 65,507
+     * @param maxMembers the maximum number of listed members; the default is 10,000
      */
     public ScenarioBuilder limits(int datagramBytes, int maxMembers) {
         engine.datagramBytes = datagramBytes;
@@ -162,84 +167,85 @@ public final class ScenarioBuilder {
         return this;
     }
 
-    /**
-     * Rounds.
-     *
-     * @param fanout live members gossiped with in each
-     */
+    /** Sets the number of live members that a member contacts per round. The default is 3. */
     public ScenarioBuilder fanout(int fanout) {
         engine.fanout = fanout;
         return this;
     }
 
-    /** News that is sent at once (shortest time between two pushes of a member; zero: none). */
+    /** Sets the minimum time between two eager pushes of a member. Zero disables eager push. The default is 20 ms. */
     public ScenarioBuilder pushPause(Duration value) {
         engine.pushPause = value;
         return this;
     }
 
-    /** Members as they were before news was sent at once. */
+    /** Sets the members that behave like the first release, which has no eager push. The default is none. */
     public ScenarioBuilder older(MemberSet value) {
         engine.older = value;
         return this;
     }
 
-    /** Members that behave as those of the reference do. */
+    /**
+     * Sets the members that behave like chitchat: they have no eager push and use its failure detector. The default is
+     * none.
+     */
     public ScenarioBuilder rustLike(MemberSet value) {
         engine.rustLike = value;
         return this;
     }
 
     /**
-     * How soon members know that a process has ended.
-     *
-     * @param value after its end; zero: silence tells
+     * Sets the delay until members learn through the life line that a process has ended. With zero, the default, only
+     * the failure detector notices.
      */
     public ScenarioBuilder lifeLine(Duration value) {
         engine.lifeLine = value;
         return this;
     }
 
-    /** Whether members take every sender for one that knows their secret, attackers too: the rules for strangers are off. */
+    /**
+     * Sets whether members treat every sender as authenticated, including attackers. This disables the rules for
+     * unverified senders. The default is {@code false}.
+     */
     public ScenarioBuilder sealed(boolean value) {
         engine.sealed = value;
         return this;
     }
 
-    /** Sets the state limit of each member, in bytes; at least 1 MiB. */
+    /** Sets the state limit of each member, in bytes. The minimum is 1 MiB, and the default is 1 GiB. */
     public ScenarioBuilder stateLimit(long bytes) {
         engine.stateBytes = bytes;
         return this;
     }
 
-    /** How the network behaves from the start. */
+    /** Changes one of the initial network settings. */
     public ScenarioBuilder network(NetworkSettings.Change change) {
         network = network.with(change);
         return this;
     }
 
-    /** How long the run takes; default: as long as actions and expectations need. */
+    /** Sets a fixed duration for the run. By default, it takes as long as its actions and expectations need. */
     public ScenarioBuilder duration(Duration value) {
         duration = value;
         endsEarly = false;
         return this;
     }
 
-    /** How long the run takes at most; it ends as soon as all is done and seen. */
+    /** Sets a maximum duration. The run ends earlier if all actions and expectations are complete. */
     public ScenarioBuilder atMost(Duration value) {
         duration = value;
         endsEarly = true;
         return this;
     }
 
-    /** Lets the run end as soon as all is done and seen, and no later than actions and expectations need. */
+    /** Restores the default duration: the run ends when all actions and expectations are complete. */
     public ScenarioBuilder asLongAsNeeded() {
         duration = null;
         endsEarly = true;
         return this;
     }
 
-    /** Start value of all that is left to chance; default 1. */
+    /** Sets the seed of all random choices. The default is 1. */
     public ScenarioBuilder randomSeed(long value) {
         randomSeed = value;
         return this;
@@ -248,8 +254,8 @@ public final class ScenarioBuilder {
     /**
      * Adds an action.
      *
-     * @param when virtual time since the start
-     * @param action what is done
+     * @param when the virtual time since the start of the run
+     * @param action the action
      */
     public ScenarioBuilder at(Duration when, Action action) {
         steps.add(new Scenario.Step(when, action));
@@ -263,9 +269,9 @@ public final class ScenarioBuilder {
     }
 
     /**
-     * Says that a law need not hold here.
+     * Waives an invariant for all members and the whole run. Prefer {@link #excuseWhereAffected} where it applies.
      *
-     * @param law its name
+     * @param law the name of the invariant
      */
     public ScenarioBuilder excuse(String law) {
         excused.add(law);
@@ -300,10 +306,10 @@ public final class ScenarioBuilder {
     }
 
     /**
-     * The scenario.
+     * Builds the scenario.
      *
      * @return an immutable scenario
-     * @throws ScenarioException if the parts do not fit together
+     * @throws ScenarioException if a value is invalid or the values are inconsistent
      */
     public Scenario build() {
         return new Scenario(
@@ -326,8 +332,8 @@ public final class ScenarioBuilder {
                 excusedWhereAffected);
     }
 
-    /** What engines refuse, as far as the scenario is known. */
-    EngineValidator engineRules() {
+    /** Validates the engine settings and initial keys so far, and returns a validator for actions. */
+    EngineValidator engineValidator() {
         EngineValidator rules = new EngineValidator(engine.settings(), members, nodeIdBytes);
         rules.checkInitialKeys(initialKeys, initialValueBytes);
         return rules;

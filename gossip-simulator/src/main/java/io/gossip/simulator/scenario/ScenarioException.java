@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.scenario;
 
-/** A scenario that cannot be: the message names the line, where there is one, and what was expected. */
+/** Signals an invalid scenario. The message says what was expected, and gives the line if there is one. */
 public final class ScenarioException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * With a message for the author of the scenario.
+     * Creates an exception.
      *
-     * @param message what is wrong and what would be right
+     * @param message what is wrong and what was expected, for the author of the scenario
      */
     public ScenarioException(String message) {
         super(message);

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the text of a scenario: one thing per line, {@code #} begins a comment. The grammar is in docs/reference/simulator.md. */
+/**
+ * Parses the text form of a scenario, which has one statement per line. The grammar is in docs/reference/simulator.md.
+ */
 final class ScenarioParser {
     private static final Set<String> REPEATABLE = Set.of("at", "expect", "excuse");
 
@@ -30,7 +32,7 @@ final class ScenarioParser {
             }
         }
         if (builder == null) {
-            throw new ScenarioException("line 1: expected 'scenario NAME' first, got nothing");
+            throw new ScenarioException("line 1: expected 'scenario NAME' first, but the scenario is empty");
         }
         return builder.build();
     }
@@ -38,7 +40,7 @@ final class ScenarioParser {
     private void read(LineTokenizer words, int line) {
         String first = words.next("a setting, 'at' or 'expect'");
         if (words.isGarbled() && !first.equals("about")) {
-            throw new ScenarioException("this line is not in UTF-8: save the file so");
+            throw new ScenarioException("this line is not valid UTF-8; save the file as UTF-8");
         }
         if (builder == null) {
             if (!first.equals("scenario")) {
@@ -48,12 +50,12 @@ final class ScenarioParser {
         } else {
             requireNew(first, words, line);
             statement(builder, first, words);
-            builder.engineRules();
+            builder.engineValidator();
         }
         words.end();
     }
 
-    /** Of two values for one setting the first would be lost without a word. */
+    /** Rejects a repeated setting, because its first value would be ignored silently. */
     private void requireNew(String first, LineTokenizer words, int line) {
         String setting = switch (first) {
             case "network" -> first + " " + words.peek();
@@ -62,28 +64,29 @@ final class ScenarioParser {
         };
         Integer before = REPEATABLE.contains(first) ? null : linesOfSettings.putIfAbsent(setting, line);
         if (before != null) {
-            throw new ScenarioException("'" + first + "' sets again what line " + before + " sets: keep one of them");
+            throw new ScenarioException(
+                    "'" + first + "' repeats the setting on line " + before + "; remove one of the two lines");
         }
     }
 
     private static void statement(ScenarioBuilder builder, String first, LineTokenizer words) {
         switch (first) {
             case "about" -> builder.about(words.rest());
-            case "members" -> builder.members((int) words.whole(1, 100_000));
+            case "members" -> builder.members((int) words.integer(1, 100_000));
             case "seed-nodes" -> builder.seedNodes(words.members());
-            case "start-every" -> builder.startEvery(words.positive());
+            case "start-every" -> builder.startEvery(words.nonNegativeDuration());
             case "keys" -> {
-                int keys = (int) words.whole(0, 100_000);
+                int keys = (int) words.integer(0, 100_000);
                 words.word("of");
-                builder.initialKeys(keys, (int) words.whole(0, 60_000));
+                builder.initialKeys(keys, (int) words.integer(0, 60_000));
             }
-            case "node-id-bytes" -> builder.nodeIdBytes((int) words.whole(0, 1_024));
-            case "duration" -> builder.duration(words.positive());
-            case "at-most" -> builder.atMost(words.positive());
-            case "random-seed" -> builder.randomSeed(words.whole(Long.MIN_VALUE, Long.MAX_VALUE));
+            case "node-id-bytes" -> builder.nodeIdBytes((int) words.integer(0, 1_024));
+            case "duration" -> builder.duration(words.nonNegativeDuration());
+            case "at-most" -> builder.atMost(words.nonNegativeDuration());
+            case "random-seed" -> builder.randomSeed(words.integer(Long.MIN_VALUE, Long.MAX_VALUE));
             case "interval" -> builder.interval(words.duration());
             case "protocol" -> builder.protocol(words.oneOf(ProtocolVersion.values(), EngineSettings::word));
-            case "fanout" -> builder.fanout((int) words.whole(1, 64));
+            case "fanout" -> builder.fanout((int) words.integer(1, 64));
             case "push-pause" -> builder.pushPause(words.duration());
             case "older" -> builder.older(words.members());
             case "rust-like" -> builder.rustLike(words.members());
@@ -92,12 +95,12 @@ final class ScenarioParser {
             case "detector" -> builder.detector(words.number(), words.duration());
             case "detector-rule" -> builder.detectorRule(words.oneOf(DetectorRule.values(), DetectorRule::word));
             case "grace" -> builder.grace(words.duration(), words.duration());
-            case "limits" -> builder.limits((int) words.whole(512, 65_507), (int) words.whole(1, 1_000_000));
-            case "state-limit" -> builder.stateLimit(words.whole(1L << 20, 1L << 40));
+            case "limits" -> builder.limits((int) words.integer(512, 65_507), (int) words.integer(1, 1_000_000));
+            case "state-limit" -> builder.stateLimit(words.integer(1L << 20, 1L << 40));
             case "network" -> builder.network(NetworkParser.change(words));
             case "excuse" -> excuse(builder, words);
             case "expect" -> builder.expect(ExpectationParser.expectation(words));
-            case "at" -> at(builder, words.positive(), words);
+            case "at" -> at(builder, words.nonNegativeDuration(), words);
             default ->
                 throw new ScenarioException(
                         "expected about, members, seed-nodes, start-every, keys, node-id-bytes, duration, at-most, random-seed, "
@@ -123,7 +126,7 @@ final class ScenarioParser {
             builder.expect(ExpectationParser.timed(when, words));
         } else {
             Action action = ActionParser.action(verb, words);
-            builder.engineRules().check(action);
+            builder.engineValidator().check(action);
             builder.at(when, action);
         }
     }

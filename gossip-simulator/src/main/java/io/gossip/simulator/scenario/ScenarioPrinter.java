@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Prints scenarios as {@link ScenarioParser} reads them; what has its default is left out. */
+/** Prints a scenario in the syntax of {@link ScenarioParser}. Most settings are omitted if they have their default. */
 final class ScenarioPrinter {
     private final StringBuilder text = new StringBuilder();
 
@@ -24,42 +24,42 @@ final class ScenarioPrinter {
     }
 
     private void head(Scenario scenario) {
-        Scenario standard = Scenario.builder("x").build();
+        Scenario defaults = Scenario.builder("x").build();
         line("scenario " + scenario.name());
-        unlessDefault(scenario, standard, s -> "about " + s.about());
+        unlessDefault(scenario, defaults, s -> "about " + s.about());
         line("members " + scenario.members());
-        unlessDefault(scenario, standard, s -> "seed-nodes " + s.seedNodes());
-        unlessDefault(scenario, standard, s -> "start-every " + QuantityFormat.text(s.startEvery()));
-        unlessDefault(scenario, standard, s -> "keys " + s.initialKeys() + " of " + s.initialValueBytes());
-        unlessDefault(scenario, standard, s -> "node-id-bytes " + s.nodeIdBytes());
+        unlessDefault(scenario, defaults, s -> "seed-nodes " + s.seedNodes());
+        unlessDefault(scenario, defaults, s -> "start-every " + QuantityFormat.text(s.startEvery()));
+        unlessDefault(scenario, defaults, s -> "keys " + s.initialKeys() + " of " + s.initialValueBytes());
+        unlessDefault(scenario, defaults, s -> "node-id-bytes " + s.nodeIdBytes());
         line((scenario.endsEarly() ? "at-most " : "duration ") + QuantityFormat.text(scenario.duration()));
         line("random-seed " + scenario.randomSeed());
     }
 
     private void engine(EngineSettings engine) {
-        EngineSettings standard = EngineSettings.DEFAULT;
+        EngineSettings defaults = EngineSettings.DEFAULT;
         line("interval " + QuantityFormat.text(engine.interval()));
-        unlessDefault(engine, standard, e -> "protocol " + EngineSettings.word(e.protocol()));
-        unlessDefault(engine, standard, e -> "fanout " + e.fanout());
-        unlessDefault(engine, standard, e -> "push-pause " + QuantityFormat.text(e.pushPause()));
-        unlessDefault(engine, standard, e -> "older " + e.older());
-        unlessDefault(engine, standard, e -> "rust-like " + e.rustLike());
-        unlessDefault(engine, standard, e -> "life-line " + QuantityFormat.text(e.lifeLine()));
-        unlessDefault(engine, standard, e -> "state-limit " + e.stateBytes());
+        unlessDefault(engine, defaults, e -> "protocol " + EngineSettings.word(e.protocol()));
+        unlessDefault(engine, defaults, e -> "fanout " + e.fanout());
+        unlessDefault(engine, defaults, e -> "push-pause " + QuantityFormat.text(e.pushPause()));
+        unlessDefault(engine, defaults, e -> "older " + e.older());
+        unlessDefault(engine, defaults, e -> "rust-like " + e.rustLike());
+        unlessDefault(engine, defaults, e -> "life-line " + QuantityFormat.text(e.lifeLine()));
+        unlessDefault(engine, defaults, e -> "state-limit " + e.stateBytes());
         if (engine.sealed()) {
             line("sealed");
         }
         unlessDefault(
                 engine,
-                standard,
+                defaults,
                 e -> "detector " + QuantityFormat.number(e.phiThreshold()) + " "
                         + QuantityFormat.text(e.initialInterval()));
-        unlessDefault(engine, standard, e -> "detector-rule " + e.detectorRule().word());
+        unlessDefault(engine, defaults, e -> "detector-rule " + e.detectorRule().word());
         unlessDefault(
                 engine,
-                standard,
+                defaults,
                 e -> "grace " + QuantityFormat.text(e.tombstoneGrace()) + " " + QuantityFormat.text(e.deadNodeGrace()));
-        unlessDefault(engine, standard, e -> "limits " + e.datagramBytes() + " " + e.maxMembers());
+        unlessDefault(engine, defaults, e -> "limits " + e.datagramBytes() + " " + e.maxMembers());
     }
 
     private void network(NetworkSettings network) {
@@ -176,10 +176,10 @@ final class ScenarioPrinter {
         throw new AssertionError("unhandled expectation: " + expectation);
     }
 
-    /** Prints a setting if its line is another one than that of the defaults. */
-    private <T> void unlessDefault(T settings, T standard, Function<T, String> setting) {
+    /** Prints a setting unless its line equals the line for the default. */
+    private <T> void unlessDefault(T settings, T defaults, Function<T, String> setting) {
         String line = setting.apply(settings);
-        if (!line.equals(setting.apply(standard))) {
+        if (!line.equals(setting.apply(defaults))) {
             line(line);
         }
     }

@@ -5,7 +5,7 @@ import io.gossip.simulator.law.LawBook;
 import java.time.Duration;
 import java.util.List;
 
-/** What must be true of a whole scenario. */
+/** Checks that the parts of a scenario are consistent. */
 final class ScenarioValidator {
     /** The invariants that a known limit of the protocol can violate. */
     private static final List<String> SCOPABLE = List.of(
@@ -33,23 +33,28 @@ final class ScenarioValidator {
             List<Scenario.Step> steps,
             List<Expectation> expectations,
             String name) {
-        require(!name.isEmpty() && name.chars().noneMatch(Character::isWhitespace), "expected a name without spaces");
+        require(
+                !name.isEmpty() && name.chars().noneMatch(Character::isWhitespace),
+                "expected a name without spaces, got '" + name + "'");
         require(members >= 1 && members <= 100_000, "expected 1 to 100000 members, got " + members);
         require(
-                duration.compareTo(QuantityFormat.LONGEST) <= 0,
-                "expected a run of at most " + QuantityFormat.text(QuantityFormat.LONGEST) + " of virtual time");
+                duration.compareTo(QuantityFormat.MAX_DURATION) <= 0,
+                "expected a run of at most " + QuantityFormat.text(QuantityFormat.MAX_DURATION)
+                        + " of virtual time, got " + duration);
         within(seedNodes, members);
         within(engine.older(), members);
         within(engine.rustLike(), members);
         for (Scenario.Step step : steps) {
-            require(!step.at().isNegative(), "nothing can be done before the start");
+            require(
+                    !step.at().isNegative(),
+                    "expected an action time that is not negative, got " + QuantityFormat.text(step.at()));
             members(step.action()).forEach(set -> within(set, members));
         }
         Duration quiet = end(Duration.ZERO, steps);
         require(
                 quiet.compareTo(duration) <= 0,
                 "the last action ends at " + QuantityFormat.text(quiet) + ", after the duration of "
-                        + QuantityFormat.text(duration));
+                        + QuantityFormat.text(duration) + "; raise 'duration' or 'at-most', or remove that setting");
         for (Expectation expectation : expectations) {
             check(expectation, members, duration, quiet);
         }
@@ -64,21 +69,21 @@ final class ScenarioValidator {
             within(sees.seen(), members);
         } else if (expectation instanceof Expectation.Reads reads) {
             within(reads.who(), members);
-            require(reads.owner() >= 1 && reads.owner() <= members, "there is no member " + reads.owner());
+            require(reads.owner() >= 1 && reads.owner() <= members, unknownMember(reads.owner(), members));
         }
         Duration deadline = deadline(expectation, quiet);
         require(
                 deadline.compareTo(duration) <= 0,
-                "expected a duration of at least " + QuantityFormat.text(deadline) + " to see '"
+                "expected a duration of at least " + QuantityFormat.text(deadline) + " to check '"
                         + ScenarioPrinter.of(expectation) + "', got " + QuantityFormat.text(duration));
     }
 
-    /** {@return when the last action is over, but not before {@code least}} */
-    static Duration end(Duration least, List<Scenario.Step> steps) {
-        return steps.stream().map(Scenario.Step::end).reduce(least, ScenarioValidator::later);
+    /** {@return the time at which the last action ends, but no earlier than {@code min}} */
+    static Duration end(Duration min, List<Scenario.Step> steps) {
+        return steps.stream().map(Scenario.Step::end).reduce(min, ScenarioValidator::later);
     }
 
-    /** {@return when an expectation must have come true, if the last action is over at {@code quiet}} */
+    /** {@return the deadline of an expectation, given that the last action ends at {@code quiet}} */
     static Duration deadline(Expectation expectation, Duration quiet) {
         if (expectation instanceof Expectation.Converged converged) return quiet.plus(converged.within());
         if (expectation instanceof Expectation.Sees sees) return sees.at().plus(sees.within());
@@ -90,7 +95,7 @@ final class ScenarioValidator {
         return one.compareTo(other) >= 0 ? one : other;
     }
 
-    /** All sets of members that an action names. */
+    /** {@return all sets of members that an action names} */
     private static List<MemberSet> members(Action action) {
         if (action instanceof Action.Partition a) return a.groups();
         if (action instanceof Action.Link a) return List.of(a.from(), a.to());
@@ -99,7 +104,12 @@ final class ScenarioValidator {
     }
 
     private static void within(MemberSet set, int members) {
-        require(set.greatest() <= members, "there is no member " + set.greatest() + ", only " + members);
+        require(set.greatest() <= members, unknownMember(set.greatest(), members));
+    }
+
+    private static String unknownMember(int number, int members) {
+        return "member " + number + " does not exist, because the scenario has members 1 to " + members
+                + "; correct the number or raise 'members'";
     }
 
     static void require(boolean holds, String message) {

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Values of keys as scenarios spell them: {@code x*500} stands for 500 times x, and {@code random:500} for 500 random ASCII
- * characters, which hardly compress.
+ * The syntax of values in scenarios. {@code x*500} stands for x repeated 500 times, and {@code random:500} for 500
+ * random ASCII characters, which are almost incompressible.
  */
 public final class ValueText {
     private static final Pattern RANDOM = Pattern.compile("random:([0-9]{1,5})");
@@ -17,8 +17,8 @@ public final class ValueText {
     /**
      * Returns the value that a member writes under a key.
      *
-     * @param key decides the characters of a random value
-     * @param text as it stands in a scenario
+     * @param key the key, which determines the characters of a random value
+     * @param text the value as written in a scenario
      */
     public static String expand(String key, String text) {
         Matcher random = RANDOM.matcher(text);
@@ -33,9 +33,9 @@ public final class ValueText {
     }
 
     /**
-     * Expands a repetition, and leaves any other text as it is.
+     * Expands a repetition, and returns any other text unchanged.
      *
-     * @param text as it stands in a scenario
+     * @param text the value as written in a scenario
      */
     public static String expand(String text) {
         int star = text.lastIndexOf('*');

@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * What a run is made of: an immutable description, its builder and its text. Knows of engines only what they refuse, and
- * nothing of time.
- */
+/** Describes simulation runs as immutable scenarios, with a builder, a text form and a built-in catalogue. */
 @NullMarked
 package io.gossip.simulator.scenario;
 

@@ -11,28 +11,29 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What modelled members know: for each pair a heartbeat in two bytes, where an engine takes a kilobyte. Among themselves they
- * exchange these as a handshake would, without datagrams, so news reaches an engine as late as it would in a real cluster. They
- * believe everything and judge nobody.
+ * The state of the modelled members: a two-byte heartbeat per pair of members, where an engine needs a kilobyte.
+ * Modelled members exchange heartbeats as in a handshake, but without datagrams, so updates reach an engine as late as
+ * they would in a real cluster. They accept everything and run no failure detector.
  *
- * <p>Members are numbered in identity order. The last ones are the engines; only these write. All have the same keys.
+ * <p>Members are numbered in identity order. The last ones are the engines, and only they write. All members have the
+ * same keys.
  */
 final class ClusterModel {
-    /** As in a cluster that has run for some minutes. */
+    /** A typical value in a cluster that has run for a few minutes. */
     private static final char FIRST_HEARTBEAT = 1_000;
 
     final List<NodeIdentity> identities;
     final int modelled;
 
-    /** What each member has from its start, and as the last entry what an engine writes later. */
+    /** The initial entries of every member, followed by the one entry that an engine writes later. */
     final List<KeyMutation> history;
 
     private final Map<GossipAddress, Integer> numbers = new HashMap<>();
 
-    /** By who knows, and of whom; 0 for a member that it has not heard of. */
+    /** Indexed by reader and member. The value is 0 if the reader does not know the member. */
     private final char[][] heartbeats;
 
-    /** By who knows, and of which engine. */
+    /** Indexed by reader and engine. */
     private final long[][] versions;
 
     ClusterModel(List<NodeIdentity> identities, int engines, List<KeyMutation> history) {
@@ -55,7 +56,7 @@ final class ClusterModel {
         return member >= modelled;
     }
 
-    /** The max version of all members before the write. */
+    /** {@return the max version of all members before the write} */
     int firstVersion() {
         return history.size() - 1;
     }
@@ -78,12 +79,14 @@ final class ClusterModel {
 
     void hear(int reader, int member, long heartbeat) {
         if (heartbeat > Character.MAX_VALUE) {
-            throw new IllegalStateException("the model has no room for the heartbeat " + heartbeat);
+            throw new IllegalStateException("the heartbeat " + heartbeat + " exceeds the 16 bits of the model");
         }
         heartbeats[reader][member] = (char) Math.max(heartbeats[reader][member], heartbeat);
     }
 
-    /** Takes a delta; returns whether it brought the write to a reader that had all before it, which is then pushed on. */
+    /**
+     * Applies a delta. Returns whether it brought the write to an otherwise up-to-date reader, which then pushes it.
+     */
     boolean learn(int reader, int member, long fromVersion, long toVersion) {
         long before = version(reader, member);
         if (!knows(reader, member) || fromVersion > before || toVersion <= before) {
@@ -93,19 +96,22 @@ final class ClusterModel {
         return before == firstVersion();
     }
 
-    /** What all questions of a round say: they leave before the first answer comes. */
-    char[] question(int asker) {
-        return heartbeats[asker].clone();
+    /**
+     * {@return the heartbeats in all SYNs of a round} They are equal, because all are sent before the first response
+     * arrives.
+     */
+    char[] question(int initiator) {
+        return heartbeats[initiator].clone();
     }
 
-    void exchangeHeartbeats(int asker, char[] question, int asked) {
-        beat(asked);
-        char[] one = heartbeats[asker];
-        char[] other = heartbeats[asked];
+    void exchangeHeartbeats(int initiator, char[] question, int responder) {
+        beat(responder);
+        char[] one = heartbeats[initiator];
+        char[] other = heartbeats[responder];
         for (int i = 0; i < one.length; i++) {
             other[i] = (char) Math.max(question[i], other[i]);
             one[i] = (char) Math.max(one[i], other[i]);
         }
-        beat(asker);
+        beat(initiator);
     }
 }

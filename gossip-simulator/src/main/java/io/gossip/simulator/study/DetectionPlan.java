@@ -7,17 +7,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a study of failure detection measures: every combination of the lists.
+ * The parameters of a failure detection study, which measures every combination of the values in the lists.
  *
- * @param members numbers of members, each 3 to 10,000
- * @param losses shares of datagrams lost, each 0 to 1
- * @param intervals gossip intervals
- * @param rules rules of the failure detector
- * @param initialInterval gap between heartbeats assumed at first, 1 ms to 1 h
- * @param warmUpRounds rounds before anything happens: detectors have learnt little at first, and are slow; from 1
- * @param watchRounds rounds watched afterwards, from 1
- * @param runs runs of each combination, with random seeds that follow one another, from 1
- * @param randomSeed of the first run
+ * @param members the cluster sizes, each from 3 to 10,000
+ * @param losses the fractions of lost datagrams, each from 0 to 1
+ * @param intervals the gossip intervals, each from 1 ms to 1 h
+ * @param rules the failure detector modes
+ * @param initialInterval the initially assumed time between heartbeats, from 1 ms to 1 h
+ * @param warmUpRounds the number of rounds before the event, at least 1. A detector with few samples is slow.
+ * @param watchRounds the number of rounds that are observed after the event, at least 1
+ * @param runs the number of runs per combination, at least 1. They use consecutive random seeds.
+ * @param randomSeed the random seed of the first run
  */
 public record DetectionPlan(
         List<Integer> members,
@@ -30,9 +30,9 @@ public record DetectionPlan(
         int runs,
         long randomSeed) {
     /**
-     * Checks and copies.
+     * Creates a plan with immutable copies of the lists.
      *
-     * @throws ScenarioException naming what is out of bounds
+     * @throws ScenarioException if a value is out of range
      */
     public DetectionPlan {
         members = List.copyOf(members);
@@ -42,16 +42,15 @@ public record DetectionPlan(
         members.forEach(n -> between("members", n, 3, 10_000));
         losses.forEach(share -> between("percent of loss", 100 * share, 0, 100));
         intervals.forEach(interval -> between("milliseconds per interval", (double) interval.toMillis(), 1, 3_600_000));
-        between("milliseconds assumed at first", (double) initialInterval.toMillis(), 1, 3_600_000);
+        between("milliseconds of the initial interval", (double) initialInterval.toMillis(), 1, 3_600_000);
         between("warm-up rounds", warmUpRounds, 1, 1_000_000);
         between("watched rounds", watchRounds, 1, 1_000_000);
         between("runs", runs, 1, 1_000_000);
     }
 
-    private static void between(String what, double value, double least, double most) {
-        if (!(value >= least && value <= most)) {
-            throw new ScenarioException(
-                    "expected %s between %.0f and %.0f, got %s".formatted(what, least, most, value));
+    private static void between(String what, double value, double min, double max) {
+        if (!(value >= min && value <= max)) {
+            throw new ScenarioException("expected %s between %.0f and %.0f, got %s".formatted(what, min, max, value));
         }
     }
 }

@@ -5,23 +5,23 @@ import io.gossip.core.detection.DetectorRule;
 import java.time.Duration;
 
 /**
- * What the runs of one combination showed.
+ * The results of all runs for one combination in a failure detection study.
  *
- * @param event what happened to whom
- * @param members how many members
- * @param interval gossip interval
- * @param loss share of datagrams lost, 0 to 1
- * @param rule rule of the detector
- * @param runs how many runs
- * @param virtualSeconds how long they took together in virtual time
- * @param firstSeconds from the crash to the first verdict, median of the runs; NaN without a crash
- * @param medianSeconds from the crash to the verdicts of all observers, median; NaN without a crash
- * @param lastSeconds from the crash to the last first verdict of an observer, longest of the runs; NaN without a crash
- * @param missed observers without a verdict on the crashed member at the end
- * @param byAffected times the affected member called a running one dead
- * @param againstAffected times the affected member was called dead although it had not crashed
- * @param otherFalseDeaths times another running member was called dead by another one
- * @param datagramsPerRound datagrams sent per member and round
+ * @param event the fault that affected one member
+ * @param members the cluster size
+ * @param interval the gossip interval
+ * @param loss the fraction of lost datagrams, from 0 to 1
+ * @param rule the failure detector mode
+ * @param runs the number of runs
+ * @param virtualSeconds their total virtual time
+ * @param firstSeconds the time from the crash to its first detection, as the median of the runs; NaN without a crash
+ * @param medianSeconds the median detection time over all observers; NaN without a crash
+ * @param lastSeconds the longest detection time of any observer in any run; NaN without a crash
+ * @param missed the number of observers that had not detected the crash by the end
+ * @param byAffected how often the affected member declared a running member dead
+ * @param againstAffected how often the affected member was declared dead although it had not crashed
+ * @param otherFalseDeaths the number of false positives between the other members
+ * @param datagramsPerRound the datagrams sent per member and round
  */
 public record DetectionRow(
         Event event,
@@ -39,12 +39,12 @@ public record DetectionRow(
         long againstAffected,
         long otherFalseDeaths,
         double datagramsPerRound) {
-    /** {@return times a running member was called dead, by whomever} */
+    /** {@return the total number of false positives} */
     public long falseDeaths() {
         return byAffected + againstAffected + otherFalseDeaths;
     }
 
-    /** {@return false deaths per member and hour of virtual time} */
+    /** {@return the false positives per member and hour of virtual time} */
     public double falseDeathsPerMemberHour() {
         return falseDeaths() * 3_600.0 / (virtualSeconds * members);
     }

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Measures how soon a crashed member is called dead, and how often a running one is.
+ * Measures the detection time and the false positive rate of the failure detector.
  *
- * <p>In each run the members start, gossip for the warm-up, then something happens to the last of them, and the verdicts
- * of all are watched. The same plan gives the same rows.
+ * <p>In each run, the members start and gossip during a warm-up period. A fault then affects the last member, and the
+ * study records which members are declared dead. The same plan always produces the same rows.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class DetectionStudy {
     private static final Duration START = Duration.ofSeconds(1);
@@ -29,25 +29,25 @@ public final class DetectionStudy {
     private final ProtocolVersion protocol;
 
     /**
-     * A study in version 0 of the protocol.
+     * Creates a study that uses protocol version 0.
      *
-     * @param plan what to measure
+     * @param plan the combinations to measure
      */
     public DetectionStudy(DetectionPlan plan) {
         this(plan, ProtocolVersion.V0);
     }
 
-    /** A study of members that open handshakes in this version. */
+    /** Creates a study whose members start handshakes with the given protocol version. */
     public DetectionStudy(DetectionPlan plan, ProtocolVersion protocol) {
         this.plan = plan;
         this.protocol = protocol;
     }
 
     /**
-     * Runs all combinations, rule after rule for the same conditions.
+     * Runs all combinations. Rows that differ only in the failure detector mode are adjacent.
      *
-     * @param event what happens after the warm-up
-     * @param rows is given each row when it is there
+     * @param event the fault that occurs after the warm-up
+     * @param rows receives each row as soon as it is complete
      */
     public void run(Event event, Consumer<DetectionRow> rows) {
         for (Duration interval : plan.intervals()) {
@@ -92,7 +92,7 @@ public final class DetectionStudy {
                 .build();
     }
 
-    /** Adds up the runs of one row. */
+    /** Aggregates the runs of one row. */
     private static final class Tally {
         private final int members;
         private final double eventSeconds;
@@ -117,16 +117,16 @@ public final class DetectionStudy {
             virtualSeconds += result.virtualSeconds();
             datagrams += result.totals().datagrams();
             boolean[] noticed = new boolean[members + 1];
-            List<Double> verdicts = new ArrayList<>();
+            List<Double> detectionTimes = new ArrayList<>();
             for (RunResult.Accusation accusation : result.accusations()) {
                 if (accusation.running()) {
                     falseDeath(accusation);
                 } else if (accusation.accused() == members && !noticed[accusation.observer()]) {
                     noticed[accusation.observer()] = true;
-                    verdicts.add(accusation.atSeconds() - eventSeconds);
+                    detectionTimes.add(accusation.atSeconds() - eventSeconds);
                 }
             }
-            detected(verdicts);
+            detected(detectionTimes);
         }
 
         private void falseDeath(RunResult.Accusation accusation) {
@@ -139,12 +139,12 @@ public final class DetectionStudy {
             }
         }
 
-        private void detected(List<Double> verdicts) {
-            missed += members - 1 - verdicts.size();
-            all.addAll(verdicts);
-            if (!verdicts.isEmpty()) {
-                firsts.add(verdicts.get(0));
-                double last = verdicts.get(verdicts.size() - 1);
+        private void detected(List<Double> detectionTimes) {
+            missed += members - 1 - detectionTimes.size();
+            all.addAll(detectionTimes);
+            if (!detectionTimes.isEmpty()) {
+                firsts.add(detectionTimes.get(0));
+                double last = detectionTimes.get(detectionTimes.size() - 1);
                 lastSeconds = Double.isNaN(lastSeconds) ? last : Math.max(lastSeconds, last);
             }
         }

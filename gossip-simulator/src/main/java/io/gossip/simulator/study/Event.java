@@ -5,19 +5,19 @@ import io.gossip.simulator.scenario.Action;
 import io.gossip.simulator.scenario.MemberSet;
 import java.time.Duration;
 
-/** What happens to the affected member after the warm-up. */
+/** The fault that affects one member after the warm-up of a failure detection study. */
 public sealed interface Event {
-    /** {@return what happens, for readers of a table} */
+    /** {@return a short description for a table} */
     String text();
 
     /**
-     * The event as an action of a scenario.
+     * Converts the event into a scenario action.
      *
-     * @param members how many members there are; the last one is affected
+     * @param members the cluster size; the last member is affected
      */
     Action action(int members);
 
-    /** It stops for good. */
+    /** The member crashes and does not restart. */
     record Crash() implements Event {
         @Override
         public String text() {
@@ -31,9 +31,9 @@ public sealed interface Event {
     }
 
     /**
-     * It is frozen.
+     * The member is paused.
      *
-     * @param forHow for how long
+     * @param forHow the duration of the pause
      */
     record Pause(Duration forHow) implements Event {
         @Override
@@ -47,7 +47,7 @@ public sealed interface Event {
         }
     }
 
-    /** It hears others badly (share of the datagrams to it that are lost); they hear it well. */
+    /** The member loses a fraction of its incoming datagrams, from 0 to 1. Its outgoing datagrams are not affected. */
     record Deaf(double loss) implements Event {
         @Override
         public String text() {

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
-/** The buckets of protocol version 2, made of what a modelled member knows. */
+/** Builds the digest buckets of protocol version 2 from the state of a modelled member. */
 final class ModelBuckets {
     private static final int BUCKET_MEMBERS = Bucket.MOST_MEMBERS;
 
     private final ClusterModel model;
     private final long[] fingerprints;
 
-    /** Of each member its place and, in the low half, its number; ascending. */
+    /** Each member's position in the hash space in the high half and its number in the low half, in ascending order. */
     private final long[] byPlace;
 
     ModelBuckets(ClusterModel model) {
@@ -30,7 +30,7 @@ final class ModelBuckets {
                 .toArray();
     }
 
-    /** A range in parts that each make one bucket. */
+    /** Splits a range into parts that each fit one bucket. */
     List<HashRange> divided(HashRange range) {
         return position(range.end()) - position(range.start()) <= BUCKET_MEMBERS
                 ? List.of(range)
@@ -39,7 +39,7 @@ final class ModelBuckets {
                         .toList();
     }
 
-    /** Those whom a reader knows in a range, in the order of their places. */
+    /** {@return the members in a range that a reader knows, in hash order} */
     int[] members(int reader, HashRange range) {
         return Arrays.stream(byPlace, position(range.start()), position(range.end()))
                 .mapToInt(rank -> (int) rank)
@@ -52,7 +52,7 @@ final class ModelBuckets {
         return found < 0 ? ~found : found;
     }
 
-    /** {@code numbers} gives one for each position among the members. */
+    /** Computes the checksum of a bucket. {@code numbers} supplies a value for each index in {@code members}. */
     int check(int[] members, IntToLongFunction numbers) {
         int check = 0;
         for (int i = 0; i < members.length; i++) {

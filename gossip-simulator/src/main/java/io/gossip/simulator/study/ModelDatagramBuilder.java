@@ -26,52 +26,52 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One datagram of version 2 from a modelled member to an engine: a question, a push, or the answer to a digest. */
+/** Builds one datagram from a modelled member to an engine: a SYN, a push, or the response to a digest. */
 final class ModelDatagramBuilder {
     static final int DATAGRAM_BYTES = 65_507;
 
-    // at most, with the numbers of the model
+    // Upper bounds for the values that occur in the model.
     private static final int BUCKET_BYTES = 16;
     private static final int NUMBERS_BYTES = 5;
 
     private final ClusterModel model;
     private final ModelBuckets buckets;
     private final DatagramWriter writer;
-    private final int speaker;
+    private final int sender;
     private final int engine;
-    private final List<Bucket> said = new ArrayList<>();
+    private final List<Bucket> outgoingBuckets = new ArrayList<>();
 
-    /** What has to be spelt out, and whether by names. */
+    /** The ranges that must be sent in full, and whether each must include identities. */
     private final Map<HashRange, Boolean> differing = new LinkedHashMap<>();
 
-    /** The engine's max versions, as far as its digest tells them. */
-    private final Map<Integer, Long> shown = new LinkedHashMap<>();
+    /** The max versions that the engine holds, as far as its digest shows them. */
+    private final Map<Integer, Long> peerVersions = new LinkedHashMap<>();
 
-    private int roomBytes = DATAGRAM_BYTES - BUCKET_BYTES;
+    private int remainingBytes = DATAGRAM_BYTES - BUCKET_BYTES;
     private boolean isUnsure;
 
-    ModelDatagramBuilder(ClusterModel model, ModelBuckets buckets, DatagramWriter writer, int speaker, int engine) {
+    ModelDatagramBuilder(ClusterModel model, ModelBuckets buckets, DatagramWriter writer, int sender, int engine) {
         this.model = model;
         this.buckets = buckets;
         this.writer = writer;
-        this.speaker = speaker;
+        this.sender = sender;
         this.engine = engine;
     }
 
     byte[] question(String clusterId) {
-        buckets.divided(HashRange.ALL).forEach(range -> said.add(buckets.brief(speaker, range)));
+        buckets.divided(HashRange.ALL).forEach(range -> outgoingBuckets.add(buckets.brief(sender, range)));
         begin(MessageType.SYN, List.of(), false);
         writer.clusterId(clusterId);
         return writer.finish();
     }
 
     byte[] push(int owner) {
-        shown.put(owner, (long) model.firstVersion());
+        peerVersions.put(owner, (long) model.firstVersion());
         writer.begin(ProtocolVersion.V0, MessageType.ACK);
         return endWithDelta();
     }
 
-    /** Takes in the digest of a SYN or a SYN-ACK; {@return the answer, null where none is due} */
+    /** Processes the digest of a SYN or a SYN-ACK, and returns the response, or null if none is due. */
     byte @Nullable [] answer(Digest digest, boolean isSyn, RandomGenerator random) {
         for (int i = 0; i < digest.size(); i++) {
             hear(model.numberAt(digest.identity(i).gossipAddress()), digest.heartbeat(i), digest.maxVersion(i));
@@ -79,13 +79,14 @@ final class ModelDatagramBuilder {
         Buckets told = Objects.requireNonNullElse(
                 digest.buckets(), new Buckets(List.of(new Bucket.Names(HashRange.ALL)), false));
         told.inOrder().forEach(this::read);
-        shown.entrySet()
-                .removeIf(one -> one.getKey() == engine || one.getValue() >= model.version(speaker, one.getKey()));
+        peerVersions
+                .entrySet()
+                .removeIf(one -> one.getKey() == engine || one.getValue() >= model.version(sender, one.getKey()));
         if (isSyn || (told.asksBack() && !differing.isEmpty())) {
             boolean asksBack = isSyn && isUnsure;
-            roomBytes /= asksBack ? 1 : 2; // half is left to the delta
-            begin(MessageType.SYN_ACK, differing.isEmpty() ? List.of() : spellOut(random), asksBack);
-        } else if (shown.isEmpty()) {
+            remainingBytes /= asksBack ? 1 : 2; // leaves half for the delta
+            begin(MessageType.SYN_ACK, differing.isEmpty() ? List.of() : addDifferingRanges(random), asksBack);
+        } else if (peerVersions.isEmpty()) {
             return null;
         } else {
             writer.begin(ProtocolVersion.V2, MessageType.ACK);
@@ -94,14 +95,14 @@ final class ModelDatagramBuilder {
     }
 
     private void hear(int member, long heartbeat, long version) {
-        model.hear(speaker, member, heartbeat);
-        shown.put(member, version);
+        model.hear(sender, member, heartbeat);
+        peerVersions.put(member, version);
     }
 
     private void read(Bucket bucket) {
-        int[] members = buckets.members(speaker, bucket.range());
+        int[] members = buckets.members(sender, bucket.range());
         if (bucket instanceof Bucket.Names) {
-            Arrays.stream(members).forEach(member -> shown.putIfAbsent(member, 0L));
+            Arrays.stream(members).forEach(member -> peerVersions.putIfAbsent(member, 0L));
         } else if ((bucket instanceof Bucket.Brief brief && readBrief(brief, members))
                 || (bucket instanceof Bucket.News news && readNews(news, members))
                 || (bucket instanceof Bucket.Numbers numbers && readNumbers(numbers, members))) {
@@ -116,9 +117,9 @@ final class ModelDatagramBuilder {
         if (!hearAll(members, brief.heartbeats(), brief.check())) {
             return false;
         }
-        if (brief.versionCheck() == buckets.versionCheck(speaker, members)) {
-            said.add(buckets.news(speaker, members, brief));
-            roomBytes -= BUCKET_BYTES + Character.BYTES * members.length;
+        if (brief.versionCheck() == buckets.versionCheck(sender, members)) {
+            outgoingBuckets.add(buckets.news(sender, members, brief));
+            remainingBytes -= BUCKET_BYTES + Character.BYTES * members.length;
         } else {
             isUnsure = true;
             differing.put(brief.range(), false);
@@ -141,7 +142,7 @@ final class ModelDatagramBuilder {
             return false;
         }
         for (int i = 0; i < members.length; i++) {
-            model.hear(speaker, members[i], heartbeats[i]);
+            model.hear(sender, members[i], heartbeats[i]);
         }
         return true;
     }
@@ -153,32 +154,32 @@ final class ModelDatagramBuilder {
         for (int i = 0; i < members.length; i++) {
             long version = bucket.numbers()[3 * i + 2];
             hear(members[i], bucket.numbers()[3 * i], version);
-            if (version > model.version(speaker, members[i])) {
+            if (version > model.version(sender, members[i])) {
                 differing.put(bucket.range(), false);
             }
         }
         return true;
     }
 
-    /** Says as many of the differing ranges as fit, from one at random on; {@return whom it has to name} */
-    private Collection<Integer> spellOut(RandomGenerator random) {
+    /** Adds as many differing ranges as fit, starting at a random one, and returns the members that must be named. */
+    private Collection<Integer> addDifferingRanges(RandomGenerator random) {
         Set<Integer> named =
-                new LinkedHashSet<>(model.knows(speaker, engine) ? List.of(speaker, engine) : List.of(speaker));
-        int entryBytes = model.identities.get(speaker).wireLength() + NUMBERS_BYTES;
-        roomBytes -= named.size() * entryBytes;
+                new LinkedHashSet<>(model.knows(sender, engine) ? List.of(sender, engine) : List.of(sender));
+        int entryBytes = model.identities.get(sender).wireLength() + NUMBERS_BYTES;
+        remainingBytes -= named.size() * entryBytes;
         List<Map.Entry<HashRange, Boolean>> ranges = new ArrayList<>(differing.entrySet());
         Collections.rotate(ranges, random.nextInt(ranges.size()));
         for (Map.Entry<HashRange, Boolean> range : ranges) {
-            int[] members = buckets.members(speaker, range.getKey());
-            roomBytes -= BUCKET_BYTES + members.length * (range.getValue() ? entryBytes : NUMBERS_BYTES);
-            if (roomBytes < 0) {
+            int[] members = buckets.members(sender, range.getKey());
+            remainingBytes -= BUCKET_BYTES + members.length * (range.getValue() ? entryBytes : NUMBERS_BYTES);
+            if (remainingBytes < 0) {
                 break;
             }
             if (range.getValue()) {
                 Arrays.stream(members).forEach(named::add);
-                said.add(new Bucket.Names(range.getKey()));
+                outgoingBuckets.add(new Bucket.Names(range.getKey()));
             } else {
-                said.add(buckets.numbers(speaker, members, range.getKey()));
+                outgoingBuckets.add(buckets.numbers(sender, members, range.getKey()));
             }
         }
         return named;
@@ -188,21 +189,21 @@ final class ModelDatagramBuilder {
         List<NodeDigest> entries = named.stream()
                 .map(member -> new NodeDigest(
                         model.identities.get(member),
-                        model.heartbeat(speaker, member),
+                        model.heartbeat(sender, member),
                         0,
-                        model.version(speaker, member)))
+                        model.version(sender, member)))
                 .toList();
-        said.sort(Comparator.comparingInt(bucket -> bucket.range().start()));
+        outgoingBuckets.sort(Comparator.comparingInt(bucket -> bucket.range().start()));
         writer.begin(ProtocolVersion.V2, type);
-        if (!writer.compactDigest(Digest.of(entries).with(new Buckets(said, asksBack)))) {
+        if (!writer.compactDigest(Digest.of(entries).with(new Buckets(outgoingBuckets, asksBack)))) {
             throw new IllegalStateException("the digest of a modelled member does not fit a datagram");
         }
     }
 
     private byte[] endWithDelta() {
         ByteBudget budget = writer.beginDelta(DATAGRAM_BYTES);
-        for (Map.Entry<Integer, Long> stale : shown.entrySet()) {
-            if (!tell(stale.getKey(), stale.getValue(), budget)) {
+        for (Map.Entry<Integer, Long> stale : peerVersions.entrySet()) {
+            if (!addEntries(stale.getKey(), stale.getValue(), budget)) {
                 break;
             }
         }
@@ -210,9 +211,9 @@ final class ModelDatagramBuilder {
         return writer.finish();
     }
 
-    private boolean tell(int member, long fromVersion, ByteBudget budget) {
+    private boolean addEntries(int member, long fromVersion, ByteBudget budget) {
         NodeHead head = new NodeHead(model.identities.get(member), 0, fromVersion);
-        for (KeyMutation entry : model.history.subList((int) fromVersion, (int) model.version(speaker, member))) {
+        for (KeyMutation entry : model.history.subList((int) fromVersion, (int) model.version(sender, member))) {
             int keyBytes = entry.key().length();
             int valueBytes = entry.value().length();
             boolean fits = entry.version() == fromVersion + 1

@@ -37,7 +37,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/** A few engines that come to a running cluster of {@linkplain ClusterModel modelled} members, under virtual time and without loss. */
+/**
+ * A running cluster of {@linkplain ClusterModel modelled} members that a few real engines join, in virtual time and
+ * without loss.
+ */
 final class ModelledCluster {
     static final long SECOND = 1_000_000_000;
 
@@ -52,7 +55,7 @@ final class ModelledCluster {
     final BitSet crashed = new BitSet();
     long nowNanos;
 
-    /** Processor time that the engines have taken. */
+    /** The CPU time that the engines have used. */
     long engineNanos;
 
     private final GossipConfig settings;
@@ -67,7 +70,7 @@ final class ModelledCluster {
             new PriorityQueue<>(Comparator.comparingLong(Task::atNanos).thenComparingLong(Task::order));
     private long planned;
 
-    /** {@code observer} is shown all that the engines do. */
+    /** Creates a cluster. The {@code observer} receives all effects of the engines. */
     ModelledCluster(int members, int realEngines, int nodeIdBytes, LongSupplier cpuNanos, Consumer<Effect> observer) {
         List<NodeIdentity> identities = IntStream.range(0, members)
                 .mapToObj(i -> identity(i, nodeIdBytes))
@@ -119,9 +122,9 @@ final class ModelledCluster {
         nowNanos = endNanos;
     }
 
-    // the engines
+    // The engines
 
-    /** All at once, with the first modelled member as their seed node. */
+    /** Starts all engines at once, with the first modelled member as their seed node. */
     void startEngines() {
         for (int member = model.modelled; member < model.identities.size(); member++) {
             engines.add(new Gossiper(config(model.identities.get(member)), Map.of(), random.split(), nowNanos));
@@ -182,7 +185,7 @@ final class ModelledCluster {
         });
     }
 
-    // the modelled members
+    // The modelled members
 
     private void modelRound(int member) {
         if (crashed.get(member)) {
@@ -193,7 +196,7 @@ final class ModelledCluster {
         for (int i = 0; i < settings.fanout(); i++) {
             int peer = anyKnownTo(member);
             if (model.isEngine(peer)) {
-                send(member, peer, speech(member, peer).question(settings.clusterId()));
+                send(member, peer, datagramBuilder(member, peer).question(settings.clusterId()));
             } else if (!crashed.get(peer)) {
                 model.exchangeHeartbeats(member, question, peer);
                 exchangeKeys(member, peer);
@@ -217,7 +220,7 @@ final class ModelledCluster {
         }
     }
 
-    private ModelDatagramBuilder speech(int member, int engine) {
+    private ModelDatagramBuilder datagramBuilder(int member, int engine) {
         return new ModelDatagramBuilder(model, buckets, writer, member, engine);
     }
 
@@ -234,23 +237,23 @@ final class ModelledCluster {
 
     private void answer(int member, int engine, Digest digest, boolean isSyn) {
         model.beat(member);
-        byte[] answer = speech(member, engine).answer(digest, isSyn, random);
+        byte[] answer = datagramBuilder(member, engine).answer(digest, isSyn, random);
         if (answer != null) {
             send(member, engine, answer);
         }
     }
 
     private void take(int member, Delta delta) {
-        for (NodeDelta told : delta.nodeDeltas()) {
+        for (NodeDelta nodeDelta : delta.nodeDeltas()) {
             learn(
                     member,
-                    model.numberAt(told.identity().gossipAddress()),
-                    told.fromVersionExcluded(),
-                    told.maxVersion());
+                    model.numberAt(nodeDelta.identity().gossipAddress()),
+                    nodeDelta.fromVersionExcluded(),
+                    nodeDelta.maxVersion());
         }
     }
 
-    /** What is new goes on to both neighbours and to one member at random. */
+    /** Applies a delta, and pushes a new write to both neighbours and to one random member. */
     private void learn(int member, int owner, long fromVersion, long toVersion) {
         if (!model.learn(member, owner, fromVersion, toVersion)) {
             return;
@@ -260,7 +263,7 @@ final class ModelledCluster {
             if (!model.isEngine(peer)) {
                 later(LATENCY_NANOS, () -> learn(peer, owner, model.firstVersion(), toVersion));
             } else if (peer != owner) {
-                send(member, peer, speech(member, peer).push(owner));
+                send(member, peer, datagramBuilder(member, peer).push(owner));
             }
         }
     }

@@ -11,17 +11,20 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/** One row of the scale study from a {@link ModelledCluster}: the engines join, rest, one writes, and one member in a hundred crashes. */
+/**
+ * Measures one row of the scale study in a {@link ModelledCluster}. The engines join and stay idle, one of them writes,
+ * and then 1 % of the members crash.
+ */
 final class ModelledScaleRun {
-    /** Until heartbeats lag among the modelled members as they do in a cluster that has been running. */
+    /** The time until heartbeats lag among the modelled members as they do in a long-running cluster. */
     private static final int SETTLE_SECONDS = 5;
 
-    /** The crash then meets engines as old as in the study without a model; younger ones judge sooner. */
-    private static final int REST_SECONDS = 60;
+    /** At the crash, the engines are as old as in the study without a model. Younger engines would detect it sooner. */
+    private static final int IDLE_SECONDS = 60;
 
-    private static final int PATIENCE_SECONDS = 120;
-    private static final int ONE_IN = 100;
-    private static final long LOOK_NANOS = 1_000_000;
+    private static final int TIMEOUT_SECONDS = 120;
+    private static final int CRASH_ONE_IN = 100;
+    private static final long POLL_NANOS = 1_000_000;
 
     private final ModelledCluster cluster;
     private final ClusterModel model;
@@ -29,14 +32,14 @@ final class ModelledScaleRun {
     private final int engines;
     private final int nodeIdBytes;
 
-    // of all engines together
+    // Totals over all engines.
     private long live;
     private long wholeStates;
     private long knowingTheWrite;
     private long deaths;
     private long falseDeaths;
     private long sentBytes;
-    private int questionBytes;
+    private int synBytes;
 
     ModelledScaleRun(int members, int engines, int nodeIdBytes, LongSupplier cpuNanos) {
         this.members = members;
@@ -54,16 +57,16 @@ final class ModelledScaleRun {
 
         sentBytes = 0;
         cluster.engineNanos = 0;
-        cluster.run(REST_SECONDS * SECOND);
-        double bytesPerSecond = (double) sentBytes / engines / REST_SECONDS;
-        double cpuMillis = cluster.engineNanos / 1e6 / engines / REST_SECONDS;
-        int digestBytes = questionBytes;
+        cluster.run(IDLE_SECONDS * SECOND);
+        double bytesPerSecond = (double) sentBytes / engines / IDLE_SECONDS;
+        double cpuMillis = cluster.engineNanos / 1e6 / engines / IDLE_SECONDS;
+        int digestBytes = synBytes;
 
         int writer = members - 1;
         cluster.write(writer, model.history.get(model.firstVersion()));
         double spread = secondsUntil(() -> knowingTheWrite == engines && allModelledHave(writer, model.history.size()));
 
-        for (int member = 1; member < model.modelled; member += ONE_IN) {
+        for (int member = 1; member < model.modelled; member += CRASH_ONE_IN) {
             cluster.crashed.set(member);
         }
         long due = (long) engines * cluster.crashed.cardinality();
@@ -84,7 +87,7 @@ final class ModelledScaleRun {
                 cpuMillis);
     }
 
-    /** Each engine sees all others live, and everybody has the keys of everybody. */
+    /** {@return whether each engine sees all others as live, and every member has the keys of all members} */
     private boolean haveJoined() {
         return live == engines * (members - 1L)
                 && wholeStates == (long) engines * members
@@ -97,11 +100,11 @@ final class ModelledScaleRun {
     }
 
     private double secondsUntil(BooleanSupplier condition) {
-        for (long nanos = 0; nanos < PATIENCE_SECONDS * SECOND; nanos += LOOK_NANOS) {
+        for (long nanos = 0; nanos < TIMEOUT_SECONDS * SECOND; nanos += POLL_NANOS) {
             if (condition.getAsBoolean()) {
                 return (double) nanos / SECOND;
             }
-            cluster.run(LOOK_NANOS);
+            cluster.run(POLL_NANOS);
         }
         return Double.NaN;
     }
@@ -109,7 +112,7 @@ final class ModelledScaleRun {
     private void observe(Effect effect) {
         if (effect instanceof Effect.Send send) {
             sentBytes += send.datagram().length;
-            questionBytes = send.type() == EngineStats.DatagramType.SYN ? send.datagram().length : questionBytes;
+            synBytes = send.type() == EngineStats.DatagramType.SYN ? send.datagram().length : synBytes;
         } else if (effect instanceof Effect.Changed changed) {
             changed(changed.event());
         }

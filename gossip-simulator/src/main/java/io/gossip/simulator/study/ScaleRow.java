@@ -5,20 +5,21 @@ import io.gossip.core.wire.ProtocolVersion;
 import java.util.Locale;
 
 /**
- * What one cluster cost and how fast it was. What did not happen in time is NaN.
+ * The cost and the latencies of one cluster in the scale study. A time is NaN if its event did not occur within the
+ * run.
  *
- * @param members how many
- * @param nodeIdBytes length of their node ids
- * @param protocol in which version they opened handshakes
- * @param digestBytes longest digest sent
- * @param partial whether most digests had no room for all members
- * @param bytesPerSecond sent by each member at rest
- * @param joinedSeconds from the last start until all saw all live, in whole seconds
- * @param spreadSeconds from a write until all knew it
- * @param detectedSeconds from a crash until half of the members had noticed
- * @param detectedByAllSeconds from a crash until all had
- * @param falseDeaths times a running member was called dead
- * @param cpuMillis processor time per member and second of the simulation, engine and simulator together, ms
+ * @param members the cluster size
+ * @param nodeIdBytes the length of the node ids
+ * @param protocol the protocol version that started handshakes
+ * @param digestBytes the size of the largest digest
+ * @param partial whether most digests could not include all members
+ * @param bytesPerSecond the traffic that an idle member sends
+ * @param joinedSeconds the time from the last start until all members saw each other as live, in whole seconds
+ * @param spreadSeconds the time from a write until all members had received it
+ * @param detectedSeconds the time from a crash until half of the members had detected it
+ * @param detectedByAllSeconds the time from a crash until all members had detected it
+ * @param falseDeaths how often a running member was declared dead
+ * @param cpuMillis the CPU time per member and virtual second, for engine and simulator together, in milliseconds
  */
 public record ScaleRow(
         int members,
@@ -33,14 +34,14 @@ public record ScaleRow(
         double detectedByAllSeconds,
         long falseDeaths,
         double cpuMillis) {
-    /** The head of a table in Markdown. */
+    /** The header of the Markdown table. */
     public static final String HEAD = """
             | members | node id | version | digest | sent per member | all joined | write at all | death noticed by half / all \
             | false deaths | CPU per member |
             | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |
             """;
 
-    /** {@return a row of that table} */
+    /** {@return this row as a line of the Markdown table} */
     public String markdown() {
         return String.format(
                 Locale.ROOT,
@@ -59,7 +60,7 @@ public record ScaleRow(
                 cpuMillis);
     }
 
-    /** {@return one JSON object; NaN becomes null} */
+    /** {@return this row as a JSON object, with null in place of NaN} */
     public String json() {
         return String.format(
                 Locale.ROOT,

@@ -10,32 +10,34 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
- * Runs one quiet cluster at one second per round: all join through one seed node, one writes, one crashes.
+ * Measures a mostly idle cluster with a gossip interval of one second. All members join through one seed node, one of
+ * them writes, and one crashes.
  *
- * <p><b>Threads:</b> confined to the thread that runs it.
+ * <p><b>Threads:</b> not thread-safe.
  */
 public final class ScaleStudy {
-    private static final double REST_FROM_SECONDS = 45;
+    private static final double IDLE_FROM_SECONDS = 45;
     private static final double WRITE_AT_SECONDS = 60;
     private static final double STARTING_SECONDS = 1;
 
     private final LongSupplier cpuNanos;
 
     /**
-     * A study.
+     * Creates a study.
      *
-     * @param cpuNanos processor time used so far by the thread that runs it, ns; for the last column only
+     * @param cpuNanos returns the CPU time of the calling thread, in nanoseconds; used only for
+     *     {@link ScaleRow#cpuMillis}
      */
     public ScaleStudy(LongSupplier cpuNanos) {
         this.cpuNanos = cpuNanos;
     }
 
     /**
-     * Runs one cluster. Each member has five keys of 20 bytes.
+     * Measures one cluster. Each member has five keys with values of 20 bytes.
      *
-     * @param members how many, at least 2
-     * @param nodeIdBytes length of their node ids
-     * @param protocol in which version they open handshakes
+     * @param members the cluster size, at least 2
+     * @param nodeIdBytes the length of the node ids
+     * @param protocol the protocol version that starts handshakes
      */
     public ScaleRow measure(int members, int nodeIdBytes, ProtocolVersion protocol) {
         long before = cpuNanos.getAsLong();
@@ -48,7 +50,7 @@ public final class ScaleStudy {
                 protocol,
                 result.totals().digestBytes(),
                 2 * result.totals().partialDigests() > result.totals().datagrams(),
-                atRest(result),
+                idleBytesPerSecond(result),
                 joined(result, members),
                 spread(result, members),
                 percentile(result, 0.5),
@@ -58,20 +60,20 @@ public final class ScaleStudy {
     }
 
     /**
-     * Runs a cluster in V2 of which only a few members are engines, and the others a model of two bytes per pair. The engines
-     * join it while it runs, one of them writes, and one member in a hundred crashes. Bytes, verdicts and processor time are
-     * those of the engines; the digest is their whole SYN at rest.
+     * Measures a V2 cluster in which only a few members are real engines, and the others are modelled with two bytes
+     * per pair. The engines join the running cluster, one of them writes, and 1 % of the members crash. Traffic,
+     * detection times and CPU time are those of the engines, and the digest size is that of their whole SYN when idle.
      *
-     * @param members how many, engines included, at most 10,000
-     * @param nodeIdBytes length of their node ids; they have at least 4
-     * @param engines how many are real, from 1 to two less than all
-     * @throws IllegalArgumentException for other numbers of members or engines
+     * @param members the cluster size including the engines, at most 10,000
+     * @param nodeIdBytes the length of the node ids, which is raised to at least 4
+     * @param engines the number of real engines, from 1 to {@code members - 2}
+     * @throws IllegalArgumentException if {@code members} or {@code engines} is out of range
      */
     public ScaleRow measureModelled(int members, int nodeIdBytes, int engines) {
         if (engines < 1 || engines > members - 2 || members > EngineSettings.DEFAULT.maxMembers()) {
             throw new IllegalArgumentException(
-                    "a cluster of at most 10000 needs one engine and two modelled members, were " + engines
-                            + " engines among " + members);
+                    "expected at most 10000 members, with at least one engine and two modelled members, got " + engines
+                            + " engines among " + members + " members");
         }
         return new ModelledScaleRun(members, engines, nodeIdBytes, cpuNanos).measure();
     }
@@ -96,18 +98,21 @@ public final class ScaleStudy {
                         members));
     }
 
-    private static double atRest(RunResult result) {
+    private static double idleBytesPerSecond(RunResult result) {
         double bytes = 0;
-        int pieces = 0;
-        double piece = result.series().pieceSeconds();
-        for (int i = (int) (REST_FROM_SECONDS / piece); (i + 1) * piece < WRITE_AT_SECONDS; i++) {
+        int buckets = 0;
+        double bucketSeconds = result.series().pieceSeconds();
+        for (int i = (int) (IDLE_FROM_SECONDS / bucketSeconds); (i + 1) * bucketSeconds < WRITE_AT_SECONDS; i++) {
             bytes += result.series().bytesPerMemberSecond().get(i);
-            pieces++;
+            buckets++;
         }
-        return bytes / pieces;
+        return bytes / buckets;
     }
 
-    /** The end of the first piece of time in which all saw all. */
+    /**
+     * {@return the seconds from the last start to the end of the first bucket in which all members saw each other as
+     * live}
+     */
     private static double joined(RunResult result, int members) {
         for (int i = 0; i < result.series().liveSeen().size(); i++) {
             double seconds = (i + 1) * result.series().pieceSeconds();

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Series of runs that measure one question; knows scenarios and their results. */
+/** Runs series of simulations that measure failure detection and the cost of large clusters. */
 @NullMarked
 package io.gossip.simulator.study;
 

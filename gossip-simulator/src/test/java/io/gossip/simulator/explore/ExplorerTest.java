@@ -11,7 +11,10 @@ import io.gossip.simulator.scenario.Scenario;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random scenarios: {@code -Dgossip.randomSeed=N -Dgossip.scenarios=N} looks elsewhere, and for longer. */
+/**
+ * Runs random scenarios. {@code -Dgossip.randomSeed=N -Dgossip.scenarios=N} selects the first random seed and the
+ * count.
+ */
 class ExplorerTest {
     @Test
     void aFewRandomScenariosViolateNoInvariant() {

@@ -8,10 +8,10 @@ import io.gossip.simulator.run.Simulation;
 import io.gossip.simulator.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 
-/** What is left of a scenario that breaks a law. */
+/** Checks the shrinking of a scenario that violates an invariant. */
 class ScenarioShrinkerTest {
     @Test
-    void whatDoesNotMatterIsTakenAway() {
+    void removesEverythingThatTheViolationDoesNotNeed() {
         Scenario large = Scenario.parse("""
                 scenario large
                 members 9

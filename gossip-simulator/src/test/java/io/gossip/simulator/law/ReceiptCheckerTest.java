@@ -31,9 +31,9 @@ class ReceiptCheckerTest {
         return new NodeSnapshot(identity, 1, List.of(), maxVersion, 0);
     }
 
-    @ParameterizedTest(name = "it has version {0} of 5, is named: {1}")
+    @ParameterizedTest(name = "reader has version {0} of 5, listed as missing: {1}")
     @CsvSource({"4, false, 1", "4, true, 0", "5, false, 0"})
-    void isBrokenByWhoLacksTheWriteAndIsNotNamed(long version, boolean isNamed, int violations) {
+    void reportsAReaderThatLacksTheWriteAndIsNotListedAsMissing(long version, boolean isMissing, int violations) {
         histories.started(READER);
         law.watch(READER.identity());
         List<MemberSnapshot> members =
@@ -42,7 +42,7 @@ class ReceiptCheckerTest {
         long id = law.awaits(snapshot, Duration.ofSeconds(1)).id();
 
         law.changed(READER.identity(), new ClusterEvent.KeysChanged(WRITER.identity(), false, version, 0, List.of()));
-        law.settled(new Effect.KnowledgeSettled(id, isNamed ? Set.of(READER.identity()) : Set.of()));
+        law.settled(new Effect.KnowledgeSettled(id, isMissing ? Set.of(READER.identity()) : Set.of()));
 
         assertThat(log.count()).isEqualTo(violations);
     }

@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The checkers for eviction and for incomplete copies can fail. */
+/** Checks that the checkers for eviction and for incomplete copies report violations. */
 class StateLimitInvariantsTest {
     private static final NodeIdentity SELF = new NodeIdentity("self", 1, GossipAddress.parse("127.0.0.1:1"));
     private static final NodeIdentity OTHER = new NodeIdentity("other", 1, GossipAddress.parse("127.0.0.1:2"));
@@ -36,33 +36,34 @@ class StateLimitInvariantsTest {
     private static final ClusterEvent FETCH =
             new ClusterEvent.KeysChanged(OTHER, false, 1, 0, List.of(KeyChange.of(ENTRY)));
 
-    private final LawBook laws = new LawBook(2, 1, 65_507, 10, Set.of());
+    private final LawBook invariants = new LawBook(2, 1, 65_507, 10, Set.of());
 
     @Test
     void acceptsAnEvictionOfADeadMemberAndItsReturn() {
         start(COPY, MemberState.DEAD);
-        List.of(EVICTION, new ClusterEvent.MemberAlive(OTHER), FETCH).forEach(event -> laws.changed(1, SELF, event));
-        assertThat(laws.violations()).isEmpty();
+        List.of(EVICTION, new ClusterEvent.MemberAlive(OTHER), FETCH)
+                .forEach(event -> invariants.changed(1, SELF, event));
+        assertThat(invariants.violations()).isEmpty();
     }
 
     @Test
     void rejectsAnEvictionOfALiveMember() {
         start(COPY, MemberState.LIVE);
-        laws.changed(1, SELF, EVICTION);
-        assertBroken(LawBook.LIVE_MEMBERS_FIRST);
+        invariants.changed(1, SELF, EVICTION);
+        assertViolated(LawBook.LIVE_MEMBERS_FIRST);
     }
 
     @Test
     void rejectsFetchingAnEvictedMemberThatIsStillDead() {
         start(COPY, MemberState.DEAD);
-        List.of(EVICTION, FETCH).forEach(event -> laws.changed(1, SELF, event));
-        assertBroken(LawBook.LIVE_MEMBERS_FIRST);
+        List.of(EVICTION, FETCH).forEach(event -> invariants.changed(1, SELF, event));
+        assertViolated(LawBook.LIVE_MEMBERS_FIRST);
     }
 
     @Test
     void rejectsAFailedWriteWhileDeadKeysAreHeld() {
-        laws.rejectedWrite(CONFIG, start(COPY, MemberState.DEAD));
-        assertBroken(LawBook.LIVE_MEMBERS_FIRST);
+        invariants.rejectedWrite(CONFIG, start(COPY, MemberState.DEAD));
+        assertViolated(LawBook.LIVE_MEMBERS_FIRST);
     }
 
     @Test
@@ -70,8 +71,8 @@ class StateLimitInvariantsTest {
         EngineStats stats = Objects.requireNonNull(new Gossiper(CONFIG, Map.of(), new Random(1), 0)
                 .withState(ClusterAccess::stats, 0)
                 .value());
-        laws.sampled(1, start(new NodeSnapshot(OTHER, 1, List.of(), 1, 0), MemberState.LIVE), stats);
-        assertBroken(LawBook.NOTHING_OVERLOOKED);
+        invariants.sampled(1, start(new NodeSnapshot(OTHER, 1, List.of(), 1, 0), MemberState.LIVE), stats);
+        assertViolated(LawBook.NOTHING_OVERLOOKED);
     }
 
     private ClusterSnapshot start(NodeSnapshot copy, MemberState state) {
@@ -79,12 +80,12 @@ class StateLimitInvariantsTest {
         List<MemberSnapshot> members =
                 List.of(new MemberSnapshot(copy, state), new MemberSnapshot(own, MemberState.LIVE));
         ClusterSnapshot snapshot = new ClusterSnapshot("test", SELF, members, List.of());
-        laws.started(2, COPY, new ClusterSnapshot("test", OTHER, List.of(), List.of()));
-        laws.started(1, own, snapshot);
+        invariants.started(2, COPY, new ClusterSnapshot("test", OTHER, List.of(), List.of()));
+        invariants.started(1, own, snapshot);
         return snapshot;
     }
 
-    private void assertBroken(String law) {
-        assertThat(laws.violations()).extracting(Violation::law).containsExactly(law);
+    private void assertViolated(String invariant) {
+        assertThat(invariants.violations()).extracting(Violation::law).containsExactly(invariant);
     }
 }

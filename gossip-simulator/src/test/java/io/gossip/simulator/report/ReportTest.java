@@ -8,7 +8,7 @@ import io.gossip.simulator.run.Simulation;
 import io.gossip.simulator.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 
-/** The three forms of a report. */
+/** Checks the text, JSON and HTML reports. */
 class ReportTest {
     private static final RunResult RESULT = Simulation.run(Scenario.parse("""
             scenario report
@@ -23,17 +23,17 @@ class ReportTest {
             """));
 
     @Test
-    void theSummaryNamesWhatWasBrokenAndWhatWasMeasured() {
+    void summaryListsViolationsAndMeasurements() {
         assertThat(SummaryText.of(RESULT))
-                .startsWith("report: LAWS BROKEN\n")
-                .contains("broken: expectation at 7.000 s: members 1-5 read color of 2: ")
-                .contains("'n2 color' at 3.0 s: half knew it after")
-                .contains("crashes were noticed after");
-        assertThat(SummaryText.oneLine(RESULT)).startsWith("report ").contains("BROKEN");
+                .startsWith("report: INVARIANTS VIOLATED\n")
+                .contains("violated: expectation at 7.000 s: members 1-5 read color of 2: ")
+                .contains("'n2 color' at 3.0 s: reached 50 % of members after")
+                .contains("crash detection took");
+        assertThat(SummaryText.oneLine(RESULT)).startsWith("report ").contains("VIOLATED");
     }
 
     @Test
-    void jsonHoldsTheSame() {
+    void jsonListsViolationsAndMeasurements() {
         assertThat(JsonReport.of(RESULT))
                 .startsWith("{\"scenario\":\"report\",\"about\":\"reads \\\"well\\\" & <safely>\"")
                 .contains("\"passed\":false", "\"law\":\"expectation\"", "\"detection_seconds\":[")
@@ -43,10 +43,10 @@ class ReportTest {
     }
 
     @Test
-    void thePageNeedsNothingElse() {
+    void htmlIsEscapedAndSelfContained() {
         String page = HtmlReport.of(RESULT);
         assertThat(page)
-                .contains("reads &quot;well&quot; &amp; &lt;safely&gt;", "<polyline", "Time to notice a crash")
+                .contains("reads &quot;well&quot; &amp; &lt;safely&gt;", "<polyline", "Crash detection time")
                 .doesNotContain("<script", "http:", "https:", "@import", "url(");
     }
 }

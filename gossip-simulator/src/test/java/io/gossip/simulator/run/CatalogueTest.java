@@ -46,28 +46,28 @@ class CatalogueTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("small")
-    void everyLawHolds(String name) {
+    void invariantsHold(String name) {
         run(Catalogue.read(name), "");
     }
 
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("small")
-    void everyLawHoldsWithNodeDefaults(String name) {
+    void invariantsHoldWithNodeDefaults(String name) {
         run(Catalogue.read(name).withNodeDefaults(), " --node-defaults");
     }
 
     @Tag("simulation")
     @ParameterizedTest
     @MethodSource("large")
-    void everyLawHoldsAmongHundreds(String name) {
+    void invariantsHoldInLargeClusters(String name) {
         run(Catalogue.read(name), "");
     }
 
     @Tag("simulation")
     @ParameterizedTest
     @MethodSource("large")
-    void everyLawHoldsAmongHundredsWithNodeDefaults(String name) {
+    void invariantsHoldInLargeClustersWithNodeDefaults(String name) {
         run(Catalogue.read(name).withNodeDefaults(), " --node-defaults");
     }
 
@@ -80,7 +80,7 @@ class CatalogueTest {
 
     @Test
     void lifeLineReportsAProcessThatIsRestartedAtOnce() {
-        // Nobody hears the new process, and the silence of the old one would take seconds to notice.
+        // The datagrams of the new process are lost, and the failure detector would need seconds to notice the old one.
         Scenario restart = Scenario.parse("""
                 scenario restart
                 members 4
@@ -107,7 +107,7 @@ class CatalogueTest {
     }
 
     @Test
-    void everyScenarioHasItsOwnNameAndSaysWhatItProves() {
+    void everyScenarioHasAUniqueNameADescriptionAndNoWholeRunWaiver() {
         assertThat(Catalogue.names()).hasSizeGreaterThanOrEqualTo(25).doesNotHaveDuplicates();
         for (String name : Catalogue.names()) {
             assertThat(Catalogue.read(name).name()).isEqualTo(name);

@@ -11,13 +11,13 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The event queue against a sorted list. */
+/** Compares the event queue with a sorted list. */
 class EventQueuePropertyTest {
     private record Planned(long at, int order) {}
 
     @ParameterizedTest(name = "random seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void eventsComeInOrderOfTimeAndThenOfPlanning(long randomSeed) {
+    void ordersEventsByTimeAndThenByInsertion(long randomSeed) {
         Random random = new Random(randomSeed);
         EventQueue queue = new EventQueue();
         List<Planned> expected = new ArrayList<>();

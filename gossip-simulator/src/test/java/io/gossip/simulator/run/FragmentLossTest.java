@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The loss of single IP fragments in the simulated network. */
+/** Checks the loss of single IP fragments in the simulated network. */
 class FragmentLossTest {
     @ParameterizedTest
     @CsvSource({"1500, 0, 1", "1500, 1472, 1", "1500, 1473, 2", "1500, 65507, 45", "1450, 1422, 1", "1450, 2847, 3"})

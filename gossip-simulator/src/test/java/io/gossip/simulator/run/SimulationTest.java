@@ -9,7 +9,7 @@ import io.gossip.simulator.scenario.Catalogue;
 import io.gossip.simulator.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 
-/** A run as a whole. */
+/** Checks whole simulation runs. */
 class SimulationTest {
     private static final String PARTITION = """
             scenario partition-heals
@@ -28,7 +28,7 @@ class SimulationTest {
             """;
 
     @Test
-    void membersAgreeAfterAPartition() {
+    void convergesAfterAPartition() {
         RunResult result = Simulation.run(Scenario.parse(PARTITION));
 
         assertThat(result.violations()).isEmpty();
@@ -37,8 +37,8 @@ class SimulationTest {
     }
 
     @Test
-    void whatIsPlottedEndsWithTheRun() {
-        RunResult result = Simulation.run(Catalogue.read("partition-heals")); // over long before its time is up
+    void timeSeriesEndWithTheRun() {
+        RunResult result = Simulation.run(Catalogue.read("partition-heals")); // ends long before its maximum duration
 
         RunResult.Series series = result.series();
         assertThat(series.running()).isNotEmpty().doesNotContain(0.0);

@@ -37,7 +37,7 @@ class DetectionStudyTest {
     }
 
     @Test
-    void bothRulesFindACrashEquallySoonAndAccuseNobodyElse() {
+    void bothModesDetectACrashEquallyFastWithoutFalsePositives() {
         List<DetectionRow> rows = rows(new Event.Crash(), 0.25);
         for (DetectionRow row : rows) {
             assertThat(row.missed()).isZero();
@@ -49,7 +49,7 @@ class DetectionStudyTest {
     }
 
     @Test
-    void whoWakesAccusesAllByTheReferencesRuleAndNobodyByOurs() {
+    void resumedMemberDeclaresOthersDeadOnlyInReferenceMode() {
         List<DetectionRow> rows = rows(new Event.Pause(Duration.ofSeconds(10)), 0);
         assertThat(rows.get(0).byAffected()).isEqualTo(2 * 11);
         assertThat(rows.get(1).byAffected()).isZero();
@@ -62,7 +62,7 @@ class DetectionStudyTest {
     }
 
     @Test
-    void refusesWhatCannotBeRun() {
+    void rejectsAnInvalidPlan() {
         assertThatThrownBy(() -> new DetectionPlan(List.of(2), List.of(), List.of(), BOTH, INITIAL, 1, 1, 1, 1))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessage("expected members between 3 and 10000, got 2.0");

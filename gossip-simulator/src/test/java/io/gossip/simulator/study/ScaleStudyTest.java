@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ScaleStudyTest {
     @Test
-    void enginesAmongModelledMembersFareAsAmongEngines() {
+    void modelledClusterMatchesRealTrafficAndPropagationTime() {
         ScaleStudy study = new ScaleStudy(() -> 0);
 
         ScaleRow real = study.measure(60, 20, ProtocolVersion.V2);
@@ -19,9 +19,9 @@ class ScaleStudyTest {
         assertThat(modelled.falseDeaths()).isZero();
     }
 
-    // Of several clusters: when the last heartbeat of one crash has gone round is a matter of chance.
+    // Sums over several clusters, because the time at which the last heartbeat before a crash has spread is random.
     @Test
-    void enginesAmongModelledMembersNoticeADeathAsAmongEngines() {
+    void modelledClusterMatchesRealDetectionTime() {
         ScaleStudy study = new ScaleStudy(() -> 0);
         double realSeconds = 0;
         double modelledSeconds = 0;
@@ -35,7 +35,7 @@ class ScaleStudyTest {
     }
 
     @Test
-    void enginesJoinAClusterWhoseNamesFillSeveralDatagrams() {
+    void enginesJoinAClusterWhoseIdentitiesFillSeveralDatagrams() {
         ScaleRow row = new ScaleStudy(() -> 0).measureModelled(1_000, 200, 2);
 
         assertThat(row.joinedSeconds()).isLessThan(5);

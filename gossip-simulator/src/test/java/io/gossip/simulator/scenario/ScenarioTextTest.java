@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The text of scenarios: what the builder builds, and what is said of mistakes. */
-class ScenarioPrinterTest {
+/** Checks that the text form matches the builder, and that errors are reported clearly. */
+class ScenarioTextTest {
     @Test
-    void textAndBuilderSayTheSame() {
+    void textAndBuilderProduceEqualScenarios() {
         Scenario built = Scenario.builder("both")
                 .about("text and builder say the same")
                 .members(5)
@@ -46,7 +46,7 @@ class ScenarioPrinterTest {
     }
 
     @Test
-    void everyScenarioOfTheCatalogueIsGivenBackByItsText() {
+    void catalogueScenariosRoundTripThroughText() {
         for (String name : Catalogue.names()) {
             Scenario scenario = Catalogue.read(name);
             assertThat(Scenario.parse(scenario.toString())).as(name).isEqualTo(scenario);
@@ -66,10 +66,10 @@ class ScenarioPrinterTest {
                 "scenario a|at 5s pause 3 during 2s; line 2: expected 'for', got 'during'",
                 "scenario a|at 5s crash 3 now; line 2: expected the end of the line, got 'now'",
                 "scenario a|at 5s crash x; line 2: expected members like 3 or 1-3,7, got 'x'",
-                "scenario a|network loss 120%; line 2: expected a share from 0% to 100%, got '120%'",
-                "scenario a|members 3|members 5; line 3: 'members' sets again what line 2 sets",
-                "scenario a|network loss 5%|interval 1s|network loss 6%; line 4: 'network' sets again what line 2 sets",
-                "scenario a|duration 5s|at-most 6s; line 3: 'at-most' sets again what line 2 sets",
+                "scenario a|network loss 120%; line 2: expected a percentage from 0% to 100%, got '120%'",
+                "scenario a|members 3|members 5; line 3: 'members' repeats the setting on line 2",
+                "scenario a|network loss 5%|interval 1s|network loss 6%; line 4: 'network' repeats the setting on line 2",
+                "scenario a|duration 5s|at-most 6s; line 3: 'at-most' repeats the setting on line 2",
                 "scenario a|at 2s write 1 gossip:x y; line 2: ",
                 "scenario a|at 2s delete 1 gossip:x; line 2: ",
                 "scenario a|at 2s write 1 k x*60000; line 2: ",
@@ -78,18 +78,20 @@ class ScenarioPrinterTest {
                 "scenario a|detector 0 5s; line 2: phi threshold must be above 0",
                 "scenario a|at 999999999h heal; line 2: expected a duration of at most 100000h, got '999999999h'",
                 "scenario a|at -1s heal; line 2: expected a duration that is not negative, got '-1s'",
-                "scenario a|members 3|at 5s crash 4; there is no member 4, only 3",
+                "scenario a|members 3|at 5s crash 4; member 4 does not exist, because the scenario has members 1 to 3",
+                "scenario a|excuse total where-affected; line 2: 'total' cannot be waived with 'where-affected'",
+                "scenario a|excuse own-state somewhere; line 2: expected 'where-affected', got 'somewhere'",
                 "scenario a|duration 3s|at 5s crash 1; the last action ends at 5s, after the duration of 3s",
                 "scenario a|duration 3s|expect converged within 4s; expected a duration of at least 4s",
             })
-    void aMistakeIsNamedWithItsLine(String text, String message) {
+    void reportsAnErrorWithItsLine(String text, String message) {
         assertThatThrownBy(() -> Scenario.parse(text.replace('|', '\n')))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith(message);
     }
 
     @Test
-    void whatWordProcessorsAddIsWhiteSpace() {
+    void treatsUnicodeSpacesAndByteOrderMarksAsWhiteSpace() {
         Scenario plain = Scenario.parse("scenario a\nabout x y\nnetwork loss 5%\nnetwork latency 2ms\n");
 
         assertThat(
@@ -105,7 +107,7 @@ class ScenarioPrinterTest {
     }
 
     @Test
-    void membersAreJoinedAndSorted() {
+    void mergesAndSortsMemberRanges() {
         assertThat(MemberSet.parse("7,1-3,4")).hasToString("1-4,7");
         assertThat(MemberSet.parse("none").numbers()).isEmpty();
     }
