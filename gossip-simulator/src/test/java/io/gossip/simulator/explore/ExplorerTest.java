@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ExplorerTest {
     @Test
     void aFewRandomScenariosViolateNoInvariant() {
-        explore(1, 4);
+        explore(4, 3); // these scenarios are small
     }
 
     @Tag("slow")

@@ -20,6 +20,7 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.simulator.run.RunResult;
 import io.gossip.simulator.run.Simulation;
+import io.gossip.simulator.scenario.Catalogue;
 import io.gossip.simulator.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
@@ -190,6 +191,19 @@ class WaiverScopeTest {
 
         assertThat(waived.violated()).isEmpty();
         assertThat(waived.invariants.waiverUsage()).isEqualTo(new WaiverUsage(1, 30));
+    }
+
+    @Test
+    void coversTheStaleKeysOfOneMemberInTheKnownLimitScenario() {
+        Scenario waived = Catalogue.read("limit-same-generation-overtakes");
+        Scenario strict = Scenario.parse(waived.toString().replace("excuse agreement-on-keys where-affected", ""));
+        assertThat(Simulation.run(strict).violations())
+                .extracting(Violation::law)
+                .containsExactly(LawBook.AGREEMENT);
+
+        RunResult result = Simulation.run(waived);
+        assertThat(result.violations()).isEmpty();
+        assertThat(result.waiverUsage().waivers()).isEqualTo(1);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.gossip.simulator.scenario.ScenarioException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +49,7 @@ class DetectionStudyTest {
         assertThat(rows.get(1).lastSeconds()).isLessThanOrEqualTo(rows.get(0).lastSeconds() + 0.2);
     }
 
+    @Tag("slow")
     @Test
     void resumedMemberDeclaresOthersDeadOnlyInReferenceMode() {
         List<DetectionRow> rows = rows(new Event.Pause(Duration.ofSeconds(10)), 0);
@@ -56,6 +58,7 @@ class DetectionStudyTest {
         assertThat(rows.get(1).againstAffected()).isEqualTo(2 * 11);
     }
 
+    @Tag("slow")
     @Test
     void theSamePlanGivesTheSameRows() {
         assertThat(rows(new Event.Deaf(0.9), 0)).isEqualTo(rows(new Event.Deaf(0.9), 0));

@@ -4,6 +4,7 @@ package io.gossip.simulator.study;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.wire.ProtocolVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScaleStudyTest {
@@ -20,6 +21,7 @@ class ScaleStudyTest {
     }
 
     // Sums over several clusters, because the time at which the last heartbeat before a crash has spread is random.
+    @Tag("slow")
     @Test
     void modelledClusterMatchesRealDetectionTime() {
         ScaleStudy study = new ScaleStudy(() -> 0);
