@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli;
 
+import io.gossip.cli.config.ConfigCommand;
+import io.gossip.cli.config.LenientArgumentParser;
 import io.gossip.cli.console.Failures;
 import io.gossip.cli.console.RunException;
 import io.gossip.cli.console.Streams;
 import io.gossip.cli.decode.DecodeCommand;
-import io.gossip.cli.node.ConfigCommand;
 import io.gossip.cli.node.DemoCommand;
 import io.gossip.cli.node.NodeCommand;
-import io.gossip.cli.node.TypedOptions;
 import io.gossip.cli.operator.DeleteCommand;
 import io.gossip.cli.operator.DoctorCommand;
 import io.gossip.cli.operator.EventsCommand;
@@ -100,7 +100,7 @@ public final class CommandTree {
 
     private static int refuse(Streams streams, ParameterException e, List<String> arguments) {
         CommandSpec command = e.getCommandLine().getCommandSpec();
-        List<String> mistakes = TypedOptions.mistakes(e, arguments, typed -> option(typed, command));
+        List<String> mistakes = LenientArgumentParser.errors(e, arguments, typed -> option(typed, command));
         if (command.userObject() instanceof ConfigCommand && !mistakes.isEmpty()) {
             mistakes.forEach(streams::remark);
             return ExitCode.USAGE;

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli;
 
+import io.gossip.cli.config.ConfigFlags;
 import io.gossip.cli.console.Streams;
-import io.gossip.cli.node.ConfigFileOption;
 import io.gossip.cli.node.DemoCommand;
 import io.gossip.cli.node.NodeCommand;
-import io.gossip.cli.node.NodeOptions;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +30,9 @@ import picocli.CommandLine.Spec;
             "Exit status: 0 stopped cleanly, 1 could not start or run, 2 wrong usage."
         })
 public final class GossipCommand implements Callable<Integer> {
-    @Mixin
-    ConfigFileOption file = new ConfigFileOption();
 
     @Mixin
-    public NodeOptions options = new NodeOptions();
+    public ConfigFlags flags = new ConfigFlags();
 
     @Option(names = "--demo", description = "the same as the command demo")
     boolean demo;
@@ -57,7 +54,7 @@ public final class GossipCommand implements Callable<Integer> {
             streams.remark("running one member, as 'gossip node' does; 'gossip help' lists what else there is");
         }
         if (!demo) {
-            return NodeCommand.run(file, self.commandLine(), streams);
+            return NodeCommand.run(flags, self.commandLine(), streams);
         }
         if (self.commandLine().getParseResult().matchedOptions().size() > 1) {
             throw new ParameterException(self.commandLine(), "--demo takes no further options");

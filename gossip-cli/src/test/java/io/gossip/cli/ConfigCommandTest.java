@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.gossip.cli.node.NodeSources;
+import io.gossip.cli.config.ProgramOptionTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ final class ConfigCommandTest {
     Path directory = Path.of("unset");
 
     @Test
-    void showsEveryValueAndWhereItComesFrom() throws IOException {
+    void showsEveryValueWithItsOrigin() throws IOException {
         Path file = Files.writeString(directory.resolve("gossip.yaml"), "seed: [a.example:1]\nfanout: 5\n");
 
         for (String[] asked : new String[][] {
@@ -27,7 +27,7 @@ final class ConfigCommandTest {
             Run run = Run.of(asked);
             assertThat(run.status()).isZero();
             assertThat(run.out().lines())
-                    .hasSize(NodeSources.known().all().size())
+                    .hasSize(ProgramOptionTable.KEYS.all().size())
                     .anyMatch(line -> line.matches("fanout +5 +.*gossip\\.yaml:2"))
                     .anyMatch(line -> line.matches("set +a=1 +--set"))
                     .anyMatch(line -> line.matches("protocol +auto +default"));
@@ -43,7 +43,7 @@ final class ConfigCommandTest {
                         Run.of("config", "--json", "--config", file.toString()).out())
                 .path("settings");
 
-        assertThat(settings).hasSameSizeAs(NodeSources.known().all());
+        assertThat(settings).hasSameSizeAs(ProgramOptionTable.KEYS.all());
         assertThat(settings)
                 .filteredOn(one -> one.path("key").asText().equals("fanout"))
                 .singleElement()
@@ -65,16 +65,16 @@ final class ConfigCommandTest {
         Path bad = Files.writeString(directory.resolve("bad.yaml"), "fanuot: 5\nseed: a\nphi-threshold: 0\n");
 
         assertThat(Run.of("config", "--check", good.toString()).status()).isZero();
-        Run refused = Run.of("config", "--check", bad.toString());
-        assertThat(refused.status()).isEqualTo(2);
-        assertThat(refused.out()).isEmpty();
-        assertThat(refused.err().lines()).hasSize(3).allMatch(line -> line.startsWith("gossip: " + bad + ":"));
+        Run rejected = Run.of("config", "--check", bad.toString());
+        assertThat(rejected.status()).isEqualTo(2);
+        assertThat(rejected.out()).isEmpty();
+        assertThat(rejected.err().lines()).hasSize(3).allMatch(line -> line.startsWith("gossip: " + bad + ":"));
         assertThat(Run.of("config", "--check", directory.resolve("none.yaml").toString()))
                 .isEqualTo(new Run(1, "", "gossip: cannot read " + directory + "/none.yaml: no such file\n"));
     }
 
     @Test
-    void tellsAllThatIsWrongOnACommandLineAtOnce() throws IOException {
+    void reportsAllErrorsOfACommandLineAtOnce() throws IOException {
         Path file = Files.writeString(directory.resolve("gossip.yaml"), "max-members: 0\n");
 
         Run run = Run.of(
@@ -102,15 +102,15 @@ final class ConfigCommandTest {
                         .replaceFirst("(expected|must|starts).*?(, (got|was) .*|$)", "$2"))
                 .containsExactlyInAnyOrder(
                         "unknown option '--fanuot=3', did you mean '--fanout'?",
-                        "'stray' is no option",
-                        "--gossip-interval: its value is missing",
+                        "unexpected argument 'stray'",
+                        "--gossip-interval: the value is missing",
                         file + ":1: max-members: , was 0",
                         "--fanout: , got 'many'",
                         "--phi-threshold: , was 0.0",
-                        "--seed: the value , was 'a'",
-                        "--seed: the value , was 'c'",
-                        "--seed: the value , was 'd'",
-                        "--node-id: given 2 times, it has one value",
+                        "--seed: , was 'a'",
+                        "--seed: , was 'c'",
+                        "--seed: , was 'd'",
+                        "--node-id: given 2 times, but it takes one value",
                         "--plain-socket: , got 'perhaps'",
                         "--allowed-host: , was 'http://x'",
                         "--allowed-host: , was 'y/z'",
@@ -120,7 +120,7 @@ final class ConfigCommandTest {
     }
 
     @Test
-    void tellsWhatElseIsWrongWhereTheFileCannotBeRead() {
+    void reportsOtherErrorsAlongWithAnUnreadableFile() {
         String file = directory.resolve("none.yaml").toString();
 
         assertThat(Run.of("config", "--config", file, "--fanout=99"))
@@ -133,16 +133,16 @@ final class ConfigCommandTest {
     }
 
     @Test
-    void aNodeTellsTheFirstMistakeAndHowManyThereAre() {
+    void nodeReportsTheFirstErrorAndTheNumberOfOthers() {
         assertThat(Run.of("node", "--fanout=many", "--seed=a", "--interval-ms=x")
                         .err())
                 .startsWith("gossip: --")
-                .endsWith("(and 2 more: gossip config tells all) (see gossip node --help)\n")
+                .endsWith("(and 2 more; 'gossip config' lists all errors) (see gossip node --help)\n")
                 .hasLineCount(1);
     }
 
     @Test
-    void doesNotRepeatAValueThatFillsPages() {
+    void shortensAVeryLongValueInAnError() {
         Run run = Run.of("config", "--node-id", "x".repeat(50_000));
 
         assertThat(run.status()).isEqualTo(2);
@@ -153,7 +153,7 @@ final class ConfigCommandTest {
     }
 
     @Test
-    void doesOneThingAtATime() {
+    void rejectsTwoTasksAtOnce() {
         assertThat(Run.of("config", "--schema", "--effective").status()).isEqualTo(2);
     }
 

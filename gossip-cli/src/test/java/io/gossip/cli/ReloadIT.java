@@ -110,14 +110,14 @@ final class ReloadIT {
             assertThat(living(url, NEW_TOKEN)).isEqualTo(2);
             first.terminate();
             assertThat(first.status()).isZero();
-            String[] beforeAndAfter = first.err().split("the configuration was read again", 2);
+            String[] beforeAndAfter = first.err().split("Configuration reloaded", 2);
             assertThat(beforeAndAfter[0]).doesNotContain(" DEBUG ");
             assertThat(beforeAndAfter[1]).contains(" DEBUG ");
             assertThat(first.err())
-                    .contains("GOSSIP_FANUOT in the environment means nothing")
+                    .contains("Ignoring unknown environment variable GOSSIP_FANUOT")
                     .doesNotContain("GOSSIP_PORT")
                     .contains("changed: ")
-                    .contains("left as it was until the next start: cluster-id")
+                    .contains("Configuration changes that need a restart: cluster-id")
                     .doesNotContain(OLD_TOKEN)
                     .doesNotContain(NEW_TOKEN);
         }
@@ -155,7 +155,7 @@ final class ReloadIT {
             for (int times = 1; times <= 2; times++) {
                 member.signal("HUP");
             }
-            member.awaitErr("SIGHUP: the configuration is read again");
+            member.awaitErr("Received SIGHUP, reloading the configuration");
             assertThat(status(url + "/members", "")).isEqualTo(200);
             member.terminate();
             assertThat(member.status()).isZero();

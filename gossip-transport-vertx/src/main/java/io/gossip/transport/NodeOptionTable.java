@@ -2,7 +2,19 @@
 package io.gossip.transport;
 
 import static io.gossip.transport.GossipNodeOptions.*;
+import static io.gossip.transport.option.KeyMetadata.Scope.CLUSTER_MANAGER;
+import static io.gossip.transport.option.KeyMetadata.Scope.PROGRAM;
+import static io.gossip.transport.option.KeyMetadata.Scope.VERTICLE;
+import static io.gossip.transport.option.KeyMetadata.Topic.CONSISTENT_DATA;
+import static io.gossip.transport.option.KeyMetadata.Topic.DIAGNOSTICS;
+import static io.gossip.transport.option.KeyMetadata.Topic.FAILURE_DETECTION;
+import static io.gossip.transport.option.KeyMetadata.Topic.GOSSIP;
+import static io.gossip.transport.option.KeyMetadata.Topic.IDENTITY;
+import static io.gossip.transport.option.KeyMetadata.Topic.LIMITS;
+import static io.gossip.transport.option.KeyMetadata.Topic.NETWORK;
+import static io.gossip.transport.option.KeyMetadata.Topic.SECURITY;
 
+import io.gossip.config.internal.type.AddressType;
 import io.gossip.config.internal.type.OptionalTimeoutType;
 import io.gossip.config.internal.type.PathType;
 import io.gossip.config.internal.type.UnsignedLongType;
@@ -19,13 +31,13 @@ import io.gossip.transport.option.OptionException;
 import io.gossip.transport.option.OptionTable;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The options of a node, one row each: a new one is a row here, its accessors in {@link GossipNodeOptions} and its use.
- * JSON, live changes, flag, environment variable, file key, schema and the table in the documents follow from the row. For
- * the modules of gossip.
+ * The table behind {@link GossipNodeOptions}. Not meant for applications; it is public so that the other modules of this library can read it.
+ *
+ * <p>To add an option, add a row here and accessors to {@code GossipNodeOptions}. Its JSON form, live reconfiguration, flag, environment
+ * variable, file key, schema, help text and entry in the manual all follow from the row.
  */
 public final class NodeOptionTable {
     private static final String PUBLIC_KEY = "(\\p{XDigit}{64}|[A-Za-z0-9+/]{43})";
@@ -39,239 +51,450 @@ public final class NodeOptionTable {
     private static final long HOUR = 3_600_000;
     private static final long YEAR = 365 * 24 * HOUR;
 
-    /** All of them. */
-    public static final OptionTable OPTIONS = new OptionTable(
-            "",
-            Map.of(
-                    "listenAddress", "gossip-addr",
-                    "advertiseAddress", "advertise-addr",
-                    "seedNodes", "seed",
-                    "trustedSigners", "trusted-signer",
-                    "protocolVersion", "protocol",
-                    "deadNodeGraceMillis", "dead-node-grace-period",
-                    "tombstoneGraceMillis", "tombstone-grace-period",
-                    "maxDatagramBytes", "max-datagram",
-                    "receiveBufferBytes", "receive-buffer",
-                    "replyLimitBytes", "reply-limit"));
+    /** The table of all rows. */
+    public static final OptionTable OPTIONS = new OptionTable();
 
-    static final Option<String> NODE_ID = OPTIONS.fixed(
-            "nodeId",
-            Form.text(NodeOptionTable::checkNodeId),
-            null,
-            "identifier of the member, at most 1,024 bytes of ASCII without control characters"
-                    + " (default: generated, server:ADDR-three-readable-words)");
-    static final Option<Long> GENERATION = OPTIONS.fixed(
-            "generation",
-            new UnsignedLongType(),
-            null,
-            "must grow at each restart (default: start time in milliseconds)");
-    static final Option<String> CLUSTER_ID = OPTIONS.fixed(
-            "clusterId",
-            Form.text(NodeOptionTable::checkClusterId),
-            DEFAULT_CLUSTER_ID,
-            "members with another id are refused");
-    static final Option<String> ZONE = OPTIONS.fixed(
-            "zone",
-            Form.text(NodeOptionTable::checkZone),
-            null,
-            "failure domain of the member, such as an availability zone or a rack; Raft voters are spread over zones");
-    static final Option<String> SECRET_FILE = OPTIONS.fixed(
-            "secretFile",
-            new PathType(),
-            null,
-            "secrets, one a line: the first seals what is sent, all open what comes, and nobody without one can join;"
-                    + " read again when it changes (default: none, gossip is open to all)");
-    static final Option<PlainDatagrams> PLAIN = OPTIONS.live(
-            "plain",
-            Form.word(PlainDatagrams.values(), PlainDatagrams::word),
-            null,
-            "with secrets, datagrams that are not sealed: refuse them, accept them, or send them, too (default: refuse)");
-    static final Option<String> IDENTITY_KEY = OPTIONS.fixed(
-            "identityKey",
-            new PathType(),
-            null,
-            "Ed25519 key with which the member signs its state; 'gossip identity new' makes one (default: none)");
-    static final Option<List<String>> TRUSTED_SIGNERS = OPTIONS.live(
-            "trustedSigners",
-            Form.texts(NodeOptionTable::checkSigner),
-            List.of(),
-            "public key, as KEY or KEY@NODE-ID: only state that one of these has signed is believed;"
-                    + " the first comes and the last goes with a restart (default: none, all state is believed)");
-    static final Option<SignatureForm> SIGNATURE_FORM = OPTIONS.fixed(
-            "signatureForm",
-            Form.word(SignatureForm.values(), SignatureForm::word),
-            SignatureForm.OWN,
-            "how state is signed and checked; compatible is the weaker pubkey_signature of other systems");
-    static final Option<String> LISTEN_ADDRESS = OPTIONS.fixed(
-            "listenAddress", Form.text(HostPort::parse), null, "where to listen (default: chosen by the seeds)");
-    static final Option<String> ADVERTISE_ADDRESS = OPTIONS.fixed(
-            "advertiseAddress", Form.text(HostPort::parse), null, "what other members use to reach this one");
-    static final Option<List<String>> SEED_NODES =
-            OPTIONS.live("seedNodes", Form.texts(NodeOptionTable::checkSeedNode), null, "first contacts");
-    static final Option<Long> GOSSIP_INTERVAL = OPTIONS.live(
-            "gossipIntervalMillis",
-            Form.millis(1, HOUR),
-            DEFAULT_GOSSIP_INTERVAL_MILLIS,
-            "time between two rounds, like 100ms or 1s");
-    static final Option<ProtocolChoice> PROTOCOL_VERSION = OPTIONS.live(
-            "protocolVersion",
-            Form.word(ProtocolChoice.values(), ProtocolChoice::word),
-            DEFAULT_PROTOCOL_VERSION,
-            "version used to initiate; auto: the best that each peer reads; v2: v0 for those that do not read it; replies echo the peer's");
-    static final Option<Profile> PROFILE = OPTIONS.fixed(
-            "profile",
-            Form.word(Profile.values(), profile -> profile.name().toLowerCase(Locale.ROOT)),
-            DEFAULT_PROFILE,
-            "interop refuses what would harm Rust peers");
+    static final Option<String> NODE_ID = OPTIONS.define(IDENTITY, "nodeId", Form.text(NodeOptionTable::checkNodeId))
+            .flagAlias("--node_id")
+            .placeholder("ID")
+            .defaultText("generated, like server:ADDR-three-readable-words")
+            .description("The name of this member: 1 to 1,024 ASCII characters, without control characters.")
+            .guidance(
+                    "A stable id lets peers recognize a restarted member. Long ids enlarge every digest in protocols V0 "
+                            + "and V1.")
+            .fixed();
 
-    static final Option<DetectorRule> DETECTOR = OPTIONS.live(
-            "detector",
-            Form.word(DetectorRule.values(), DetectorRule::word),
-            DEFAULT_DETECTOR,
-            "self-doubting: asks itself first whether it can hear, or reference: as Rust members do");
-    static final Option<Double> PHI_THRESHOLD = OPTIONS.live(
-            "phiThreshold",
-            Form.above(0, 1_000),
-            DEFAULT_PHI_THRESHOLD,
-            "suspicion above which a member counts as dead");
-    static final Option<Integer> SAMPLING_WINDOW = OPTIONS.live(
-            "samplingWindow", Form.whole(1, 100_000), DEFAULT_SAMPLING_WINDOW, "heartbeat gaps remembered per member");
-    static final Option<Long> MAX_INTERVAL = OPTIONS.live(
-            "maxIntervalMillis",
-            Form.millis(1, HOUR / 2),
-            DEFAULT_MAX_INTERVAL_MILLIS,
-            "longer heartbeat gaps are not recorded");
-    static final Option<Long> INITIAL_INTERVAL = OPTIONS.live(
-            "initialIntervalMillis",
-            Form.millis(1, HOUR / 2),
-            DEFAULT_INITIAL_INTERVAL_MILLIS,
-            "the gap assumed before any was seen");
-    static final Option<Long> DEAD_NODE_GRACE = OPTIONS.live(
-            "deadNodeGraceMillis",
-            Form.millis(1, YEAR),
-            DEFAULT_DEAD_NODE_GRACE_MILLIS,
-            "how long dead members are listed");
-    static final Option<Long> TOMBSTONE_GRACE = OPTIONS.live(
-            "tombstoneGraceMillis",
-            Form.millis(1, YEAR),
-            DEFAULT_TOMBSTONE_GRACE_MILLIS,
-            "how long deleted keys are kept");
-    static final Option<Integer> FANOUT =
-            OPTIONS.live("fanout", Form.whole(1, 64), DEFAULT_FANOUT, "live members gossiped with in each round");
-    static final Option<Long> PUSH_PAUSE = OPTIONS.live(
-            "pushPauseMillis",
-            Form.millis(0, 60_000),
-            DEFAULT_PUSH_PAUSE_MILLIS,
-            "what is new is sent at once, but no sooner than this after the last time; 0s = it waits for the next round");
-    static final Option<Integer> MAX_MEMBERS =
-            OPTIONS.live("maxMembers", Form.whole(1, 1_000_000), DEFAULT_MAX_MEMBERS, "most members listed");
-    static final Option<Integer> DEAD_NODE_MEMORY = OPTIONS.live(
-            "deadNodeMemory",
-            Form.whole(0, 1_000_000),
-            DEFAULT_DEAD_NODE_MEMORY,
-            "removed members remembered, so that old news brings none of them back");
-    static final Option<Integer> MAX_ENTRY_BYTES = OPTIONS.live(
-            "maxEntryBytes", Form.bytes(1, 60_000), DEFAULT_MAX_ENTRY_BYTES, "largest key and value accepted");
-    static final Option<Integer> MAX_STREAM_BYTES = OPTIONS.live(
-            "maxStreamBytes",
-            Form.bytes(MIN_STREAM_BYTES, 1 << 30),
-            null,
-            "most bytes that a compressed stream may expand to (default: 1/32 of the heap, at most 16MiB)");
-    static final Option<Long> MAX_STATE_BYTES = OPTIONS.live(
-            "maxStateBytes",
-            Form.bytes(MIN_STATE_BYTES, 1L << 40),
-            null,
-            "limit for the keys and values of all members, plus 128 bytes per entry; "
-                    + "at the limit, keys of dead members are evicted, then writes are rejected"
-                    + " (default: 1/4 of the heap, at most 1GiB)");
-    static final Option<Long> MAX_MAP_BYTES = OPTIONS.fixed(
-            "maxMapBytes",
-            Form.bytes(1L << 20, 1L << 40),
-            null,
-            "limit on the cluster manager's eventually consistent maps: keys, values and 200 bytes per entry;"
-                    + " the smallest limit among the members applies"
-                    + " (default: 1/4 of the heap, or max-state-bytes if that is set higher)");
-    static final Option<Integer> MAX_DATAGRAM_BYTES = OPTIONS.fixed(
-            "maxDatagramBytes",
-            Form.bytes(MIN_DATAGRAM_BYTES, 65_507),
-            DEFAULT_MAX_DATAGRAM_BYTES,
-            "most bytes of a datagram that is sent");
-    static final Option<Long> REPLY_LIMIT = OPTIONS.live(
-            "replyLimitBytes",
-            Form.bytes(0, 1L << 40),
-            DEFAULT_REPLY_LIMIT_BYTES,
-            "bytes per second for large answers to strangers, 0 = off");
-    static final Option<Integer> RECEIVE_BUFFER_BYTES = OPTIONS.fixed(
-            "receiveBufferBytes",
-            Form.bytes(65_507, 1 << 26),
-            DEFAULT_RECEIVE_BUFFER_BYTES,
-            "the kernel's queue of datagrams that nobody read yet");
-    static final Option<Boolean> PLAIN_SOCKET = OPTIONS.fixed(
-            "plainSocket",
-            Form.truth(),
-            false,
-            "whether UDP goes through the public socket of Vert.x, not the faster channel behind it");
-    static final Option<Boolean> LIFE_LINE = OPTIONS.fixed(
-            "lifeLine",
-            Form.truth(),
-            DEFAULT_LIFE_LINE,
-            "whether idle TCP connections tell at once when the process of a member ends");
-    static final Option<Integer> PEER_PORT = OPTIONS.fixed(
-            "peerPort",
-            Form.whole(0, 65_535),
-            null,
-            "TCP port for connections between members: life line, shared maps and Raft (default: any free port)");
-    static final Option<Integer> LIFE_LINE_PORT =
-            OPTIONS.fixed("lifeLinePort", Form.whole(0, 65_535), DEFAULT_LIFE_LINE_PORT, "former name of peer-port");
-    static final Option<Integer> BUS_PORT = OPTIONS.fixed(
-            "busPort", Form.whole(0, 65_535), 0, "TCP port of the cluster manager's event bus, 0 = any free port");
-    static final Option<Boolean> LOCAL_DISCOVERY = OPTIONS.fixed(
-            "localDiscovery",
-            Form.truth(),
-            true,
-            "whether cluster managers without an address and seeds find each other on the loopback");
-    static final Option<Integer> EXPECTED_MEMBERS = OPTIONS.fixed(
-            "expectedMembers",
-            Form.whole(1, 10_000),
-            null,
-            "how many members the first start has, for locks, counters and maps that hold in a partition (default: none)");
-    static final Option<Long> LOCK_LEASE = OPTIONS.fixed(
-            "lockLeaseMillis",
-            Form.millis(3_000, 600_000),
-            DEFAULT_LOCK_LEASE.toMillis(),
-            "how long this member keeps its locks while it is silent");
-    static final Option<Long> BOOTSTRAP_TIMEOUT = OPTIONS.fixed(
-            "bootstrapTimeoutMillis",
-            new OptionalTimeoutType(Form.millis(0, YEAR), NEVER.toMillis()),
-            DEFAULT_BOOTSTRAP_TIMEOUT.toMillis(),
-            "how long the Raft bootstrap waits for silent seed nodes, or never");
-    static final Option<QuorumRecovery> QUORUM_RECOVERY = OPTIONS.fixed(
-            "quorumRecovery",
-            Form.word(QuorumRecovery.values(), QuorumRecovery::word),
-            DEFAULT_QUORUM_RECOVERY,
-            "recovery from a lost quorum; safe: only if nothing can be lost; available: also after a timeout");
-    static final Option<Long> QUORUM_RECOVERY_TIMEOUT = OPTIONS.fixed(
-            "quorumRecoveryTimeoutMillis",
-            Form.millis(5_000, YEAR),
-            DEFAULT_QUORUM_RECOVERY_TIMEOUT.toMillis(),
-            "how long the quorum must be missing before quorum-recovery=available recovers");
-    static final Option<Long> MAX_CONSISTENT_BYTES = OPTIONS.fixed(
-            "maxConsistentBytes",
-            Form.bytes(1L << 20, 1L << 40),
-            DEFAULT_MAX_CONSISTENT_BYTES,
-            "limit on the size of consistent maps and counters; the leader's value applies");
-    static final Option<Boolean> SOLICITED_ANSWERS_ONLY = OPTIONS.fixed(
-            "solicitedAnswersOnly",
-            Form.truth(),
-            DEFAULT_SOLICITED_ANSWERS_ONLY,
-            "whether answers are taken only from addresses asked lately");
-    static final Option<Long> RANDOM_SEED =
-            OPTIONS.fixed("randomSeed", Form.whole(), null, "start value of the random generator, for tests");
-    static final Option<Long> SEED_REFRESH = OPTIONS.live(
-            "seedRefreshMillis",
-            Form.millis(1, 24 * HOUR),
-            DEFAULT_SEED_REFRESH_MILLIS,
-            "time between two look-ups of the host names among the seed nodes");
+    static final Option<Long> GENERATION = OPTIONS.define(IDENTITY, "generation", new UnsignedLongType())
+            .defaultText("the start time in milliseconds")
+            .description("The number that tells restarts of a node id apart. It must increase with each start.")
+            .guidance("Set it only if the clock can go back between two starts.")
+            .fixed();
+
+    static final Option<String> CLUSTER_ID = OPTIONS.define(
+                    IDENTITY, "clusterId", Form.text(NodeOptionTable::checkClusterId))
+            .flagAlias("--cluster_id")
+            .placeholder("ID")
+            .defaultValue(DEFAULT_CLUSTER_ID)
+            .description("The name of the cluster. Members with different cluster ids reject each other.")
+            .guidance("It keeps clusters from merging by accident, but it is not authentication.")
+            .fixed();
+
+    static final Option<String> ZONE = OPTIONS.define(IDENTITY, "zone", Form.text(NodeOptionTable::checkZone))
+            .placeholder("ZONE")
+            .description(
+                    "The failure domain of this member, such as an availability zone or a rack. Raft voters are spread "
+                            + "over zones.")
+            .fixed();
+
+    static final Option<String> SECRET_FILE = OPTIONS.define(SECURITY, "secretFile", PathType.FILE)
+            .defaultText("none; traffic is not encrypted and anyone can join")
+            .description(
+                    "The file of shared secrets, one per line. The first secret encrypts outgoing traffic, and all are "
+                            + "accepted for decryption. The content is reloaded when it changes.")
+            .guidance("Only members that have one of the secrets can join. Several lines allow key rotation without "
+                    + "downtime.")
+            .fixed();
+
+    static final Option<PlainDatagrams> PLAIN = OPTIONS.define(
+                    SECURITY, "plain", Form.word(PlainDatagrams.values(), PlainDatagrams::word))
+            .defaultText("refuse")
+            .description(
+                    "The treatment of unencrypted datagrams if `secret-file` is set. `refuse` rejects them, `accept` "
+                            + "accepts them, and `send` also sends unencrypted.")
+            .guidance(
+                    "Use `send` and `accept` only while you turn encryption on or off in a running cluster, because they "
+                            + "let anyone join.")
+            .live();
+
+    static final Option<String> IDENTITY_KEY = OPTIONS.define(SECURITY, "identityKey", PathType.FILE)
+            .description(
+                    "The Ed25519 private key with which this member signs its state. `gossip identity new` creates one.")
+            .guidance("Each signature costs a pass over the member's state and one Ed25519 operation.")
+            .fixed();
+
+    static final Option<List<String>> TRUSTED_SIGNERS = OPTIONS.define(
+                    SECURITY, "trustedSigners", Form.texts(NodeOptionTable::checkSigner))
+            .key("trusted-signer")
+            .placeholder("KEY")
+            .defaultValue(List.of())
+            .defaultText("none; all state is accepted")
+            .description(
+                    "A trusted public key, written as KEY or KEY@NODE-ID. If any is set, the state of another member is "
+                            + "accepted only with a valid signature.")
+            .guidance("Adding the first key or removing the last one needs a restart.")
+            .live();
+
+    static final Option<SignatureForm> SIGNATURE_FORM = OPTIONS.define(
+                    SECURITY, "signatureForm", Form.word(SignatureForm.values(), SignatureForm::word))
+            .defaultValue(SignatureForm.OWN)
+            .description(
+                    "The format in which state is signed and verified. `compatible` is the weaker `pubkey_signature` "
+                            + "format of other systems.")
+            .fixed();
+
+    static final Option<String> LISTEN_ADDRESS = OPTIONS.define(
+                    NETWORK, "listenAddress", new AddressType(HostPort::parse))
+            .key("gossip-addr")
+            .flagAlias("--gossip_addr")
+            .defaultText("--listen-addr if set, else the address that routes to a seed node, else 127.0.0.1:10000")
+            .description("The UDP address on which this member listens for gossip. Port 0 takes any free port.")
+            .guidance("An address that routes to a seed node is used with that seed's port. The program does not use "
+                    + "`listen-addr` if that is a wildcard, a seed node is remote and `advertise-addr` is not set. "
+                    + "Applications have no `listen-addr`.")
+            .fixed();
+
+    static final Option<String> ADVERTISE_ADDRESS = OPTIONS.define(
+                    NETWORK, "advertiseAddress", new AddressType(HostPort::parse))
+            .key("advertise-addr")
+            .flagAlias("--advertise_addr")
+            .defaultText("the gossip address; for a wildcard, the address that routes to a seed node")
+            .description("The address at which other members reach this member.")
+            .guidance("Set it behind NAT or a port mapping. It must not be a wildcard.")
+            .fixed();
+
+    static final Option<List<String>> SEED_NODES = OPTIONS.define(
+                    NETWORK, "seedNodes", Form.list(new AddressType(NodeOptionTable::checkSeedNode), "strings"))
+            .key("seed")
+            .description(
+                    "A seed node, which this member contacts to join the cluster. A DNS name stands for all of its "
+                            + "addresses.")
+            .guidance("With several seed nodes, a member can still join while one of them is down.")
+            .live();
+
+    static final Option<Long> GOSSIP_INTERVAL = OPTIONS.define(GOSSIP, "gossipIntervalMillis", Form.millis(1, HOUR))
+            .defaultValue(DEFAULT_GOSSIP_INTERVAL_MILLIS)
+            .description("The time between two gossip rounds.")
+            .guidance(
+                    "A shorter interval detects failures and repairs lost updates sooner, but costs more bandwidth and "
+                            + "CPU time, and shorter pauses cause false positives. Give all members the same value.")
+            .live();
+
+    static final Option<ProtocolChoice> PROTOCOL_VERSION = OPTIONS.define(
+                    GOSSIP, "protocolVersion", Form.word(ProtocolChoice.values(), ProtocolChoice::word))
+            .key("protocol")
+            .defaultValue(DEFAULT_PROTOCOL_VERSION)
+            .description(
+                    "The protocol version in which this member starts a handshake. `auto` uses the best version that each"
+                            + " peer supports. `v2` falls back to V0 for peers without V2.")
+            .guidance(
+                    "A response always uses the version of its request. Higher versions have smaller digests, and every "
+                            + "member can read V0.")
+            .live();
+
+    static final Option<Profile> PROFILE = OPTIONS.define(
+                    GOSSIP,
+                    "profile",
+                    Form.word(Profile.values(), profile -> profile.name().toLowerCase(Locale.ROOT)))
+            .defaultValue(DEFAULT_PROFILE)
+            .description(
+                    "The compatibility mode. `interop` rejects keys that would harm Rust members, and `jvm` allows them.")
+            .guidance("Use `jvm` only if no chitchat member will ever join.")
+            .fixed();
+
+    static final Option<DetectorRule> DETECTOR = OPTIONS.define(
+                    FAILURE_DETECTION, "detector", Form.word(DetectorRule.values(), DetectorRule::word))
+            .defaultValue(DEFAULT_DETECTOR)
+            .description(
+                    "The failure detector mode. `self-doubting` discounts local pauses and packet loss. `reference` "
+                            + "behaves like chitchat.")
+            .guidance(
+                    "`self-doubting` has fewer false positives, but takes up to four times as long to detect a failure "
+                            + "while the member receives little gossip.")
+            .live();
+
+    static final Option<Double> PHI_THRESHOLD = OPTIONS.define(FAILURE_DETECTION, "phiThreshold", Form.above(0, 1_000))
+            .defaultValue(DEFAULT_PHI_THRESHOLD)
+            .description(
+                    "The suspicion level above which a member is declared dead. Phi is the time since the last heartbeat,"
+                            + " divided by the mean inter-arrival time.")
+            .guidance("A higher threshold tolerates longer pauses and more packet loss. A lower one detects failures "
+                    + "sooner, with more false positives.")
+            .live();
+
+    static final Option<Integer> SAMPLING_WINDOW = OPTIONS.define(
+                    FAILURE_DETECTION, "samplingWindow", Form.whole(1, 100_000))
+            .defaultValue(DEFAULT_SAMPLING_WINDOW)
+            .description("The number of heartbeat inter-arrival times that are kept per member.")
+            .guidance(
+                    "A larger window gives a steadier mean and needs more memory. A smaller one adapts faster to a new "
+                            + "heartbeat rate.")
+            .live();
+
+    static final Option<Long> MAX_INTERVAL = OPTIONS.define(
+                    FAILURE_DETECTION, "maxIntervalMillis", Form.millis(1, HOUR / 2))
+            .defaultValue(DEFAULT_MAX_INTERVAL_MILLIS)
+            .description("The longest heartbeat inter-arrival time that is recorded.")
+            .guidance(
+                    "With a higher value, outages enter the mean and slow down later detection. With a lower one, slow "
+                            + "heartbeats are not sampled, so keep it well above `gossip-interval`.")
+            .live();
+
+    static final Option<Long> INITIAL_INTERVAL = OPTIONS.define(
+                    FAILURE_DETECTION, "initialIntervalMillis", Form.millis(1, HOUR / 2))
+            .defaultValue(DEFAULT_INITIAL_INTERVAL_MILLIS)
+            .description("The heartbeat inter-arrival time that is assumed for a new member.")
+            .guidance(
+                    "A higher value protects new members from false positives. A lower one detects their failure sooner.")
+            .live();
+
+    static final Option<Long> DEAD_NODE_GRACE = OPTIONS.define(
+                    FAILURE_DETECTION, "deadNodeGraceMillis", Form.millis(1, YEAR))
+            .key("dead-node-grace-period")
+            .defaultValue(DEFAULT_DEAD_NODE_GRACE_MILLIS)
+            .description("The time for which a dead member stays in the member list.")
+            .guidance(
+                    "A longer period lets longer network partitions heal cheaply, but dead members take up memory and "
+                            + "enlarge the digests. Give all members the same value.")
+            .live();
+
+    static final Option<Long> TOMBSTONE_GRACE = OPTIONS.define(GOSSIP, "tombstoneGraceMillis", Form.millis(1, YEAR))
+            .key("tombstone-grace-period")
+            .defaultValue(DEFAULT_TOMBSTONE_GRACE_MILLIS)
+            .description("The time for which tombstones of deleted keys, and values with a time to live, are kept.")
+            .guidance(
+                    "A longer period needs more memory. A peer that misses a deletion for longer than this period has to "
+                            + "fetch the owner's whole state again. Give all members the same value.")
+            .live();
+
+    static final Option<Integer> FANOUT = OPTIONS.define(GOSSIP, "fanout", Form.whole(1, 64))
+            .defaultValue(DEFAULT_FANOUT)
+            .description("The number of live members that this member contacts in each round.")
+            .guidance(
+                    "A higher fanout spreads updates and heartbeats faster and tolerates more packet loss, but traffic "
+                            + "and CPU time grow in proportion.")
+            .live();
+
+    static final Option<Long> PUSH_PAUSE = OPTIONS.define(GOSSIP, "pushPauseMillis", Form.millis(0, 60_000))
+            .defaultValue(DEFAULT_PUSH_PAUSE_MILLIS)
+            .description(
+                    "The minimum time between two eager pushes of updates. 0 disables eager push, so that updates wait "
+                            + "for the next round.")
+            .guidance(
+                    "A longer pause batches frequent writes into fewer datagrams, but delays them. An isolated write is "
+                            + "pushed without delay.")
+            .live();
+
+    static final Option<Integer> MAX_MEMBERS = OPTIONS.define(LIMITS, "maxMembers", Form.whole(1, 1_000_000))
+            .defaultValue(DEFAULT_MAX_MEMBERS)
+            .description("The maximum number of members in the member list.")
+            .guidance(
+                    "Unverified members can fill a quarter of the list, so lower the limit on a small heap. A limit below"
+                            + " the cluster's size leaves members out.")
+            .live();
+
+    static final Option<Integer> DEAD_NODE_MEMORY = OPTIONS.define(LIMITS, "deadNodeMemory", Form.whole(0, 1_000_000))
+            .defaultValue(DEFAULT_DEAD_NODE_MEMORY)
+            .description(
+                    "The number of removed members that are remembered, so that stale gossip does not add them again.")
+            .guidance(
+                    "A higher number needs more memory. With a lower one, removed members can reappear in the list if "
+                            + "members are replaced often.")
+            .live();
+
+    static final Option<Integer> MAX_ENTRY_BYTES = OPTIONS.define(LIMITS, "maxEntryBytes", Form.bytes(1, 60_000))
+            .defaultValue(DEFAULT_MAX_ENTRY_BYTES)
+            .description("The maximum combined size of a key and its value that this member writes.")
+            .guidance("An entry must fit into one datagram, so large entries depend on IP fragmentation.")
+            .live();
+
+    static final Option<Integer> MAX_STREAM_BYTES = OPTIONS.define(
+                    LIMITS, "maxStreamBytes", Form.bytes(MIN_STREAM_BYTES, 1 << 30))
+            .defaultText("1/32 of the heap, at most 16MiB")
+            .description("The maximum decompressed size of a compressed stream in a received datagram.")
+            .guidance("Processing a datagram can briefly take eleven times this much memory. Datagrams that exceed the "
+                    + "limit are dropped.")
+            .live();
+
+    static final Option<Long> MAX_STATE_BYTES = OPTIONS.define(
+                    LIMITS, "maxStateBytes", Form.bytes(MIN_STATE_BYTES, 1L << 40))
+            .defaultText("1/4 of the heap, at most 1GiB")
+            .description(
+                    "The limit on the keys and values of all members together, counting 128 extra bytes per entry.")
+            .guidance(
+                    "At the limit, the keys of dead members are evicted, and then writes are rejected. A higher limit "
+                            + "needs more heap.")
+            .live();
+
+    static final Option<Long> MAX_MAP_BYTES = OPTIONS.define(LIMITS, "maxMapBytes", Form.bytes(1L << 20, 1L << 40))
+            .scopes(PROGRAM, CLUSTER_MANAGER)
+            .defaultText("1/4 of the heap, or max-state-bytes if that is set higher")
+            .description(
+                    "The limit on the cluster manager's eventually consistent maps, counting 200 extra bytes per entry. "
+                            + "It has no effect on `gossip node`.")
+            .guidance("Every member stores every entry, so the smallest limit among the members applies. At the limit, "
+                    + "writes that add data fail. A higher limit needs more heap on every member.")
+            .fixed();
+
+    static final Option<Integer> MAX_DATAGRAM_BYTES = OPTIONS.define(
+                    NETWORK, "maxDatagramBytes", Form.bytes(MIN_DATAGRAM_BYTES, 65_507))
+            .key("max-datagram")
+            .defaultValue(DEFAULT_MAX_DATAGRAM_BYTES)
+            .description("The maximum size of a datagram that this member sends.")
+            .guidance(
+                    "A size below the path MTU, such as 1232, avoids IP fragmentation, but large states and digests then "
+                            + "take more datagrams. The size must also be at least 128 + cluster id + 2 × (node id + 17, or 29 with"
+                            + " IPv6) bytes.")
+            .fixed();
+
+    static final Option<Long> REPLY_LIMIT = OPTIONS.define(LIMITS, "replyLimitBytes", Form.bytes(0, 1L << 40))
+            .key("reply-limit")
+            .defaultValue(DEFAULT_REPLY_LIMIT_BYTES)
+            .description(
+                    "The bytes per second that this member spends on large responses to unverified senders. 0 disables "
+                            + "the limit.")
+            .guidance(
+                    "A lower limit reduces the traffic that forged requests can direct at others. A higher one speeds up "
+                            + "joining when many members with a large state start at once.")
+            .live();
+
+    static final Option<Integer> RECEIVE_BUFFER_BYTES = OPTIONS.define(
+                    NETWORK, "receiveBufferBytes", Form.bytes(65_507, 1 << 26))
+            .key("receive-buffer")
+            .defaultValue(DEFAULT_RECEIVE_BUFFER_BYTES)
+            .description("The size of the UDP receive buffer that is requested from the kernel.")
+            .guidance(
+                    "A larger buffer absorbs bursts, and takes kernel memory rather than heap. If it is too small, "
+                            + "datagrams are lost and members flap between dead and live. Linux caps it at `net.core.rmem_max`.")
+            .fixed();
+
+    static final Option<Boolean> PLAIN_SOCKET = OPTIONS.define(NETWORK, "plainSocket", Form.truth())
+            .defaultValue(false)
+            .description(
+                    "Whether UDP uses the public socket API of Vert.x instead of the underlying Netty channel. This is "
+                            + "unrelated to encryption.")
+            .guidance("The public API is slower, but does not depend on Vert.x internals.")
+            .fixed();
+
+    static final Option<Boolean> LIFE_LINE = OPTIONS.define(FAILURE_DETECTION, "lifeLine", Form.truth())
+            .defaultValue(DEFAULT_LIFE_LINE)
+            .description(
+                    "Whether this member keeps TCP liveness connections (the life line), which reveal at once that a "
+                            + "member's process has ended.")
+            .guidance("Without them, a crash is detected only from missing heartbeats, which takes several gossip "
+                    + "intervals.")
+            .fixed();
+
+    static final Option<Integer> PEER_PORT = OPTIONS.define(NETWORK, "peerPort", Form.whole(0, 65_535))
+            .defaultText("any free port")
+            .description(
+                    "The TCP port for connections between members, which carry the life line, map replication and Raft.")
+            .guidance("Set a fixed port if a firewall or a service mesh is between the members.")
+            .fixed();
+
+    static final Option<Integer> LIFE_LINE_PORT = OPTIONS.define(NETWORK, "lifeLinePort", Form.whole(0, 65_535))
+            .alternativeTo("peer-port")
+            .defaultValue(DEFAULT_LIFE_LINE_PORT)
+            .description("The former name of `peer-port`.")
+            .fixed();
+
+    static final Option<Integer> BUS_PORT = OPTIONS.define(NETWORK, "busPort", Form.whole(0, 65_535))
+            .scopes(CLUSTER_MANAGER)
+            .defaultValue(0)
+            .description("The TCP port of the clustered event bus. 0 takes any free port.")
+            .guidance("Set a fixed port if a firewall or a service mesh is between the members. A port in the "
+                    + "`EventBusOptions` of Vert.x takes precedence.")
+            .fixed();
+
+    static final Option<Boolean> LOCAL_DISCOVERY = OPTIONS.define(NETWORK, "localDiscovery", Form.truth())
+            .scopes(CLUSTER_MANAGER)
+            .defaultValue(true)
+            .description(
+                    "Whether cluster managers without an address and seed nodes find each other on the loopback, on UDP "
+                            + "ports 10000 to 10009.")
+            .guidance("This suits development, but unrelated applications on one machine may join each other. If it is "
+                    + "false, such a member uses port 10000 and contacts nobody.")
+            .fixed();
+
+    static final Option<Integer> EXPECTED_MEMBERS = OPTIONS.define(
+                    CONSISTENT_DATA, "expectedMembers", Form.whole(1, 10_000))
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .description(
+                    "The number of members at the first start of the cluster. Setting it enables linearizable locks, "
+                            + "counters and maps.")
+            .guidance(
+                    "More than half of this number bootstrap the Raft group together. If it is too high, the bootstrap "
+                            + "waits for members that never come. If it is too low, a network partition at the first start can "
+                            + "produce two groups. With 1, the member without seed nodes bootstraps the group.")
+            .fixed();
+
+    static final Option<Long> LOCK_LEASE = OPTIONS.define(
+                    CONSISTENT_DATA, "lockLeaseMillis", Form.millis(3_000, 600_000))
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(DEFAULT_LOCK_LEASE.toMillis())
+            .description("The time for which this member keeps its locks while it is unresponsive.")
+            .guidance(
+                    "A longer lease survives longer pauses and network outages, but others wait longer for the locks of a"
+                            + " crashed member. Each member's value applies to its own locks. While a member of release 0.2.0 is in"
+                            + " the cluster, 5 s applies.")
+            .fixed();
+
+    static final Option<Long> BOOTSTRAP_TIMEOUT = OPTIONS.define(
+                    CONSISTENT_DATA, "bootstrapTimeoutMillis", OptionalTimeoutType.upTo(YEAR, NEVER.toMillis()))
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(DEFAULT_BOOTSTRAP_TIMEOUT.toMillis())
+            .description("The time for which the Raft bootstrap waits for seed nodes that do not respond.")
+            .guidance(
+                    "After the timeout, a majority of `expected-members` bootstraps a group without them, so a longer "
+                            + "network partition can produce a second group. `never` (`GossipNodeOptions.NEVER`) rules that out, "
+                            + "but then a seed address that stays silent blocks the bootstrap.")
+            .fixed();
+
+    static final Option<QuorumRecovery> QUORUM_RECOVERY = OPTIONS.define(
+                    CONSISTENT_DATA, "quorumRecovery", Form.word(QuorumRecovery.values(), QuorumRecovery::word))
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(DEFAULT_QUORUM_RECOVERY)
+            .description("The policy for recovery from a lost quorum.")
+            .guidance(
+                    "With `safe`, the group recovers automatically only if no acknowledged write can be lost and no other"
+                            + " side can have a quorum. Otherwise operations fail until the voters return or an operator acts. "
+                            + "`available` also recovers when the quorum has been missing for `quorum-recovery-timeout` and more "
+                            + "than half of `expected-members` are live. It can lose acknowledged writes, and locks are not "
+                            + "exclusive while two groups exist. Give all members the same value.")
+            .fixed();
+
+    static final Option<Long> QUORUM_RECOVERY_TIMEOUT = OPTIONS.define(
+                    CONSISTENT_DATA, "quorumRecoveryTimeoutMillis", Form.millis(5_000, YEAR))
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(DEFAULT_QUORUM_RECOVERY_TIMEOUT.toMillis())
+            .description("The time for which the quorum must be missing before the policy `available` recovers.")
+            .guidance("A shorter timeout ends an outage sooner, but mistakes more pauses and network partitions for "
+                    + "crashes.")
+            .fixed();
+
+    static final Option<Long> MAX_CONSISTENT_BYTES = OPTIONS.define(
+                    CONSISTENT_DATA, "maxConsistentBytes", Form.bytes(1L << 20, 1L << 40))
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(DEFAULT_MAX_CONSISTENT_BYTES)
+            .description("The limit on the size of consistent maps and counters.")
+            .guidance(
+                    "The leader's value applies, and writes that would grow the state past it are rejected. A higher "
+                            + "limit needs more heap on every member that can become a voter, and makes snapshot transfers longer.")
+            .fixed();
+
+    static final Option<Boolean> SOLICITED_ANSWERS_ONLY = OPTIONS.define(SECURITY, "solicitedAnswersOnly", Form.truth())
+            .defaultValue(DEFAULT_SOLICITED_ANSWERS_ONLY)
+            .description(
+                    "Whether SYN-ACK and ACK messages are accepted only from addresses that this member has contacted "
+                            + "recently.")
+            .guidance(
+                    "This makes forged updates harder to inject. It can also drop eager pushes, whose updates then arrive"
+                            + " with a later round.")
+            .fixed();
+
+    static final Option<Long> RANDOM_SEED = OPTIONS.define(DIAGNOSTICS, "randomSeed", Form.whole())
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultText("chosen by the system")
+            .description(
+                    "The seed of the member's random number generator, for reproducible tests. It is unrelated to seed "
+                            + "nodes.")
+            .fixed();
+
+    static final Option<Long> SEED_REFRESH = OPTIONS.define(NETWORK, "seedRefreshMillis", Form.millis(1, 24 * HOUR))
+            .defaultValue(DEFAULT_SEED_REFRESH_MILLIS)
+            .description("The time between two DNS lookups of the seed nodes' names.")
+            .guidance("A shorter time notices new addresses sooner, but sends more DNS queries. A member that is alone "
+                    + "looks the names up sooner in any case.")
+            .live();
 
     private NodeOptionTable() {}
 

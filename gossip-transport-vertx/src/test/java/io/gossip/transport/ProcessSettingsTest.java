@@ -43,7 +43,7 @@ class ProcessSettingsTest {
     }
 
     @Test
-    void takesPropertiesBeforeVariables() {
+    void propertiesOverrideVariables() {
         properties.setProperty("gossip.seed", "10.0.0.1:1, seed.example:2");
         properties.setProperty("gossip.gossip-interval", "200ms");
 
@@ -58,7 +58,7 @@ class ProcessSettingsTest {
     }
 
     @Test
-    void readsWhatNoShellHasSeenAsTheCommandLineDoes() {
+    void unquotesVariablesAsTheProgramDoes() {
         Map<String, String> variables =
                 Map.of("GOSSIP_CLUSTER_ID", "\"shop\"", "GOSSIP_SEED", "'a:1 b:2,'", "GOSSIP_FANOUT", " ");
 
@@ -103,7 +103,7 @@ class ProcessSettingsTest {
     }
 
     @Test
-    void namesWhereAWrongValueStands() {
+    void namesTheSourceOfAnInvalidValue() {
         assertThatThrownBy(() -> optionsOf(properties, Map.of("GOSSIP_FANOUT", "many")))
                 .hasMessage("GOSSIP_FANOUT in the environment: expected a whole number, got 'many'");
         properties.setProperty("gossip.fanout", "65");
@@ -112,27 +112,27 @@ class ProcessSettingsTest {
     }
 
     @Test
-    void saysWhatWasMeantByAMisspeltName() {
+    void suggestsTheIntendedNameForAMisspelledOne() {
         properties.setProperty("gossip.seeed", "a:1");
         properties.setProperty("gossip.shop", "mine");
         Map<String, String> variables = Map.of(
                 "GOSSIP_CLUSTERID", "a", "GOSSIP_PORT", "tcp://10.0.0.1:80", "GOSSIP_CONFIG", "", "GOSSIP_SEED", "");
 
-        assertThat(SETTINGS.misspelt(properties, variables))
+        assertThat(SETTINGS.misspellingWarnings(properties, variables))
                 .containsExactly(
-                        "system property gossip.seeed is no setting, did you mean gossip.seed?",
-                        "environment variable GOSSIP_CLUSTERID is no setting, did you mean GOSSIP_CLUSTER_ID?");
+                        "Ignoring unknown system property gossip.seeed, did you mean gossip.seed?",
+                        "Ignoring unknown environment variable GOSSIP_CLUSTERID, did you mean GOSSIP_CLUSTER_ID?");
     }
 
     @Test
-    void namesAllThatIsWrong() {
+    void reportsAllErrors() {
         properties.setProperty("gossip.seed", "a,b:1,c");
 
         assertThatThrownBy(() -> optionsOf(properties, Map.of("GOSSIP_NODE_ID", "\"a", "GOSSIP_GOSSIP_INTERVAL", "0s")))
                 .hasMessageContainingAll(
                         "gossip.seed: must be HOST:PORT with a port after the host, like name:7280, was 'a'",
                         "was 'c'",
-                        "GOSSIP_NODE_ID in the environment: a quote alone",
+                        "GOSSIP_NODE_ID in the environment: unmatched quote",
                         "GOSSIP_GOSSIP_INTERVAL in the environment: must be between 1ms and 1h");
     }
 
@@ -144,7 +144,7 @@ class ProcessSettingsTest {
                 "a.json | '{\"seed\": [\"10.0.0.1:1\", \"seed.example:2\"], \"gossip-interval\": \"200ms\", \"fanout\": 4}'",
                 "a.properties | 'seed=10.0.0.1:1,seed.example:2\ngossip-interval=200ms\nfanout=4'"
             })
-    void takesTheFileLast(String name, String text) throws IOException {
+    void variablesOverrideTheFile(String name, String text) throws IOException {
         Path file = Files.writeString(directory.resolve(name), text.replace("\\n", "\n"));
         properties.setProperty("gossip.config", file.toString());
 
@@ -158,7 +158,7 @@ class ProcessSettingsTest {
     }
 
     @Test
-    void namesTheLineOfTheFileThatIsWrong() throws IOException {
+    void namesTheInvalidLineOfTheFile() throws IOException {
         Path file = directory.resolve("a.yaml");
         Map<String, String> environment = Map.of("GOSSIP_CONFIG", file.toString());
         assertThatThrownBy(() -> optionsOf(properties, environment))
@@ -171,7 +171,7 @@ class ProcessSettingsTest {
                 .hasMessage(file + ":2: unknown key 'sede', did you mean 'seed'?");
         Files.writeString(file, "node-id: ${NAME}");
         assertThatThrownBy(() -> optionsOf(properties, environment))
-                .hasMessage(file + ":1: node-id: nothing replaces ${NAME} here, write what it stands for");
+                .hasMessage(file + ":1: node-id: the placeholder ${NAME} is not expanded; write the actual value");
     }
 
     private static GossipNodeOptions optionsOf(Properties properties, Map<String, String> environment) {

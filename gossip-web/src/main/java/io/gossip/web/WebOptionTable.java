@@ -1,9 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
+import static io.gossip.transport.option.KeyMetadata.Scope.PROGRAM;
+import static io.gossip.transport.option.KeyMetadata.Topic.HTTP;
 import static io.gossip.web.GossipWebOptions.*;
 import static io.gossip.web.WebSecurityOptions.DEFAULT_MAX_CONNECTIONS;
 
+import io.gossip.config.internal.type.AddressType;
+import io.gossip.config.internal.type.BooleanType;
+import io.gossip.config.internal.type.TextType;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.option.Form;
@@ -17,106 +22,129 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The options of a web interface, one row each: a new one is a row here, its accessors in {@link GossipWebOptions} or {@link
- * WebSecurityOptions}, and its use. For the modules of gossip.
+ * The tables behind {@link GossipWebOptions} and {@link WebSecurityOptions}. Not meant for applications; they are public so that the program
+ * can derive its flags from them. To add an option, add a row here and accessors to its options class.
  */
 public final class WebOptionTable {
     private static final int MAX_CLIENTS = 1_000_000;
     private static final Form<String> NOT_BLANK = Form.text(WebOptionTable::checkNotBlank);
-    /** Those of the interface. */
-    public static final OptionTable OPTIONS = new OptionTable(
-            "",
-            Map.of(
-                    "host",
-                    "listen-addr",
-                    "setKeyByGet",
-                    "set-kv-by-post-only",
-                    "advertiseAddress",
-                    "http-advertise-addr"));
+    /** The rows of {@link GossipWebOptions}. The map names the program's own keys that set rows without a key. */
+    public static final OptionTable OPTIONS =
+            new OptionTable("", Map.of("host", "listen-addr", "setKeyByGet", "set-kv-by-post-only"));
 
-    static final Option<String> HOST = OPTIONS.fixed("host", NOT_BLANK, DEFAULT_HOST, "where to listen");
+    static final Option<String> HOST =
+            OPTIONS.fixed("host", NOT_BLANK, DEFAULT_HOST, "The host on which HTTP listens.");
     static final Option<Integer> PORT =
-            OPTIONS.fixed("port", Form.whole(0, 65_535), DEFAULT_PORT, "the TCP port, 0 = any free one");
-    static final Option<String> ADDRESS_PREFIX =
-            OPTIONS.fixed("addressPrefix", NOT_BLANK, DEFAULT_ADDRESS_PREFIX, "which node to show");
+            OPTIONS.fixed("port", Form.whole(0, 65_535), DEFAULT_PORT, "The HTTP port. 0 takes any free port.");
+    static final Option<String> ADDRESS_PREFIX = OPTIONS.fixed(
+            "addressPrefix", NOT_BLANK, DEFAULT_ADDRESS_PREFIX, "The event bus address prefix of the node to serve.");
     static final Option<Boolean> SET_KEY_BY_GET =
-            OPTIONS.fixed("setKeyByGet", Form.truth(), DEFAULT_SET_KEY_BY_GET, "whether GET /set_kv may write");
-    static final Option<Boolean> COMPARE_MEMBERS = OPTIONS.fixed(
-            "compareMembers",
-            Form.truth(),
-            DEFAULT_COMPARE_MEMBERS,
-            "whether GET /api/v1/diff may ask another member what it believes");
+            OPTIONS.fixed("setKeyByGet", Form.truth(), DEFAULT_SET_KEY_BY_GET, "Whether GET /set_kv may write.");
+
+    static final Option<Boolean> COMPARE_MEMBERS = OPTIONS.define(HTTP, "compareMembers", Form.truth())
+            .scopes(PROGRAM)
+            .defaultValue(DEFAULT_COMPARE_MEMBERS)
+            .description("Whether `GET /api/v1/diff` may fetch another member's view of the cluster.")
+            .guidance("Turn it off if HTTP clients must not cause requests to other members.")
+            .fixed();
+
     static final Option<Long> GOSSIP_INTERVAL = OPTIONS.live(
             "gossipIntervalMillis",
             Form.millis(1, 3_600_000),
             DEFAULT_GOSSIP_INTERVAL_MILLIS,
-            "how old the heartbeats in GET / may be");
-    static final Option<Integer> MAX_EVENT_STREAMS = OPTIONS.live(
-            "maxEventStreams",
-            Form.whole(0, MAX_CLIENTS),
-            DEFAULT_MAX_EVENT_STREAMS,
-            "event streams open at a time, 0 = none");
-    static final Option<Integer> MAX_HELD_ANSWERS = OPTIONS.live(
-            "maxHeldAnswers",
-            Form.whole(0, MAX_CLIENTS),
-            DEFAULT_MAX_HELD_ANSWERS,
-            "answers held at a time until something changes, 0 = none");
-    static final Option<Long> EVENT_LOG_BYTES = OPTIONS.fixed(
-            "eventLogBytes",
-            Form.bytes(0, 1L << 40),
-            DEFAULT_EVENT_LOG_BYTES,
-            "past events that are kept for streams to resume from");
-    static final Option<String> ADVERTISE_ADDRESS = OPTIONS.fixed(
-            "advertiseAddress",
-            Form.text(WebOptionTable::checkAdvertised),
-            null,
-            "where other members reach the web interface");
+            "The maximum age of the heartbeats in the response to GET /.");
+
+    static final Option<Integer> MAX_EVENT_STREAMS = OPTIONS.define(HTTP, "maxEventStreams", Form.whole(0, MAX_CLIENTS))
+            .scopes(PROGRAM)
+            .defaultValue(DEFAULT_MAX_EVENT_STREAMS)
+            .description("The maximum number of open event streams. 0 disables them.")
+            .guidance("Each stream holds a connection and memory. Requests beyond the limit are rejected.")
+            .live();
+
+    static final Option<Integer> MAX_HELD_ANSWERS = OPTIONS.define(HTTP, "maxHeldAnswers", Form.whole(0, MAX_CLIENTS))
+            .scopes(PROGRAM)
+            .defaultValue(DEFAULT_MAX_HELD_ANSWERS)
+            .description("The maximum number of long polls that wait for a change. 0 disables them.")
+            .guidance("Each long poll holds a connection. Those beyond the limit are rejected with status 503.")
+            .live();
+
+    static final Option<Long> EVENT_LOG_BYTES = OPTIONS.define(HTTP, "eventLogBytes", Form.bytes(0, 1L << 40))
+            .scopes(PROGRAM)
+            .defaultValue(DEFAULT_EVENT_LOG_BYTES)
+            .description("The memory for past events, from which interrupted event streams resume.")
+            .guidance("A larger log lets clients resume after longer interruptions, but needs more heap.")
+            .fixed();
+
+    static final Option<String> ADVERTISE_ADDRESS = OPTIONS.define(
+                    HTTP, "advertiseAddress", new AddressType(WebOptionTable::checkAdvertiseAddress))
+            .key("http-advertise-addr")
+            .scopes(PROGRAM)
+            .defaultText("the advertised host with the HTTP port")
+            .description("The address at which other members reach this member's HTTP API.")
+            .guidance("Set it behind NAT, a port mapping or a proxy. It must not be a wildcard.")
+            .fixed();
+
     static final Option<WebSecurityOptions> SECURITY = OPTIONS.fixed(
             "security",
             Form.object(WebSecurityOptions::new, WebSecurityOptions::toJson),
             null,
-            "who may use it, and how it protects itself");
+            "Authentication, TLS and request filtering.");
 
-    /** Those of its {@code security}. */
-    public static final OptionTable SECURITY_OPTIONS = new OptionTable(
-            "security.",
-            Map.of(
-                    "allowedHosts", "allowed-host",
-                    "corsOrigins", "cors-origin",
-                    "tlsCertificatePath", "tls-cert",
-                    "tlsKeyPath", "tls-key"));
+    /** The rows of {@link WebSecurityOptions}. The map names the program's own keys that set rows without a key. */
+    public static final OptionTable SECURITY_OPTIONS =
+            new OptionTable("security.", Map.of("tlsCertificatePath", "tls-cert", "tlsKeyPath", "tls-key"));
 
     static final Option<List<AccessToken>> TOKENS = SECURITY_OPTIONS.live(
             "tokens",
-            Form.list(Form.object(WebOptionTable::token, WebOptionTable::json), "objects"),
+            Form.list(Form.object(WebOptionTable::readToken, WebOptionTable::writeToken), "objects"),
             List.of(),
-            "who is let in; if nobody, everyone is");
-    // What is no truth value may be a token in the wrong place: it is not quoted.
-    static final Option<Boolean> HEALTH_NEEDS_TOKEN = SECURITY_OPTIONS.fixed(
-            "healthNeedsToken",
-            (name, json) -> {
-                OptionException.unless(json instanceof Boolean, name, "must be true or false");
-                return (Boolean) json;
-            },
-            false,
-            "whether the checks below /health need a token, too");
-    static final Option<List<String>> ALLOWED_HOSTS = SECURITY_OPTIONS.live(
-            "allowedHosts",
-            Form.texts(WebOptionTable::checkHost),
-            List.of(),
-            "name by which clients may call this node, repeatable; then no other (default: any, or localhost while listening"
-                    + " at the loopback only)");
-    static final Option<List<String>> CORS_ORIGINS = SECURITY_OPTIONS.live(
-            "corsOrigins",
-            Form.texts(WebOptionTable::checkOrigin),
-            List.of(),
-            "origin whose pages may use this node, like https://ui.example, repeatable");
-    static final Option<String> TLS_CERTIFICATE = SECURITY_OPTIONS.live(
-            "tlsCertificatePath", Form.text((name, value) -> {}), null, "PEM file with the certificates");
+            "The bearer tokens. Without any, every client has access.");
+
+    // An invalid value is not quoted in the error, because it may be a misplaced token.
+    static final Option<Boolean> HEALTH_NEEDS_TOKEN = SECURITY_OPTIONS
+            .define(HTTP, "healthNeedsToken", new BooleanType(/* quotesInvalidJson= */ false))
+            .scopes(PROGRAM)
+            .defaultValue(false)
+            .description("Whether the health checks under `/health` also need a token.")
+            .guidance("Load balancers and Kubernetes probes then have to send one. It has no effect without tokens.")
+            .fixed();
+
+    static final Option<List<String>> ALLOWED_HOSTS = SECURITY_OPTIONS
+            .define(HTTP, "allowedHosts", Form.texts(WebOptionTable::checkHost))
+            .key("allowed-host")
+            .scopes(PROGRAM)
+            .placeholder("HOST")
+            .defaultValue(List.of())
+            .defaultText("any name, or only localhost while HTTP listens on the loopback")
+            .description(
+                    "A host name by which clients may address this member. If any is set, requests for other names are "
+                            + "rejected.")
+            .guidance(
+                    "This prevents DNS rebinding. IP addresses, `localhost` and the listening host are always allowed.")
+            .live();
+
+    static final Option<List<String>> CORS_ORIGINS = SECURITY_OPTIONS
+            .define(HTTP, "corsOrigins", Form.texts(WebOptionTable::checkOrigin))
+            .key("cors-origin")
+            .scopes(PROGRAM)
+            .placeholder("ORIGIN")
+            .defaultValue(List.of())
+            .description("An origin, such as `https://ui.example`, whose web pages may use the HTTP API (CORS).")
+            .live();
+
+    static final Option<String> TLS_CERTIFICATE =
+            SECURITY_OPTIONS.live("tlsCertificatePath", TextType.ANY, null, "The PEM file with the certificate chain.");
     static final Option<String> TLS_KEY =
-            SECURITY_OPTIONS.live("tlsKeyPath", Form.text((name, value) -> {}), null, "PEM file with the private key");
-    static final Option<Integer> MAX_CONNECTIONS = SECURITY_OPTIONS.live(
-            "maxConnections", Form.whole(1, 1_000_000), DEFAULT_MAX_CONNECTIONS, "HTTP connections open at a time");
+            SECURITY_OPTIONS.live("tlsKeyPath", TextType.ANY, null, "The PEM file with the private key.");
+
+    static final Option<Integer> MAX_CONNECTIONS = SECURITY_OPTIONS
+            .define(HTTP, "maxConnections", Form.whole(1, 1_000_000))
+            .scopes(PROGRAM)
+            .defaultValue(DEFAULT_MAX_CONNECTIONS)
+            .description("The maximum number of open HTTP connections.")
+            .guidance(
+                    "Each connection takes a file descriptor and memory. A connection beyond the limit is closed at once.")
+            .live();
 
     private WebOptionTable() {}
 
@@ -124,7 +152,7 @@ public final class WebOptionTable {
         OptionException.unless(!value.isBlank(), name, "must not be blank");
     }
 
-    private static void checkAdvertised(String name, String value) {
+    private static void checkAdvertiseAddress(String name, String value) {
         OptionException.unless(
                 HostPort.parse(name, value)
                         .literal()
@@ -138,19 +166,18 @@ public final class WebOptionTable {
         OptionException.unless(
                 HostPort.canonicalHost(host).isPresent(),
                 name,
-                "must be names without port, of letters, digits, '.', '-' and '_' (one option for each name), was '"
-                        + host + "'");
+                "must be a host name without a port, made of letters, digits, '.', '-' and '_', was '" + host + "'");
     }
 
     private static void checkOrigin(String name, String origin) {
         OptionException.unless(
                 WebOrigin.parse(origin).isPresent(),
                 name,
-                "must be like https://ui.example:8443, without path and not *, was '" + origin + "'");
+                "must be an origin like https://ui.example:8443, without a path or wildcard, was '" + origin + "'");
     }
 
-    // Whatever is wrong with it, it is not quoted.
-    private static AccessToken token(JsonObject json) {
+    // The error never quotes the JSON, which contains a token.
+    private static AccessToken readToken(JsonObject json) {
         for (TokenRole role : TokenRole.values()) {
             if (word(role).equals(json.getValue("role")) && json.getValue("token") instanceof String token) {
                 return new AccessToken(token, role);
@@ -159,7 +186,7 @@ public final class WebOptionTable {
         throw new OptionException("tokens", "must each have a string 'token' and a 'role', read or write");
     }
 
-    private static JsonObject json(AccessToken token) {
+    private static JsonObject writeToken(AccessToken token) {
         return new JsonObject().put("token", token.token()).put("role", word(token.role()));
     }
 

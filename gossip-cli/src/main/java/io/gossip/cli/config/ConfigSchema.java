@@ -1,105 +1,65 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKeys;
 import io.gossip.config.internal.text.EnvironmentText;
-import java.math.BigDecimal;
-import java.util.Locale;
+import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
-/** A JSON Schema of a file of settings, by which editors complete and check it. */
-public final class ConfigSchema {
-    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-
+/** Generates the JSON Schema of the configuration file, which editors use for completion and validation. */
+final class ConfigSchema {
     private ConfigSchema() {}
 
-    /** {@return the schema, draft 2020-12, for files with these keys} */
-    public static ObjectNode of(ConfigKeys keys) {
-        ObjectNode schema = JSON.objectNode()
+    /** {@return the schema, in draft 2020-12, of a file with the given keys} */
+    static JsonNode of(ConfigKeys keys) {
+        Map<String, Object> properties = new LinkedHashMap<>();
+        keys.all().forEach(key -> properties.put(key.name(), property(key)));
+        JsonObject schema = new JsonObject()
                 .put("$schema", "https://json-schema.org/draft/2020-12/schema")
                 .put("title", "Configuration of gossip node")
                 .put("type", "object")
-                .put("additionalProperties", false);
-        ObjectNode properties = schema.putObject("properties");
-        for (ConfigKey key : keys.all()) {
-            properties.set(key.name(), property(key));
-        }
-        return schema;
+                .put("additionalProperties", false)
+                .put("properties", properties);
+        return new ObjectMapper().valueToTree(schema.getMap());
     }
 
-    private static ObjectNode property(ConfigKey key) {
-        ObjectNode property = JSON.objectNode().put("description", sentence(key));
+    private static Map<String, Object> property(ConfigKey key) {
+        Map<String, Object> property = new LinkedHashMap<>();
+        property.put("description", key.plainDescription() + " Default: " + key.defaultText() + ".");
         switch (key.shape()) {
-            case ONE -> {
-                property.setAll(value(key));
-                putDefault(property, key);
+            case SINGLE -> {
+                property.putAll(value(key));
+                key.defaultValue().ifPresent(value -> property.put("default", value));
             }
             case LIST -> {
-                property.setAll(value(key));
-                types(property, "array", "string").set("items", value(key)); // one alone needs no list
+                property.putAll(value(key));
+                property.put("type", List.of("array", "string")); // a single item needs no list
+                property.put("items", value(key));
             }
-            case MAP -> property.put("type", "object").set("additionalProperties", value(key));
+            case MAP -> {
+                property.put("type", "object");
+                property.put("additionalProperties", value(key));
+            }
         }
         return property;
     }
 
-    private static ObjectNode value(ConfigKey key) {
-        ObjectNode value = JSON.objectNode();
-        return switch (key.form()) {
-            case TEXT ->
-                key.shape() == ConfigKey.Shape.MAP
-                        ? types(value, "string", "number", "boolean")
-                        : value.put("type", "string");
-            case FILE, DIRECTORY -> value.put("type", "string").put("minLength", 1);
-            case HOST_PORT -> value.put("type", "string").put("pattern", pattern(key));
-            case DURATION ->
-                types(value, "string", "integer")
-                        .put("pattern", pattern(key))
-                        .put("minimum", 0)
-                        .put("maximum", 0); // the one number that needs no unit
-            case SIZE -> types(value, "integer", "string").put("minimum", 0).put("pattern", pattern(key));
-            case INTEGER -> value.put("type", "integer").put("minimum", 0);
-            case NUMBER -> value.put("type", "number").put("exclusiveMinimum", 0);
-            case TRUTH -> value.put("type", "boolean");
-            case CHOICE -> choice(value.put("type", "string"), key);
-        };
-    }
-
-    private static String pattern(ConfigKey key) {
-        String one = "(" + key.form().pattern() + ")";
-        return "^" + one + (key.shape() == ConfigKey.Shape.LIST ? "(" + EnvironmentText.SEPARATOR + one + ")*" : "")
-                + "$";
-    }
-
-    private static ObjectNode types(ObjectNode value, String... types) {
-        var array = value.putArray("type");
-        for (String type : types) {
-            array.add(type);
+    private static Map<String, Object> value(ConfigKey key) {
+        if (key.isTextMap()) {
+            return Map.of("type", List.of("string", "number", "boolean"));
         }
-        return value;
+        Map<String, Object> schema = key.type().schema().getMap();
+        schema.computeIfPresent("pattern", (name, pattern) -> anchored("(" + pattern + ")", key.shape()));
+        return schema;
     }
 
-    private static ObjectNode choice(ObjectNode value, ConfigKey key) {
-        key.choices().forEach(value.putArray("enum")::add);
-        return value;
-    }
-
-    private static void putDefault(ObjectNode property, ConfigKey key) {
-        String value = key.defaultValue();
-        if (value != null) {
-            switch (key.form()) {
-                case INTEGER, NUMBER -> property.put("default", new BigDecimal(value));
-                case TRUTH -> property.put("default", Boolean.parseBoolean(value));
-                default -> property.put("default", value);
-            }
-        }
-    }
-
-    private static String sentence(ConfigKey key) {
-        String meaning = key.meaning();
-        return meaning.substring(0, 1).toUpperCase(Locale.ROOT) + meaning.substring(1) + ". Default: " + key.byDefault()
-                + ".";
+    /** One string in a list may hold several items. */
+    private static String anchored(String item, ConfigKey.Shape shape) {
+        return "^" + item + (shape == ConfigKey.Shape.LIST ? "(" + EnvironmentText.SEPARATOR + item + ")*" : "") + "$";
     }
 }

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Where settings come from: defaults, a file, the environment, options, the later ones stronger, key by key. A setting
- * has one name, that of its option. Knows keys and texts, of what options there are only what their descriptions say,
- * and nothing of what a member does with them.
+ * The program's configuration, from its flags, environment and file to the validated settings of a member. The flags, the schema and the
+ * manual's list of keys are all generated from the option tables, which {@link io.gossip.cli.config.ProgramOptionTable} combines.
  */
 @NullMarked
 package io.gossip.cli.config;

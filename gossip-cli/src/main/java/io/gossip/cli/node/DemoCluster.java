@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
+import io.gossip.cli.config.MemberSettings;
 import io.gossip.cli.console.RunException;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.ServiceOffer;
@@ -12,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The five members of the demonstration, started one after another so that one can watch them find each other. */
+/** The five members of the demo. They start one after another, so that users can watch them join. */
 final class DemoCluster {
     private static final String HOST = "127.0.0.1";
     private static final int FIRST_HTTP_PORT = 10_001;
@@ -35,7 +36,7 @@ final class DemoCluster {
         this(process, FIRST_HTTP_PORT, FIRST_GOSSIP_PORT, MILLIS_BETWEEN_STARTS);
     }
 
-    /** For tests, which may not have the usual ports. */
+    /** For tests, which cannot rely on the default ports. */
     DemoCluster(MemberProcess process, int firstHttpPort, int firstGossipPort, long millisBetweenStarts) {
         this.process = process;
         this.firstHttpPort = firstHttpPort;
@@ -43,7 +44,7 @@ final class DemoCluster {
         this.millisBetweenStarts = millisBetweenStarts;
     }
 
-    /** {@return the lines to print when all five run; fails when one of them cannot start} */
+    /** {@return the lines to print once all members run; fails if one cannot start} */
     Future<List<String>> start() {
         Future<RunningMember> started = start(0);
         for (int i = 1; i < SERVICES.size(); i++) {
@@ -57,20 +58,21 @@ final class DemoCluster {
     private Future<RunningMember> start(int index) {
         return process.start(settings(index))
                 .onSuccess(members::add)
-                .recover(failure -> Future.failedFuture(isOfSocket(failure) ? portTaken(index, failure) : failure));
+                .recover(
+                        failure -> Future.failedFuture(isSocketFailure(failure) ? portTaken(index, failure) : failure));
     }
 
-    /** What the layers below say names options, and a demonstration takes none. */
+    /** Replaces the library's message, which suggests options that the demo does not have. */
     private RunException portTaken(int index, Throwable failure) {
         return new RunException(
-                "cannot listen at " + address(firstGossipPort + index) + " (UDP) or " + address(firstHttpPort + index)
-                        + " (TCP): one of them is in use; the demonstration needs ports " + firstHttpPort + " to "
+                "cannot listen on " + address(firstGossipPort + index) + " (UDP) or " + address(firstHttpPort + index)
+                        + " (TCP): one of them is in use; the demo needs ports " + firstHttpPort + " to "
                         + (firstHttpPort + SERVICES.size() - 1) + " and " + firstGossipPort + " to "
-                        + (firstGossipPort + SERVICES.size() - 1) + ", stop what uses them",
+                        + (firstGossipPort + SERVICES.size() - 1) + ", so stop the process that uses them",
                 failure);
     }
 
-    private static boolean isOfSocket(Throwable failure) {
+    private static boolean isSocketFailure(Throwable failure) {
         for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof IOException) {
                 return true;
@@ -95,9 +97,9 @@ final class DemoCluster {
         List<String> lines = new ArrayList<>(List.of("Five members are running:"));
         members.forEach(member -> lines.add("  " + member.url("/members")));
         RunningMember first = members.get(0);
-        lines.add("Watch them at:");
+        lines.add("Open the dashboard:");
         lines.add("  " + first.url("/dashboard"));
-        lines.add("Let the first offer another service:");
+        lines.add("Change the service of the first member:");
         lines.add("  curl '" + first.url("/update_service?service_type=searcher&shard=7&host=127.0.0.1:8080") + "'");
         lines.add("Stop with Ctrl-C.");
         return lines;

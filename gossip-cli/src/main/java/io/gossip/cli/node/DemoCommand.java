@@ -6,12 +6,12 @@ import io.gossip.cli.log.LogLevels;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/** {@code gossip demo}: a small cluster in one process. */
+/** {@code gossip demo}: runs a small cluster in one process. */
 @Command(
         name = "demo",
         description = {
-            "Run five members with different services in one process until SIGINT or SIGTERM: HTTP on 127.0.0.1:10001 "
-                    + "to 10005, gossip on 127.0.0.1:11001 to 11005."
+            "Run a demo cluster of five members with different services in one process.",
+            "HTTP uses 127.0.0.1:10001 to 10005, and gossip uses 127.0.0.1:11001 to 11005. Stop it with Ctrl-C or SIGTERM."
         },
         mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {
@@ -24,8 +24,8 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (System.getenv(LogLevels.VARIABLE) == null) {
-            LogLevels.parse("warn").apply(); // what five members tell of each other would hide where to look
+            LogLevels.parse("warn").apply(); // the membership logs of five members would hide the printed URLs
         }
-        return Foreground.run(streams, process -> new DemoCluster(process).start());
+        return ForegroundRunner.run(streams, process -> new DemoCluster(process).start());
     }
 }

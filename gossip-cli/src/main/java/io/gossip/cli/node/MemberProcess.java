@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
+import io.gossip.cli.config.MemberSettings;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.persistence.FileMemberStore;
 import io.gossip.web.GossipServer;
@@ -22,48 +23,51 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of this process and the Vert.x they run in.
+ * Owns the members of this process and their Vert.x instance.
  *
- * <p><b>Threads:</b> thread-safe; a signal may stop it while it starts.
+ * <p><b>Threads:</b> thread-safe, because a signal may stop it during a start.
  */
 final class MemberProcess {
-    private static final Duration MOST_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration PENDING_START_TIMEOUT = Duration.ofSeconds(3);
 
-    // Nothing is looked for on the class path, so that Vert.x needs no folder to unpack it into.
+    // Without class path resolving, Vert.x needs no cache directory.
     private final Vertx vertx = Vertx.vertx(new VertxOptions()
             .setPreferNativeTransport(true)
             .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
     private final Collection<GossipServer> servers = new ConcurrentLinkedQueue<>();
     private Future<?> starting = Future.succeededFuture(); // guarded by this
     private @Nullable Future<Void> stopped; // guarded by this
-    private final Duration patience;
+    private final Duration pendingStartTimeout;
     private volatile Runnable afterLeave = () -> {};
 
     MemberProcess() {
-        this(MOST_PATIENCE);
+        this(PENDING_START_TIMEOUT);
     }
 
-    /** For tests, which must not depend on how quick a start is. */
-    MemberProcess(Duration patience) {
-        this.patience = patience;
+    /** For tests, which must not depend on how fast a member starts. */
+    MemberProcess(Duration pendingStartTimeout) {
+        this.pendingStartTimeout = pendingStartTimeout;
     }
 
-    /** Says what happens when a member that is started from now on has left because it was asked to by HTTP. */
+    /**
+     * Sets the action that runs after a member has left because of an HTTP request. It applies to members that are
+     * started later.
+     */
     MemberProcess afterLeave(Runnable value) {
         afterLeave = value;
         return this;
     }
 
-    /** Starts one member with settings that stay. {@return the member; fails with what to change} */
+    /** Starts a member without configuration reloading. */
     Future<RunningMember> start(MemberSettings settings) {
         return start(settings, web -> web);
     }
 
     /**
-     * Starts one member: gossip first, then HTTP.
+     * Starts a member: first gossip, then HTTP.
      *
-     * @param setup sets up what settings do not say of HTTP
-     * @return the member; fails with what to change
+     * @param setup customizes the web verticle beyond its options
+     * @return the running member, or a failure that says what to change
      */
     synchronized Future<RunningMember> start(MemberSettings settings, UnaryOperator<GossipWebVerticle> setup) {
         if (stopped != null) {
@@ -88,38 +92,38 @@ final class MemberProcess {
         return deploying;
     }
 
-    /** {@return what the members run in} */
+    /** {@return the Vert.x instance of the members} */
     Vertx vertx() {
         return vertx;
     }
 
-    /** {@return completes after a time} */
+    /** {@return a future that completes after the given time} */
     Future<Void> pause(long millis) {
         return vertx.timer(millis).mapEmpty();
     }
 
     /**
-     * Stops everything in the order that lets the goodbyes out: HTTP, the members, then Vert.x with its sockets. What
-     * is being started is waited for at first, for a short time: Vert.x cannot undeploy it before. Idempotent; nothing
-     * can be started any more. Returns completes when nothing runs any more.
+     * Stops HTTP, then the members, then Vert.x, so that the members can still announce their graceful leave. It first
+     * waits briefly for pending starts, which Vert.x cannot undeploy. Repeated calls return the same future, and later
+     * starts fail.
      */
     synchronized Future<Void> stop() {
-        Future<Void> begun = stopped;
-        if (begun == null) {
-            begun = started()
+        Future<Void> stopping = stopped;
+        if (stopping == null) {
+            stopping = started()
                     .<Void>compose(nothing -> Future.join(
                                     servers.stream().map(GossipServer::close).toList())
                             .mapEmpty())
                     .eventually(vertx::close);
-            stopped = begun;
+            stopped = stopping;
         }
-        return begun;
+        return stopping;
     }
 
-    /** Completes on no context: those of Vert.x tell nothing any more when the last step is done. */
+    /** Completes without a Vert.x context, because a context runs no more handlers once Vert.x has closed. */
     private Future<Void> started() {
         Promise<Void> started = Promise.promise();
-        starting.timeout(patience.toMillis(), TimeUnit.MILLISECONDS).onComplete(done -> started.complete());
+        starting.timeout(pendingStartTimeout.toMillis(), TimeUnit.MILLISECONDS).onComplete(done -> started.complete());
         return started.future();
     }
 }

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
+import io.gossip.cli.config.ConfigFlags;
 import io.gossip.cli.console.Failures;
+import io.gossip.cli.console.RunException;
 import io.gossip.cli.console.Streams;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
@@ -15,18 +17,19 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip node}: runs one member until it is told to stop. */
+/** {@code gossip node}: runs one member until it is stopped. */
 @Command(
         name = "node",
-        description = "Run one member until SIGINT or SIGTERM.",
+        description = {
+            "Run one cluster member with its HTTP API.",
+            "SIGINT or SIGTERM makes it leave gracefully, and SIGHUP reloads its configuration."
+        },
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class NodeCommand implements Callable<Integer> {
-    @Mixin
-    ConfigFileOption file = new ConfigFileOption();
 
     @Mixin
-    NodeOptions options = new NodeOptions();
+    ConfigFlags flags = new ConfigFlags();
 
     @Spec
     @Nullable
@@ -40,20 +43,19 @@ public final class NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return run(file, Objects.requireNonNull(spec).commandLine(), streams);
+        return run(flags, Objects.requireNonNull(spec).commandLine(), streams);
     }
 
     /**
-     * Runs one member with the options that were parsed, over the environment and a file; returns only if it could not.
+     * Runs one member with the parsed flags, the environment and the configuration file. It ends only by throwing.
      *
-     * @throws ParameterException if something is set to what no member can run with
-     * @throws RunException if the surroundings do not let it run
+     * @throws ParameterException if the configuration is invalid
+     * @throws RunException if the member cannot start for another reason, such as a port that is in use
      */
-    public static int run(ConfigFileOption file, CommandLine line, Streams streams) {
+    public static int run(ConfigFlags flags, CommandLine line, Streams streams) {
         try {
-            NodeSources sources = NodeSources.of(line, file, System.getenv());
-            ReloadableMember member = ReloadableMember.of(sources);
-            return Foreground.run(
+            ReloadableMember member = ReloadableMember.of(flags.sources(System.getenv()));
+            return ForegroundRunner.run(
                     streams,
                     process -> member.start(process.afterLeave(ShutdownHook::endProcess))
                             .map(NodeCommand::startLines));

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
-import io.gossip.cli.config.Configuration;
-import io.gossip.cli.config.CutGuard;
+import io.gossip.cli.config.ConfigSources;
+import io.gossip.cli.config.NodeConfiguration;
+import io.gossip.cli.config.ReloadPolicy;
+import io.gossip.cli.config.TruncationGuard;
 import io.gossip.cli.console.Failures;
 import io.gossip.cli.console.RunException;
 import io.gossip.config.internal.file.FileWatch;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
+import io.gossip.config.internal.source.Configuration;
 import io.gossip.config.internal.text.Redaction;
 import io.gossip.transport.internal.vertx.VertxTimers;
 import io.gossip.web.GossipServer;
@@ -28,61 +31,61 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The member of this process, which follows its files of settings and of tokens while it runs.
+ * A member that reloads its configuration file and token files when they change, on SIGHUP, and on an HTTP request.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 final class ReloadableMember {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadableMember.class);
-    private static final long MILLIS_BETWEEN_LOOKS = 1_000;
+    private static final long POLL_INTERVAL_MILLIS = 1_000;
 
-    private final NodeSources sources;
-    private final long millisBetweenLooks;
+    private final ConfigSources sources;
+    private final long pollIntervalMillis;
     private final FileWatch watch;
-    private final CutGuard cuts = new CutGuard();
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final TruncationGuard truncationGuard = new TruncationGuard();
+    private final AtomicBoolean polling = new AtomicBoolean();
     private volatile List<Path> files = List.of();
     private volatile NodeConfiguration running;
-    private volatile @Nullable String lastComplaint;
-    private volatile List<String> lastLeft = List.of();
+    private volatile @Nullable String lastLoggedError;
+    private volatile List<String> lastNeedRestart = List.of();
     private Future<?> lastReload = Future.succeededFuture();
 
-    private ReloadableMember(NodeSources sources, long millisBetweenLooks) {
+    private ReloadableMember(ConfigSources sources, long pollIntervalMillis) {
         this.sources = sources;
-        this.millisBetweenLooks = millisBetweenLooks;
+        this.pollIntervalMillis = pollIntervalMillis;
         this.watch = new FileWatch(sources.file() == null ? List.of() : List.of(sources.file()));
-        this.running = judged(sources.read());
-        cuts.takenOver(running.configuration().file());
+        this.running = validate(sources.read());
+        truncationGuard.accept(running.configuration().file());
         watch.wereRead(files);
     }
 
     /**
-     * A member that is not started yet.
+     * Reads and validates the configuration, without starting the member.
      *
-     * @throws IllegalArgumentException naming where something is set to what no member can run with
+     * @throws IllegalArgumentException if the configuration is invalid
      * @throws RunException if a file cannot be read
      */
-    static ReloadableMember of(NodeSources sources) {
-        return of(sources, MILLIS_BETWEEN_LOOKS);
+    static ReloadableMember of(ConfigSources sources) {
+        return of(sources, POLL_INTERVAL_MILLIS);
     }
 
-    /** As {@link #of(NodeSources)}, but looks at its files at other times. */
-    static ReloadableMember of(NodeSources sources, long millisBetweenLooks) {
-        return new ReloadableMember(sources, millisBetweenLooks);
+    /** Like {@link #of(ConfigSources)}, but with another interval for polling the files. */
+    static ReloadableMember of(ConfigSources sources, long pollIntervalMillis) {
+        return new ReloadableMember(sources, pollIntervalMillis);
     }
 
-    /** Starts it, and looks at its files once a second from then on. */
+    /** Starts the member, and then polls its files. */
     Future<RunningMember> start(MemberProcess process) {
         running.log().apply();
         sources.environment().warnings().forEach(LOG::warn);
         if (sources.file() != null && running.configuration().file().settings().isEmpty()) {
-            LOG.info("nothing is set in {}", sources.file());
+            LOG.info("Configuration file {} contains no settings", sources.file());
         }
         Vertx vertx = process.vertx();
         Promise<GossipServer> started = Promise.promise();
-        HangUp.onSignal(() -> {
-            LOG.info("SIGHUP: the configuration is read again");
-            started.future().compose(server -> reload(vertx, server)).onFailure(this::complain);
+        SighupHandler.install(() -> {
+            LOG.info("Received SIGHUP, reloading the configuration");
+            started.future().compose(server -> reload(vertx, server)).onFailure(this::logRejection);
         });
         Supplier<Future<JsonObject>> byHttp = () -> started.future().compose(server -> reloadByHttp(vertx, server));
         return process.start(running.member(), web -> web.reloader(byHttp))
@@ -91,13 +94,13 @@ final class ReloadableMember {
                     running.serviceWarning(member.server().node().self().gossipAddress())
                             .ifPresent(LOG::warn);
                     started.complete(member.server());
-                    follow(vertx, member.server());
+                    startPolling(vertx, member.server());
                 });
     }
 
     /**
-     * Reads the files again and applies what can be applied at once, one call after the other. Returns {@code
-     * {"applied":[KEY…],"need_restart":[KEY…]}}; fails, and nothing has changed, if something is wrong.
+     * Reloads the files and applies the live changes. Reloads run one at a time. The result is
+     * {@code {"applied":[KEY…],"need_restart":[KEY…]}}. If the reload fails, nothing has changed.
      */
     private synchronized Future<JsonObject> reload(Vertx vertx, GossipServer server) {
         Future<JsonObject> reload = lastReload
@@ -108,51 +111,51 @@ final class ReloadableMember {
     }
 
     private Future<JsonObject> reloadByHttp(Vertx vertx, GossipServer server) {
-        // Who asked is told, and the log is, there; the watch need not say it again.
+        // The HTTP handler reports and logs a failure, so the poller need not log it again.
         return reload(vertx, server)
-                .recover(failure -> Future.failedFuture(asMistake(failure)))
-                .onFailure(failure -> lastComplaint = brief(failure));
+                .recover(failure -> Future.failedFuture(asConfigError(failure)))
+                .onFailure(failure -> lastLoggedError = brief(failure));
     }
 
-    /** A file that cannot be read is a mistake of the configuration, too. */
-    private static Throwable asMistake(Throwable failure) {
+    /** Treats an unreadable file as a configuration error. */
+    private static Throwable asConfigError(Throwable failure) {
         return failure instanceof RunException || failure instanceof IllegalArgumentException
                 ? new IllegalArgumentException(brief(failure), failure)
                 : failure;
     }
 
-    /** What was set may be endless; the log and who asked need not have all of it. */
+    /** Shortens and redacts a message, which may quote a very long value. */
     private static String brief(Throwable failure) {
         return Failures.brief(Redaction.of(Failures.reason(failure)));
     }
 
-    private void follow(Vertx vertx, GossipServer server) {
+    private void startPolling(Vertx vertx, GossipServer server) {
         if (files.isEmpty()) {
             return;
         }
-        VertxTimers.setPeriodic(vertx, millisBetweenLooks, timer -> {
-            if (looking.compareAndSet(false, true)) {
+        VertxTimers.setPeriodic(vertx, pollIntervalMillis, timer -> {
+            if (polling.compareAndSet(false, true)) {
                 try {
-                    look(vertx, server);
+                    poll(vertx, server);
                 } catch (RejectedExecutionException closing) {
-                    timer.cancel(); // Vert.x ends, and its workers ended before its timers
+                    timer.cancel(); // Vert.x is closing, and stops its workers before its timers
                 }
             }
         });
     }
 
-    private void look(Vertx vertx, GossipServer server) {
+    private void poll(Vertx vertx, GossipServer server) {
         vertx.executeBlocking(() -> watch.hasChanged(files))
                 .compose(changed -> changed ? reload(vertx, server) : Future.succeededFuture())
-                .onFailure(this::complain)
+                .onFailure(this::logRejection)
                 // The cause may be a file that is not watched, such as a certificate that has not arrived yet.
                 .onFailure(failure -> watch.retry())
-                .onComplete(done -> looking.set(false));
+                .onComplete(done -> polling.set(false));
     }
 
-    private NodeConfiguration judged(Configuration configuration) {
-        // Also of a configuration that turns out to be wrong: a file of tokens that is missing may come.
-        files = sources.files(configuration);
+    private NodeConfiguration validate(Configuration configuration) {
+        // Do this before validating, so that the arrival of a missing token file triggers a reload.
+        files = sources.watchedFiles(configuration);
         return NodeConfiguration.of(configuration);
     }
 
@@ -167,15 +170,15 @@ final class ReloadableMember {
     private Change change() {
         NodeConfiguration before = running;
         Configuration read = sources.read();
-        if (read.problems().isEmpty()) {
-            cuts.suspicion(read.file()).ifPresent(cut -> {
-                throw new ConfigException(List.of(sources.file() + ": " + cut));
+        if (read.sourceErrors().isEmpty()) {
+            truncationGuard.truncationError(read.file()).ifPresent(reason -> {
+                throw new ConfigException(List.of(sources.file() + ": " + reason));
             });
         }
-        NodeConfiguration wanted = judged(read);
-        Set<ConfigKey> held = LiveKeys.heldBack(before.configuration(), wanted.configuration());
-        Configuration possible = wanted.configuration().keeping(before.configuration(), held);
-        NodeConfiguration next = NodeConfiguration.of(possible);
+        NodeConfiguration wanted = validate(read);
+        Set<ConfigKey> deferred = ReloadPolicy.deferredKeys(before.configuration(), wanted.configuration());
+        Configuration applicable = wanted.configuration().keeping(before.configuration(), deferred);
+        NodeConfiguration next = NodeConfiguration.of(applicable);
         next.rejectDamagedTokens(before);
         return new Change(before, next, wanted);
     }
@@ -183,7 +186,7 @@ final class ReloadableMember {
     private Future<JsonObject> apply(Change change, GossipServer server) {
         return server.reconfigure(change.next().member().server()).map(changed -> {
             running = change.next();
-            cuts.takenOver(change.wanted().configuration().file());
+            truncationGuard.accept(change.wanted().configuration().file());
             change.next().log().apply();
             List<String> needRestart = new ArrayList<>(change.wanted().differences(change.next()));
             needRestart.addAll(changed.needRestart());
@@ -192,31 +195,31 @@ final class ReloadableMember {
     }
 
     private JsonObject report(List<String> applied, List<String> needRestart) {
-        lastComplaint = null;
+        lastLoggedError = null;
         if (!applied.isEmpty()) {
-            LOG.info("the configuration was read again, changed: {}", String.join(", ", applied));
+            LOG.info("Configuration reloaded, applied: {}", String.join(", ", applied));
         }
-        if (!needRestart.isEmpty() && !needRestart.equals(lastLeft)) {
-            LOG.warn("left as it was until the next start: {}", String.join(", ", needRestart));
+        if (!needRestart.isEmpty() && !needRestart.equals(lastNeedRestart)) {
+            LOG.warn("Configuration changes that need a restart: {}", String.join(", ", needRestart));
         }
-        lastLeft = needRestart;
+        lastNeedRestart = needRestart;
         return new JsonObject().put("applied", new JsonArray(applied)).put("need_restart", new JsonArray(needRestart));
     }
 
-    private void complain(Throwable failure) {
-        String complaint = brief(failure);
-        if (!complaint.equals(lastComplaint)) {
-            lastComplaint = complaint;
-            LOG.warn("{}; nothing was changed", complaint);
+    private void logRejection(Throwable failure) {
+        String error = brief(failure);
+        if (!error.equals(lastLoggedError)) {
+            lastLoggedError = error;
+            LOG.warn("Configuration reload rejected, nothing was changed: {}", error);
         }
     }
 
     /**
-     * What a reload makes of the configuration.
+     * The outcome of a reload, before it is applied.
      *
-     * @param before what the member runs with
-     * @param next what it is to run with
-     * @param wanted what it would run with after a restart
+     * @param before the configuration in use
+     * @param next the configuration to apply now
+     * @param wanted the configuration that a restart would use
      */
     private record Change(NodeConfiguration before, NodeConfiguration next, NodeConfiguration wanted) {}
 }

@@ -8,10 +8,10 @@ import io.gossip.web.GossipWebOptions;
 /**
  * A member that runs in this process.
  *
- * @param server the member with its web interface
+ * @param server the member with its HTTP API
  */
 record RunningMember(GossipServer server) {
-    /** {@return the address of a page of this member} */
+    /** {@return the URL of a path in this member's HTTP API} */
     String url(String path) {
         GossipWebOptions web = server.options().getWeb();
         return (web.getSecurity().isTls() ? "https://" : "http://")

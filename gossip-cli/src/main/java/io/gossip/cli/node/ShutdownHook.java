@@ -10,8 +10,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Lets SIGINT and SIGTERM end the process in good order: what runs is stopped, for at most five seconds, and the exit
- * status is 0 and not the number of the signal.
+ * Shuts the process down gracefully on SIGINT and SIGTERM. It gives the members five seconds to stop, and then exits
+ * with status 0.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -25,38 +25,43 @@ final class ShutdownHook {
     }
 
     /**
-     * Arms the hook.
+     * Installs the hook.
      *
-     * @param stop begins to stop what runs; called at most once
-     * @return to disarm it
+     * @param stop starts to stop the members; called at most once
      */
-    static ShutdownHook arm(Supplier<? extends CompletionStage<?>> stop) {
+    static ShutdownHook install(Supplier<? extends CompletionStage<?>> stop) {
         ShutdownHook hook = new ShutdownHook(stop);
         Runtime.getRuntime().addShutdownHook(hook.thread);
         return hook;
     }
 
-    /** Lets the process end with its own exit status; returns only if it is not ending already. */
-    void disarm() {
+    /**
+     * Removes the hook, so that the process can exit with another status. If the shutdown has already begun, this never
+     * returns.
+     */
+    void remove() {
         try {
             Runtime.getRuntime().removeShutdownHook(thread);
         } catch (IllegalStateException alreadyStopping) {
-            waitForTheEnd();
+            awaitHalt();
         }
     }
 
-    /** Ends the process as a signal would. Does not wait: the stopping needs the thread of an event loop that calls this. */
+    /**
+     * Ends the process as a signal would. It does not block, because the caller may be an event loop that the shutdown
+     * needs.
+     */
     static void endProcess() {
         new Thread(() -> System.exit(0), "end-process").start();
     }
 
-    /** Waits until the process is halted. {@return never} */
-    static int waitForTheEnd() {
+    /** Blocks until the process is halted, and so never returns. */
+    static int awaitHalt() {
         while (true) {
             try {
                 Thread.currentThread().join();
             } catch (InterruptedException e) {
-                // Nobody has a reason to interrupt the main thread; the process goes on until it is told to stop.
+                // Only a signal ends the process, so keep waiting.
             }
         }
     }
@@ -65,13 +70,13 @@ final class ShutdownHook {
         try {
             stop.get().toCompletableFuture().get(MAX_STOP_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            log("not everything stopped within " + MAX_STOP_SECONDS + " s", e);
+            log("Graceful shutdown timed out after " + MAX_STOP_SECONDS + " s", e);
         } catch (ExecutionException | InterruptedException | RuntimeException e) {
-            log("stopping failed: " + Failures.reason(e), e);
+            log("Graceful shutdown failed: " + Failures.reason(e), e);
         } finally {
             System.out.flush();
             LogConfigurator.finish();
-            // The JVM would end with 128 + the signal's number.
+            // Otherwise the JVM would exit with 128 plus the signal number.
             Runtime.getRuntime().halt(0);
         }
     }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The commands that run members in this process: their options, and a member that follows its files of settings. */
+/** The commands that run members in this process, with their signal handling and configuration reloading. */
 @NullMarked
 package io.gossip.cli.node;
 

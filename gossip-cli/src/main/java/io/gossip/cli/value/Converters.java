@@ -14,49 +14,44 @@ import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
-/** From the text of an option to its value, complaints worded for one line of standard error. */
+/** The picocli converters for option values. Their error messages fit on one line. */
 public final class Converters {
     private Converters() {}
 
-    /** Registers the converters that go by type. */
+    /** Registers the converters, which picocli selects by the type of an option. */
     public static CommandLine register(CommandLine commandLine) {
         return commandLine
                 .registerConverter(HostPort.class, text -> convert(text, Converters::hostPort))
                 .registerConverter(Duration.class, text -> convert(text, DurationText::parse))
                 .registerConverter(DetectorRule.class, text -> convert(text, DetectorRule::of))
-                .registerConverter(ProtocolVersion.class, text -> convert(text, Converters::version))
-                .registerConverter(InitialKey.class, text -> convert(text, InitialKey::parse))
-                // Not Converters::truth: with two equal lambdas for an interface as old as picocli's, JDK 17 dies when
-                // it archives the loaded classes.
-                .registerConverter(boolean.class, text -> truth(text))
-                .registerConverter(Boolean.class, text -> truth(text))
-                .registerConverter(int.class, text -> whole(text, BigDecimal::intValueExact))
-                .registerConverter(Integer.class, text -> whole(text, BigDecimal::intValueExact))
-                .registerConverter(long.class, text -> whole(text, BigDecimal::longValueExact))
-                .registerConverter(Long.class, text -> whole(text, BigDecimal::longValueExact))
+                .registerConverter(ProtocolVersion.class, text -> convert(text, Converters::parseVersion))
+
+                // Not a method reference: JDK 17 crashes while it writes a class data sharing archive if two equal
+                // lambdas implement an interface with a class file version as old as picocli's.
+                .registerConverter(boolean.class, text -> parseBoolean(text))
+                .registerConverter(Boolean.class, text -> parseBoolean(text))
+                .registerConverter(int.class, text -> parseInteger(text, BigDecimal::intValueExact))
+                .registerConverter(Integer.class, text -> parseInteger(text, BigDecimal::intValueExact))
+                .registerConverter(long.class, text -> parseInteger(text, BigDecimal::longValueExact))
+                .registerConverter(Long.class, text -> parseInteger(text, BigDecimal::longValueExact))
                 .registerConverter(
                         double.class,
                         text -> convert(
                                 text, typed -> NumberText.parse(typed, NumberText.ANY, BigDecimal::doubleValue)));
     }
 
-    /** {@return the text of an option as JSON holds it, not yet checked for bounds: all that is wrong is told at once} */
-    public static Object json(Form<?> form, String text) {
-        return convert(text, form::typed);
-    }
-
-    private static ProtocolVersion version(String text) {
+    private static ProtocolVersion parseVersion(String text) {
         return Arrays.stream(ProtocolVersion.values())
-                .filter(version -> version.name().equalsIgnoreCase(text))
+                .filter(parseVersion -> parseVersion.name().equalsIgnoreCase(text))
                 .findAny()
                 .orElseThrow(() -> new IllegalArgumentException("expected v0, v1 or v2, got '" + text + "'"));
     }
 
-    private static Boolean truth(String text) {
-        return (Boolean) json(Form.truth(), text);
+    private static Boolean parseBoolean(String text) {
+        return (Boolean) convert(text, Form.truth()::typed);
     }
 
-    private static <T> T whole(String text, Function<BigDecimal, T> exact) {
+    private static <T> T parseInteger(String text, Function<BigDecimal, T> exact) {
         return convert(text, typed -> NumberText.parse(typed, NumberText.WHOLE, exact));
     }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The texts of values, such as durations and sizes, as people type them. */
+/** Parsers for the values of command-line options. */
 @NullMarked
 package io.gossip.cli.value;
 

@@ -15,13 +15,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The five members of the demonstration on ports that are free here. */
+/** Runs the demo on free ports. */
 @Timeout(600)
 final class DemoIT {
     private static final int MEMBERS = 5;
 
     @Test
-    void startsFiveMembersAndSaysWhereTheyAre() throws Exception {
+    void startsFiveMembersAndPrintsTheirUrls() throws Exception {
         int http = freePorts(20_100, 0);
         int gossip = freePorts(http + MEMBERS, 0);
         MemberProcess process = new MemberProcess();
@@ -60,7 +60,7 @@ final class DemoIT {
         }
     }
 
-    /** The first of five consecutive ports that are free for UDP and TCP. */
+    /** Returns the first of five consecutive ports that are free for UDP and TCP. */
     private static int freePorts(int from, int found) {
         int candidate = from + found;
         if (found == MEMBERS) {

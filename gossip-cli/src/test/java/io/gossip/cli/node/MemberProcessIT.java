@@ -4,6 +4,7 @@ package io.gossip.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cli.LocalNode;
+import io.gossip.cli.config.MemberSettings;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
@@ -19,7 +20,7 @@ class MemberProcessIT {
     private final MemberProcess process = new MemberProcess(Duration.ofMinutes(1));
 
     @Test
-    void stoppingWhatIsBeingStartedWaitsForItAndStartsNothingMore() throws Exception {
+    void stopWaitsForAPendingStartAndRejectsLaterOnes() throws Exception {
         process.vertx().exceptionHandler(unhandled::add);
 
         Future<RunningMember> starting = process.start(settings());
@@ -27,9 +28,9 @@ class MemberProcessIT {
         Future<RunningMember> late = process.start(settings());
 
         assertThat(process.stop()).as("the same end").isSameAs(stopping);
-        stopping.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS); // as the shutdown hook waits
+        stopping.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS); // as the shutdown hook does
         LocalNode.await("the start has ended", starting::isComplete);
-        if (starting.failed()) { // as a rule; this thread may have stood still until it had started
+        if (starting.failed()) { // usually; it succeeds if this thread was paused until the start completed
             assertThat(starting.cause()).hasMessage("the process is stopping");
         }
         assertThat(late.cause()).hasMessage("the process is stopping");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of a member's options and of its life in a process. */
+/** Tests of starting, reloading and stopping members in a process. */
 @NullMarked
 package io.gossip.cli.node;
 

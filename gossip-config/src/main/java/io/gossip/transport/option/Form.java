@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.option;
 
-import io.gossip.config.internal.text.EnvironmentText;
 import io.gossip.config.internal.type.BooleanType;
 import io.gossip.config.internal.type.DecimalType;
 import io.gossip.config.internal.type.EnumType;
 import io.gossip.config.internal.type.IntegerType;
+import io.gossip.config.internal.type.ListType;
+import io.gossip.config.internal.type.ObjectType;
+import io.gossip.config.internal.type.TextType;
 import io.gossip.core.identity.Utf8;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,178 +19,132 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Which values an option may have, and how JSON holds them.
+ * The type of an option: its allowed values, their JSON representation and their text syntax. Not meant for applications.
  *
  * <p><b>Threads:</b> immutable.
+ *
+ * @param <T> the Java type of the values
  */
 public interface Form<T> {
+
     /**
-     * Reads a value.
+     * Converts and validates a JSON value.
      *
-     * @param name the option, for the complaint
-     * @param json what JSON holds, not null
-     * @throws OptionException if it is of another type, or out of bounds
+     * @param name the name of the option, for the error message
+     * @param json the JSON value, not null
+     * @throws OptionException if the value has the wrong type or is out of range
      */
     T read(String name, Object json);
 
-    /** Whether a value has several parts, which people give one by one. */
+    /** {@return whether a value is a list, whose items users give one by one} */
     default boolean isList() {
         return false;
     }
 
     /**
-     * Reads what people type; not yet checked for bounds, so that all that is wrong can be told at once.
+     * Parses text into a JSON value. The range is not checked; {@link #read} does that.
      *
-     * @param text as on a command line or in an environment variable
-     * @return what JSON would hold
-     * @throws IllegalArgumentException saying what is expected
+     * @param text the value as written on a command line or in an environment variable
+     * @throws IllegalArgumentException if the text is malformed; the message says what is expected
      */
     default Object typed(String text) {
         return text;
     }
 
     /**
-     * Checks a value.
+     * Validates a value that was passed to a setter.
      *
-     * @param name the option, for the complaint
-     * @param value what a program sets
-     * @return what is to be kept: of a list a copy
-     * @throws OptionException if it is out of bounds
+     * @param name the name of the option, for the error message
+     * @param value the value, not null
+     * @return the value to store, which is a copy if the value is a collection
+     * @throws OptionException if the value is out of range
      */
     default T checked(String name, T value) {
         return value;
     }
 
-    /** {@return a value as JSON holds it} */
+    /** {@return the JSON representation of a value} */
     default Object write(T value) {
         return value;
     }
 
-    /** {@return whole numbers within bounds} */
-    static Form<Integer> whole(int least, int most) {
-        return new IntegerType<>(IntegerType.Unit.NONE, least, most, number -> (int) number);
+    /** {@return the type of integers in an inclusive range} */
+    static Form<Integer> whole(int min, int max) {
+        return new IntegerType<>(IntegerType.Unit.NONE, min, max, number -> (int) number);
     }
 
-    /** {@return whole numbers of 64 bits} */
+    /** {@return the type of signed 64-bit integers} */
     static Form<Long> whole() {
         return new IntegerType<>(IntegerType.Unit.NONE, Long.MIN_VALUE, Long.MAX_VALUE, number -> number);
     }
 
-    /** {@return spans of time in milliseconds} */
-    static Form<Long> millis(long least, long most) {
-        return new IntegerType<>(IntegerType.Unit.MILLIS, least, most, number -> number);
+    /** {@return the type of durations in milliseconds, in an inclusive range} */
+    static Form<Long> millis(long min, long max) {
+        return new IntegerType<>(IntegerType.Unit.MILLIS, min, max, number -> number);
     }
 
-    /** {@return numbers of bytes} */
-    static Form<Long> bytes(long least, long most) {
-        return new IntegerType<>(IntegerType.Unit.BYTES, least, most, number -> number);
+    /** {@return the type of sizes in bytes, in an inclusive range} */
+    static Form<Long> bytes(long min, long max) {
+        return new IntegerType<>(IntegerType.Unit.BYTES, min, max, number -> number);
     }
 
-    /** {@return numbers of bytes that an array can have} */
-    static Form<Integer> bytes(int least, int most) {
-        return new IntegerType<>(IntegerType.Unit.BYTES, least, most, number -> (int) number);
+    /** {@return the type of sizes in bytes that fit an {@code int}, in an inclusive range} */
+    static Form<Integer> bytes(int min, int max) {
+        return new IntegerType<>(IntegerType.Unit.BYTES, min, max, number -> (int) number);
     }
 
-    /** {@return true or false} */
+    /** {@return the boolean type} */
     static Form<Boolean> truth() {
-        return new BooleanType();
+        return new BooleanType(true);
     }
 
-    /** {@return numbers above one, up to another} */
-    static Form<Double> above(double bound, double most) {
-        return new DecimalType(bound, most);
+    /** {@return the type of decimal numbers above {@code exclusiveMin} and up to {@code max}} */
+    static Form<Double> above(double exclusiveMin, double max) {
+        return new DecimalType(exclusiveMin, max);
     }
 
-    /** {@return texts in their order, each of which a rule is true} */
-    static Form<List<String>> texts(BiConsumer<String, String> rule) {
-        return list(text(rule), "strings");
+    /** {@return the type of lists of strings, each of which is validated as by {@link #text}} */
+    static Form<List<String>> texts(BiConsumer<String, String> validator) {
+        return list(text(validator), "strings");
     }
 
-    /** {@return an object with options of its own} */
+    /** {@return the type of a nested JSON object} */
     static <T> Form<T> object(Function<JsonObject, T> reader, Function<T, JsonObject> writer) {
-        return new Form<>() {
-            @Override
-            public T read(String name, Object json) {
-                // What is there instead may be a secret in the wrong place: it is not quoted.
-                OptionException.unless(json instanceof JsonObject, name, "must be an object");
-                return reader.apply((JsonObject) json);
-            }
-
-            @Override
-            public Object write(T value) {
-                return writer.apply(value);
-            }
-        };
+        return new ObjectType<>(reader, writer);
     }
 
-    /** {@return values of a form, in their order} */
-    static <E> Form<List<E>> list(Form<E> element, String elements) {
-        return new Form<>() {
-            @Override
-            public boolean isList() {
-                return true;
-            }
-
-            @Override
-            public List<E> read(String name, Object json) {
-                OptionException.unless(json instanceof JsonArray, name, "must be an array of " + elements);
-                List<E> values = new ArrayList<>();
-                for (Object one : (JsonArray) json) {
-                    OptionException.unless(one != null, name, "must be an array of " + elements + ", one was null");
-                    values.add(element.read(name, one));
-                }
-                return List.copyOf(values);
-            }
-
-            @Override
-            public Object typed(String text) {
-                return new JsonArray(EnvironmentText.split(text, EnvironmentText.SEPARATOR)
-                        .map(element::typed)
-                        .toList());
-            }
-
-            @Override
-            public List<E> checked(String name, List<E> value) {
-                return value.stream().map(one -> element.checked(name, one)).toList();
-            }
-
-            @Override
-            public Object write(List<E> value) {
-                return new JsonArray(value.stream().map(element::write).toList());
-            }
-        };
+    /**
+     * Returns a list type.
+     *
+     * @param element the type of the items
+     * @param pluralName the name of the items in error messages, such as {@code strings}
+     */
+    static <E> Form<List<E>> list(Form<E> element, String pluralName) {
+        return new ListType<>(element, pluralName);
     }
 
-    /** {@return one of a few constants, each with its word} */
-    static <E extends Enum<E>> Form<E> word(E[] constants, Function<E, String> word) {
-        Map<String, E> words = new LinkedHashMap<>();
-        Arrays.stream(constants).forEach(constant -> words.put(word.apply(constant), constant));
-        return new EnumType<>(words, word);
+    /** {@return the type of an enum whose constants have the given names} */
+    static <E extends Enum<E>> Form<E> word(E[] constants, Function<E, String> naming) {
+        Map<String, E> byName = new LinkedHashMap<>();
+        Arrays.stream(constants).forEach(constant -> byName.put(naming.apply(constant), constant));
+        return new EnumType<>(byName, naming);
     }
 
-    /** {@return text of which a rule is true, else it throws} */
-    static Form<String> text(BiConsumer<String, String> rule) {
-        return new Form<>() {
-            @Override
-            public String read(String name, Object json) {
-                OptionException.unless(json instanceof String, name, mustBe("a string", json));
-                return checked(name, (String) json);
-            }
-
-            @Override
-            public String checked(String name, String value) {
-                rule.accept(name, value);
-                return value;
-            }
-        };
+    /**
+     * Returns a string type.
+     *
+     * @param validator receives the option's name and the value, and throws if the value is invalid
+     */
+    static Form<String> text(BiConsumer<String, String> validator) {
+        return new TextType(validator);
     }
 
-    /** {@return the complaint that a value is something else than it must be} */
-    static String mustBe(String expected, Object was) {
-        if (was instanceof JsonObject || was instanceof JsonArray) {
-            return "must be " + expected; // a whole part in the wrong place, with the secrets in it
+    /** {@return the reason {@code must be EXPECTED, was ACTUAL} for an {@link OptionException}} */
+    static String mustBe(String expected, Object actual) {
+        if (actual instanceof JsonObject || actual instanceof JsonArray) {
+            return "must be " + expected; // a misplaced section may contain secrets
         }
         return "must be " + expected + ", was "
-                + (was instanceof Number ? was.toString() : "'" + Utf8.shortened(was.toString(), 200) + "'");
+                + (actual instanceof Number ? actual.toString() : "'" + Utf8.shortened(actual.toString(), 200) + "'");
     }
 }

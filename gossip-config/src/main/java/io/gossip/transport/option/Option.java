@@ -4,15 +4,15 @@ package io.gossip.transport.option;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One setting.
+ * One row of an {@link OptionTable}. Not meant for applications.
  *
  * <p><b>Threads:</b> immutable.
  *
- * @param <T> type of its value
- * @param name its name in JSON, by which complaints call it, too
- * @param form which values it may have
- * @param byDefault its value unless set; null if that depends, and {@code says} tells on what
- * @param isLive whether a running member takes over a change
- * @param says what it is, a phrase for help and documents
+ * @param <T> the type of the value
+ * @param name the name in JSON and in error messages
+ * @param form the allowed values
+ * @param byDefault the default value, or null if there is none or it is computed at run time
+ * @param isLive whether a running member applies a change without a restart
+ * @param says the description for help texts and the manual
  */
 public record Option<T>(String name, Form<T> form, @Nullable T byDefault, boolean isLive, String says) {}

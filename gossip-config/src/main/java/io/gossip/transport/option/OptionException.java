@@ -5,54 +5,53 @@ import io.gossip.config.internal.text.Redaction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/** An option cannot have this value. */
+/** Thrown if an option is given an invalid value. Applications should catch {@link IllegalArgumentException} instead. */
 public final class OptionException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Function<LongFunction<String>, String> complaint;
+    private final transient Function<LongFunction<String>, String> reason;
 
     /**
-     * Refuses a value.
+     * Creates the exception.
      *
-     * @param option the option, as its user knows it
-     * @param complaint what is wrong, to be read behind the name: {@code must be …, was …}
+     * @param option the name of the option
+     * @param reason the text that follows the name in the message, such as {@code must be …, was …}
      */
-    public OptionException(String option, String complaint) {
-        this(option, numbers -> complaint);
+    public OptionException(String option, String reason) {
+        this(option, numberFormat -> reason);
     }
 
     /**
-     * Refuses a value for the numbers in it.
+     * Creates an exception whose reason contains durations. A user who typed {@code 2h} can then be shown that unit instead of milliseconds.
      *
-     * @param option the option, as its user knows it
-     * @param complaint the same, given a way to write numbers: somebody who typed {@code 2h} is not told of milliseconds
+     * @param option the name of the option
+     * @param reason builds the reason, given a formatter for milliseconds
      */
-    public OptionException(String option, Function<LongFunction<String>, String> complaint) {
-        super(Redaction.of(option + " " + complaint.apply(Long::toString)));
-        this.complaint = complaint;
+    public OptionException(String option, Function<LongFunction<String>, String> reason) {
+        super(Redaction.of(option + " " + reason.apply(Long::toString)));
+        this.reason = reason;
     }
 
     /**
-     * Refuses a value unless something holds.
+     * Throws unless a condition holds.
      *
-     * @param holds whether the value will do
-     * @param option the option, as its user knows it
-     * @param complaint what is wrong otherwise
-     * @throws OptionException if it does not hold
+     * @param valid whether the value is valid
+     * @param option the name of the option
+     * @param reason the text that follows the name in the message
+     * @throws OptionException if {@code valid} is false
      */
-    public static void unless(boolean holds, String option, String complaint) {
-        if (!holds) {
-            throw new OptionException(option, complaint);
+    public static void unless(boolean valid, String option, String reason) {
+        if (!valid) {
+            throw new OptionException(option, reason);
         }
     }
 
     /**
-     * What is wrong, for those who know the option by another name.
+     * Returns the message without the option's name, for callers that show the option under another name. It is not redacted.
      *
-     * @param numbers how to write numbers
-     * @return the complaint without the name
+     * @param numberFormat the formatter for durations in milliseconds
      */
-    public String complaint(LongFunction<String> numbers) {
-        return complaint.apply(numbers);
+    public String complaint(LongFunction<String> numberFormat) {
+        return reason.apply(numberFormat);
     }
 }

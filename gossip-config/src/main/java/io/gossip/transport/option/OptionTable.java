@@ -4,54 +4,84 @@ package io.gossip.transport.option;
 import io.gossip.config.internal.text.NameSuggester;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The options of one kind of object, in the order of the documents. Filled while its class is loaded, then constant. */
+/**
+ * The options of one options class, in the order in which they were added. Not meant for applications.
+ *
+ * <p>Each row defines an option once. Validation, the JSON form, comparison and live reconfiguration follow from it. A row that is built with
+ * {@link #define} is also a configuration key: its flag, environment variable, file key, schema, help text and entry in the manual follow from
+ * it too.
+ *
+ * <p><b>Threads:</b> a table is filled during class initialization, and may then be read by any thread.
+ */
 public final class OptionTable {
-    private static final int NAMES_AT_A_GLANCE = 16;
+    /** The error for an unknown name lists all names up to this number, and suggests the closest one above it. */
+    private static final int MAX_LISTED_NAMES = 16;
 
     private final String prefix;
-    private final Map<String, String> settings;
+    private final Map<String, String> keyNames;
     private final Map<String, Option<?>> options = new LinkedHashMap<>();
+    private final Map<String, KeyMetadata> metadata = new HashMap<>();
 
-    /** Options that stand for themselves. */
+    /** Creates an empty table for a top-level JSON object. */
     public OptionTable() {
         this("", Map.of());
     }
 
     /**
-     * Options of which some belong to another one, or are called otherwise by people.
+     * Creates an empty table.
      *
-     * @param prefix what complaints about unknown names put before them, like {@code security.}
-     * @param settings the {@linkplain #setting settings} that do not follow from the names
+     * @param prefix the path of a nested JSON object, such as {@code security.}, for errors about unknown names
+     * @param keyNames the {@linkplain #setting key names} that do not follow from the option names, by option name
      */
-    public OptionTable(String prefix, Map<String, String> settings) {
+    public OptionTable(String prefix, Map<String, String> keyNames) {
         this.prefix = prefix;
-        this.settings = settings;
+        this.keyNames = new HashMap<>(keyNames);
     }
 
-    /** {@return the name of an option in files, and with dashes before it on the command line: {@code max-interval}} */
+    /** {@return the name of the key that sets an option, such as {@code max-interval} for {@code maxIntervalMillis}} */
     public String setting(Option<?> option) {
-        return settings.getOrDefault(
-                option.name(),
-                option.name()
-                        .replaceFirst("Millis$", "")
-                        .replaceAll("([A-Z])", "-$1")
-                        .toLowerCase(Locale.ROOT));
+        return keyNames.getOrDefault(option.name(), deriveKey(option.name()));
     }
 
-    /** {@return a new row: an option that a running member takes over} */
-    public <T> Option<T> live(String name, Form<T> form, @Nullable T byDefault, String says) {
-        return add(new Option<>(name, form, byDefault, true, says));
+    static String deriveKey(String optionName) {
+        return optionName
+                .replaceFirst("Millis$", "")
+                .replaceAll("([A-Z])", "-$1")
+                .toLowerCase(Locale.ROOT);
     }
 
-    /** {@return a new row: an option that holds for the life of a member} */
-    public <T> Option<T> fixed(String name, Form<T> form, @Nullable T byDefault, String says) {
-        return add(new Option<>(name, form, byDefault, false, says));
+    /** {@return the properties of an option's configuration key, or empty if the option has no key of its own} */
+    public Optional<KeyMetadata> keyMetadata(Option<?> option) {
+        return Optional.ofNullable(metadata.get(option.name()));
+    }
+
+    /** Starts a row that is also a configuration key. */
+    public <T> KeyBuilder<T> define(KeyMetadata.Topic topic, String name, Form<T> form) {
+        return new KeyBuilder<>(this, topic, name, form);
+    }
+
+    /** Adds an option without a key, which a running member applies without a restart. */
+    public <T> Option<T> live(String name, Form<T> form, @Nullable T defaultValue, String description) {
+        return add(new Option<>(name, form, defaultValue, true, description));
+    }
+
+    /** Adds an option without a key, whose change needs a restart. */
+    public <T> Option<T> fixed(String name, Form<T> form, @Nullable T defaultValue, String description) {
+        return add(new Option<>(name, form, defaultValue, false, description));
+    }
+
+    <T> Option<T> addKey(Option<T> option, String key, KeyMetadata keyMetadata) {
+        keyNames.put(option.name(), key);
+        metadata.put(option.name(), keyMetadata);
+        return add(option);
     }
 
     private <T> Option<T> add(Option<T> option) {
@@ -59,29 +89,28 @@ public final class OptionTable {
         return option;
     }
 
-    /** {@return the rows} */
+    /** {@return an unmodifiable view of the rows} */
     public Collection<Option<?>> options() {
         return Collections.unmodifiableCollection(options.values());
     }
 
-    /** {@return the names of the rows} */
+    /** {@return an unmodifiable view of the option names} */
     public Set<String> names() {
         return Collections.unmodifiableSet(options.keySet());
     }
 
     /**
-     * The option of a name.
+     * Returns the option with the given JSON name.
      *
-     * @param name as in JSON
-     * @throws IllegalArgumentException if there is none, with the names that there are, or the nearest of many
+     * @throws IllegalArgumentException if there is none; the message lists the known names or suggests the closest one
      */
     public Option<?> named(String name) {
         Option<?> option = options.get(name);
         if (option == null) {
             throw new IllegalArgumentException("unknown option '" + prefix + name + "', "
-                    + (options.size() <= NAMES_AT_A_GLANCE
+                    + (options.size() <= MAX_LISTED_NAMES
                             ? "known: " + String.join(", ", options.keySet())
-                            : "did you mean '" + NameSuggester.among(name, options.keySet()) + "'?"));
+                            : "did you mean '" + NameSuggester.closest(name, options.keySet()) + "'?"));
         }
         return option;
     }

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Settings, each said once: from one row of a table follow checks, JSON, comparison, live changes, flags, schema and the
- * documents. For the modules of gossip; programs use the options classes that stand on it.
+ * Option tables, which define each setting of this library once.
+ *
+ * <p>The types in this package are not meant for applications. They are public because the modules of this library share them and because
+ * released signatures mention them. Applications use the options classes, such as {@code GossipNodeOptions}.
  */
 @NullMarked
 package io.gossip.transport.option;

@@ -13,25 +13,24 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Text as editors and shells save it: in UTF-8, or as a byte order mark says, which is no part of the text. What is encoded
- * otherwise becomes U+FFFD.
+ * Decodes text in the encoding of its byte order mark (BOM), or in UTF-8 if it has none. The mark is removed, and
+ * malformed input becomes U+FFFD.
  */
 public final class BomText {
     private BomText() {}
 
     /**
-     * Opens a text. Of one without a mark no more than the first byte is waited for: who writes line by line wants an answer to
-     * each.
+     * Returns a reader for a stream. If there is no mark, this waits only for the first byte, so that interactive input
+     * is processed line by line.
      *
-     * @param in where it comes from
-     * @throws IOException if it cannot be read
+     * @throws IOException if the stream cannot be read
      */
     public static Reader reader(InputStream in) throws IOException {
         InputStream bytes = in.markSupported() ? in : new BufferedInputStream(in);
         return new InputStreamReader(bytes, charset(bytes));
     }
 
-    /** Decodes a text. */
+    /** Decodes bytes. */
     public static String decode(byte[] bytes) {
         StringWriter text = new StringWriter();
         try {
@@ -43,25 +42,25 @@ public final class BomText {
     }
 
     /**
-     * Reads the mark, if there is one.
+     * Consumes the byte order mark, if there is one.
      *
-     * @param in where the text comes from; it must support {@link InputStream#mark}
-     * @return what the rest is encoded in
-     * @throws IOException if it cannot be read
+     * @param in a stream that supports {@link InputStream#mark}
+     * @return the encoding of the remaining bytes
+     * @throws IOException if the stream cannot be read
      */
     public static Charset charset(InputStream in) throws IOException {
-        if (isNext(in, 0xFF, 0xFE)) {
+        if (skipIfNext(in, 0xFF, 0xFE)) {
             return StandardCharsets.UTF_16LE;
         }
-        if (isNext(in, 0xFE, 0xFF)) {
+        if (skipIfNext(in, 0xFE, 0xFF)) {
             return StandardCharsets.UTF_16BE;
         }
-        isNext(in, 0xEF, 0xBB, 0xBF);
+        skipIfNext(in, 0xEF, 0xBB, 0xBF);
         return StandardCharsets.UTF_8;
     }
 
-    /** Takes the bytes if they are what comes next, else none. */
-    private static boolean isNext(InputStream in, int... mark) throws IOException {
+    /** Consumes the given bytes if the stream continues with them, and otherwise consumes nothing. */
+    private static boolean skipIfNext(InputStream in, int... mark) throws IOException {
         in.mark(mark.length);
         for (int expected : mark) {
             if (in.read() != expected) {

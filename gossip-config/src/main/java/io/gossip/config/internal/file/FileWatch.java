@@ -25,9 +25,9 @@ public final class FileWatch {
     private Map<Path, String> before;
 
     /**
-     * Watches some files from now on.
+     * Starts watching files.
      *
-     * @param files which; they need not exist
+     * @param files the files, which need not exist
      */
     public FileWatch(Collection<Path> files) {
         reported = contents(files);

@@ -12,40 +12,41 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * Reads small files that people write: settings, tokens. Regular ones only, for a pipe is waited for, gives its content
- * only once and cannot be watched, and a device may have no end.
+ * Reads small files, such as settings and tokens. Only regular files are accepted: a pipe blocks, can be read only once
+ * and cannot be watched, and a device may never end.
  */
 public final class RegularFile {
-    /** The longest file that is read, in bytes. */
+    /** The maximum file size in bytes. */
     public static final int MAX_BYTES = 1 << 20;
 
     private RegularFile() {}
 
     /**
-     * Reads a file.
+     * Reads a file. Blocks.
      *
      * @param file the file; symbolic links are followed
-     * @return its content, at most {@link #MAX_BYTES}
-     * @throws IOException if it cannot be read, is none, or is too long; the message does not name it
+     * @return its content, at most {@link #MAX_BYTES} long
+     * @throws IOException if the file cannot be read, is not a regular file or is too large; the caller has to add the
+     *     file name
      */
     public static byte[] bytes(Path file) throws IOException {
         require(file);
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new IOException("it is longer than 1 MiB, is it the right one?");
+                throw new IOException("it is larger than 1 MiB; check that it is the right file");
             }
             return bytes;
         }
     }
 
     /**
-     * Reads a file of text: in UTF-8, or as its byte order mark says.
+     * Reads a text file in UTF-8, or in the encoding of its byte order mark. Blocks.
      *
      * @param file the file; symbolic links are followed
-     * @return its content without the mark
-     * @throws CharacterCodingException if it is no such text
-     * @throws IOException as {@link #bytes(Path)}
+     * @return its content without the byte order mark
+     * @throws CharacterCodingException if the content is not valid in that encoding
+     * @throws IOException as for {@link #bytes(Path)}
      */
     public static String text(Path file) throws IOException {
         InputStream in = new ByteArrayInputStream(bytes(file));
@@ -53,32 +54,32 @@ public final class RegularFile {
         try {
             return decoder.decode(ByteBuffer.wrap(in.readAllBytes())).toString();
         } catch (CharacterCodingException malformed) {
-            throw new NoTextException();
+            throw new InvalidEncodingException();
         }
     }
 
-    private static final class NoTextException extends CharacterCodingException {
+    private static final class InvalidEncodingException extends CharacterCodingException {
         private static final long serialVersionUID = 1L;
 
         @Override
         public String getMessage() {
-            return "it is not text in UTF-8";
+            return "it is not valid UTF-8 text";
         }
     }
 
     /**
-     * Refuses what is no file that can be read, without opening it.
+     * Checks that a path is a regular file, without opening it.
      *
      * @param file the file; symbolic links are followed
-     * @throws IOException saying why; the message does not name it
+     * @throws IOException if it is not; the caller has to add the file name
      */
     public static void require(Path file) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         if (attributes.isDirectory()) {
-            throw new IOException("it is a directory, name a file");
+            throw new IOException("it is a directory, not a file");
         }
         if (!attributes.isRegularFile()) {
-            throw new IOException("it is a pipe, a socket or a device, name a regular file");
+            throw new IOException("it is a pipe, a socket or a device, not a regular file");
         }
     }
 }

@@ -1,74 +1,114 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.key;
 
-import io.gossip.config.internal.type.EnumType;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import io.gossip.config.internal.type.ListType;
+import io.gossip.config.internal.type.MapType;
+import io.gossip.config.internal.type.ScalarType;
+import io.gossip.config.internal.type.TextType;
+import io.gossip.transport.option.Form;
+import io.gossip.transport.option.KeyMetadata;
+import io.gossip.transport.option.Option;
+import io.gossip.transport.option.OptionTable;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
- * One thing that can be configured.
+ * A row of an option table as users see it: a key in a file, a flag and an environment variable.
  *
- * @param name as in a file: the name of the option without its dashes
- * @param option the option, with its dashes
- * @param variable the environment variable
- * @param shape one value, a list or a map
- * @param form what one value looks like; of a map the values
- * @param choices the words allowed if the form is {@link ValueForm#CHOICE}, else empty
- * @param meaning what it does, a phrase
- * @param byDefault what holds if it is not set, as a phrase; a value if {@code hasDefaultValue}
- * @param hasDefaultValue whether {@code byDefault} is a value that could be set
+ * @param name the name in a file, which is the flag without its dashes
+ * @param table the table that holds the row
+ * @param option the row
+ * @param metadata the properties that only keys have
  */
-public record ConfigKey(
-        String name,
-        String option,
-        String variable,
-        Shape shape,
-        ValueForm form,
-        List<String> choices,
-        String meaning,
-        String byDefault,
-        boolean hasDefaultValue) {
+public record ConfigKey(String name, OptionTable table, Option<?> option, KeyMetadata metadata) {
+    /** The prefix of all environment variables. */
+    public static final String VARIABLE_PREFIX = "GOSSIP_";
 
-    /** How many values there are. */
+    /** The number and arrangement of a key's values. */
     public enum Shape {
         /** One value. */
-        ONE,
-        /** Any number of values in order. */
+        SINGLE,
+        /** Any number of values, in order. */
         LIST,
-        /** Any number of named values in order; as texts {@code NAME=VALUE}. */
+        /** Any number of named values, in order, each written as {@code NAME=VALUE}. */
         MAP
     }
 
-    public ConfigKey {
-        choices = List.copyOf(choices);
+    /** {@return the key of a row, or empty if the row has no key of its own} */
+    public static Optional<ConfigKey> of(OptionTable table, Option<?> option) {
+        return table.keyMetadata(option).map(metadata -> new ConfigKey(table.setting(option), table, option, metadata));
     }
 
-    /** {@return what to write, for a complaint} */
+    /** {@return the command-line flag, with its dashes} */
+    public String flag() {
+        return "--" + name;
+    }
+
+    /** {@return the name of the environment variable} */
+    public String variable() {
+        return VARIABLE_PREFIX + name.replace('-', '_').toUpperCase(Locale.ROOT);
+    }
+
+    /** {@return whether the key has one value, a list or a map} */
+    public Shape shape() {
+        if (option.form() instanceof MapType<?>) {
+            return Shape.MAP;
+        }
+        return option.form().isList() ? Shape.LIST : Shape.SINGLE;
+    }
+
+    /** {@return the type of the key's value, or of each value of a list or a map} */
+    public ScalarType<?> type() {
+        Form<?> form = option.form();
+        if (form instanceof ListType<?> list) {
+            form = list.element();
+        } else if (form instanceof MapType<?> map) {
+            form = map.element();
+        }
+        return (ScalarType<?>) form;
+    }
+
+    /** {@return whether the key is a map of arbitrary text, whose values may contain spaces and need no quotes in YAML} */
+    public boolean isTextMap() {
+        return shape() == Shape.MAP && type() instanceof TextType;
+    }
+
+    /** {@return the name of the value in help texts} */
+    public String placeholder() {
+        return Objects.requireNonNullElse(metadata.placeholder(), type().placeholder());
+    }
+
+    /** {@return the phrase that follows "expected" in an error about the key's whole value} */
     public String expected() {
-        return switch (shape) {
-            case ONE -> expectedOne();
-            case LIST -> "a list, each item " + expectedOne();
-            case MAP -> "names with values, each value " + expectedOne();
+        return switch (shape()) {
+            case SINGLE -> type().expected();
+            case LIST -> "a list, each item " + type().expected();
+            case MAP -> "a map, each value " + type().expected();
         };
     }
 
-    /** {@return what to write as one of the values, for a complaint} */
-    public String expectedOne() {
-        return form == ValueForm.CHOICE ? EnumType.either(choices) : form.expected();
+    /** {@return the description without Markdown} */
+    public String plainDescription() {
+        return option.says().replace("`", "");
     }
 
-    /** {@return what to write, for a table} */
-    public String word() {
-        String one = form == ValueForm.CHOICE ? "`" + String.join("`, `", choices) + "`" : form.word();
-        return switch (shape) {
-            case ONE -> one;
-            case LIST -> "list of " + one;
-            case MAP -> "NAME: " + one;
-        };
+    /** {@return the default as users would write it in a file, or empty if the key has no single default value} */
+    public Optional<Object> defaultValue() {
+        return displayDefault(option);
     }
 
-    /** {@return the value that holds if it is not set; null if that depends} */
-    public @Nullable String defaultValue() {
-        return hasDefaultValue ? byDefault : null;
+    /** {@return the default value, or a phrase that describes the behaviour if the key is not set} */
+    public String defaultText() {
+        return Objects.requireNonNullElseGet(
+                metadata.defaultText(),
+                () -> defaultValue().map(Object::toString).orElse("none"));
+    }
+
+    private static <T> Optional<Object> displayDefault(Option<T> option) {
+        T value = option.byDefault();
+        return value != null && option.form() instanceof ScalarType<T> type
+                ? Optional.of(type.display(value))
+                : Optional.empty();
     }
 }

@@ -2,70 +2,66 @@
 package io.gossip.config.internal.key;
 
 import io.gossip.config.internal.text.NameSuggester;
+import io.gossip.transport.option.OptionTable;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** All that can be configured. */
+/**
+ * The keys that a component accepts, in the order of its help text.
+ *
+ * <p><b>Threads:</b> immutable.
+ */
 public final class ConfigKeys {
-    private static final String PREFIX = "GOSSIP_";
+    private final Map<String, ConfigKey> byName = new LinkedHashMap<>();
 
-    private final Map<String, ConfigKey> byName;
-    private final Map<String, String> rivals;
-
-    /**
-     * Some keys.
-     *
-     * @param keys in the order of the help
-     * @param rivals names of keys that say the same in two ways, each pair once
-     */
-    public ConfigKeys(Collection<ConfigKey> keys, Map<String, String> rivals) {
-        Map<String, ConfigKey> inOrder = new LinkedHashMap<>();
-        keys.forEach(key -> inOrder.put(key.name(), key));
-        Map<String, String> bothWays = new LinkedHashMap<>(rivals);
-        rivals.forEach((one, other) -> bothWays.put(other, one));
-        this.byName = Collections.unmodifiableMap(inOrder);
-        this.rivals = Map.copyOf(bothWays);
+    /** Creates a set of keys. A key that occurs more than once keeps its first position. */
+    public ConfigKeys(Collection<ConfigKey> keys) {
+        keys.forEach(key -> byName.putIfAbsent(key.name(), key));
     }
 
-    /** {@return the keys in the order of the help} */
+    /** {@return the keys of a table, in the order of its rows} */
+    public static ConfigKeys of(OptionTable table) {
+        return new ConfigKeys(table.options().stream()
+                .flatMap(option -> ConfigKey.of(table, option).stream())
+                .toList());
+    }
+
+    /** {@return an unmodifiable view of the keys} */
     public Collection<ConfigKey> all() {
-        return byName.values();
+        return Collections.unmodifiableCollection(byName.values());
     }
 
-    /** {@return the key of a name} */
+    /** {@return the key with the given name} */
     public Optional<ConfigKey> find(String name) {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /** {@return the key of an option, named with its dashes} */
-    public Optional<ConfigKey> ofOption(String option) {
-        return find(option.replaceFirst("^--", ""));
+    /** {@return the key of a flag, which is given with its dashes} */
+    public Optional<ConfigKey> findByFlag(String flag) {
+        return find(flag.replaceFirst("^--", ""));
     }
 
-    /** {@return the key that says the same in another way; of the two the stronger one holds} */
-    public Optional<ConfigKey> rival(ConfigKey key) {
-        return Optional.ofNullable(rivals.get(key.name())).flatMap(this::find);
+    /** {@return the key that sets the same thing as the given one in another way} */
+    public Optional<ConfigKey> alternative(ConfigKey key) {
+        return byName.values().stream()
+                .filter(other -> other.name().equals(key.metadata().alternativeTo())
+                        || key.name().equals(other.metadata().alternativeTo()))
+                .findFirst();
     }
 
-    /** {@return the key that a name was to be, if there is one so much like it} */
-    public Optional<ConfigKey> nearest(String name) {
+    /** {@return the key that a misspelled name most likely stands for, or empty if no key is similar} */
+    public Optional<ConfigKey> suggest(String name) {
         return NameSuggester.of(name, byName.keySet()).flatMap(this::find);
     }
 
-    /** {@return a complaint about a name that is none of these} */
-    public String unknown(String name) {
+    /** {@return the error message for a name that is not a key} */
+    public String unknownKeyError(String name) {
         return "unknown key '" + name + "'"
-                + nearest(name)
-                        .map(nearest -> ", did you mean '" + nearest.name() + "'?")
+                + suggest(name)
+                        .map(similar -> ", did you mean '" + similar.name() + "'?")
                         .orElse(", known: " + String.join(", ", byName.keySet()));
-    }
-
-    /** {@return the environment variable for the option} */
-    public static String variable(String option) {
-        return PREFIX + option.replaceFirst("^--", "").replace('-', '_').toUpperCase(Locale.ROOT);
     }
 }

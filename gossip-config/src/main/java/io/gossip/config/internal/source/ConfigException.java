@@ -4,28 +4,28 @@ package io.gossip.config.internal.source;
 import io.gossip.config.internal.text.Redaction;
 import java.util.List;
 
-/** A configuration that nothing can run with. */
+/** Thrown if a configuration is invalid. It carries all errors; its message is the first one. Credentials in them are redacted. */
 public final class ConfigException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    private final transient List<String> problems;
+    private final transient List<String> errors;
 
     /**
-     * Something to change.
+     * Creates the exception.
      *
-     * @param problems what, a line each, at least one
+     * @param errors at least one error, each a single line
      */
-    public ConfigException(List<String> problems) {
-        super(Redaction.of(problems.get(0)) + andMore(problems.size() - 1));
-        this.problems = problems.stream().map(Redaction::of).toList();
+    public ConfigException(List<String> errors) {
+        super(Redaction.of(errors.get(0)) + andMore(errors.size() - 1));
+        this.errors = errors.stream().map(Redaction::of).toList();
     }
 
     private static String andMore(int others) {
-        return others == 0 ? "" : " (and " + others + " more: gossip config tells all)";
+        return others == 0 ? "" : " (and " + others + " more; 'gossip config' lists all errors)";
     }
 
-    /** {@return all that is to be changed, a line each} */
-    public List<String> problems() {
-        return problems;
+    /** {@return all errors, each a single line} */
+    public List<String> errors() {
+        return errors;
     }
 }

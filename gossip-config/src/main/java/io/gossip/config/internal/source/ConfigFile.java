@@ -8,52 +8,55 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 
-/** Reads a file of settings: YAML, JSON or properties, by its name. Strict: what is not known is a mistake. */
+/** Reads a configuration file in YAML, JSON or properties format, as its extension says. Unknown keys are errors. */
 public final class ConfigFile {
+    /** The environment variable that names the file. */
+    public static final String VARIABLE = "GOSSIP_CONFIG";
+
     private ConfigFile() {}
 
     /**
-     * Reads a file.
+     * Reads a file. Blocks.
      *
-     * @param file the file, a regular one; relative names of files in it are taken to be relative to its folder
-     * @param keys what may be set
-     * @return what it sets, and all that is wrong with it
-     * @throws IOException if it cannot be read
+     * @param file a regular file; relative paths in it are resolved against its directory
+     * @param keys the keys that it may set
+     * @return its settings and its errors
+     * @throws IOException if the file cannot be read
      */
     public static FileContent read(Path file, ConfigKeys keys) throws IOException {
         String name = file.toString().toLowerCase(Locale.ROOT);
-        Syntax syntax;
+        Parser parser;
         if (name.endsWith(".yaml") || name.endsWith(".yml")) {
-            syntax = (text, settings) -> YamlFileParser.read(text, settings); // may be missing
+            // A lambda, so that a missing YAML library fails inside the try block below.
+            parser = (text, content) -> YamlFileParser.read(text, content);
         } else if (name.endsWith(".json")) {
-            syntax = JsonFileParser::json;
+            parser = JsonFileParser::json;
         } else if (name.endsWith(".properties")) {
-            syntax = PropertiesFileParser::read;
+            parser = PropertiesFileParser::read;
         } else {
-            return nothingBut(
-                    file + ": its name does not tell what it holds, let it end with .yaml, .json or .properties");
+            return failed(file, "unknown file format; the name must end with .yaml, .yml, .json or .properties");
         }
         try {
             String text = RegularFile.text(file);
-            FileContentBuilder settings = new FileContentBuilder(file, text, keys);
-            syntax.read(text, settings);
-            return settings.finished();
-        } catch (LinkageError missing) {
-            return nothingBut(
-                    file + ": to read YAML, put com.fasterxml.jackson.dataformat:jackson-dataformat-yaml on the class"
-                            + " path, or write JSON or properties");
+            FileContentBuilder content = new FileContentBuilder(file, text, keys);
+            parser.read(text, content);
+            return content.build();
+        } catch (LinkageError missingLibrary) {
+            return failed(
+                    file,
+                    "the YAML library is missing; add com.fasterxml.jackson.dataformat:jackson-dataformat-yaml to the class"
+                            + " path, or use a JSON or properties file");
         } catch (CharacterCodingException notUtf8) {
-            return nothingBut(file + ": not text in UTF-8");
+            return failed(file, "the file is not valid UTF-8; save it in that encoding");
         }
     }
 
-    private static FileContent nothingBut(String problem) {
-        return new FileContent(List.of(), List.of(problem), Set.of(), false, "");
+    private static FileContent failed(Path file, String reason) {
+        return FileContent.failed(List.of(file + ": " + reason));
     }
 
-    private interface Syntax {
-        void read(String text, FileContentBuilder settings) throws IOException;
+    private interface Parser {
+        void read(String text, FileContentBuilder content) throws IOException;
     }
 }

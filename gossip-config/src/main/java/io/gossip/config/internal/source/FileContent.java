@@ -8,34 +8,41 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What stands in a file of settings.
+ * The result of parsing a configuration file.
  *
- * @param settings what it sets, in its order, without what is wrong
- * @param problems what is wrong with it, a line each with file and line; empty if nothing is
- * @param lost keys that it was to set, as far as can be told, but for what is wrong
- * @param isWhole whether it could be read to its end; if not, nobody knows what else it was to set
- * @param text the text of it; empty if it sets nothing
+ * @param settings the keys that the file sets, in its order, without those that could not be parsed
+ * @param errors the errors, each a single line with the file name and line number
+ * @param invalidKeys the keys that the file apparently meant to set, but misspelled or gave a malformed value
+ * @param isComplete whether the file was parsed to its end; if not, it may have been meant to set any other key
+ * @param text the text of the file, or empty if it sets nothing
  */
 public record FileContent(
-        List<Setting> settings, List<String> problems, Set<ConfigKey> lost, boolean isWhole, String text) {
+        List<Setting> settings, List<String> errors, Set<ConfigKey> invalidKeys, boolean isComplete, String text) {
+
+    /** Copies the collections. */
     public FileContent {
         settings = List.copyOf(settings);
-        problems = List.copyOf(problems);
-        lost = Set.copyOf(lost);
+        errors = List.copyOf(errors);
+        invalidKeys = Set.copyOf(invalidKeys);
         text = settings.isEmpty() ? "" : text;
     }
 
-    /** {@return the same with problems of somewhere else before its own, and the keys that are lost there} */
-    public FileContent beside(List<String> others, Set<ConfigKey> lostThere) {
-        List<String> all = new ArrayList<>(others);
-        all.addAll(problems);
-        Set<ConfigKey> allLost = new HashSet<>(lost);
-        allLost.addAll(lostThere);
-        return new FileContent(settings, all, allLost, isWhole, text);
-    }
-
-    /** {@return that of an empty file, and of none} */
+    /** {@return the content of an empty file, which also stands for no file} */
     public static FileContent empty() {
         return new FileContent(List.of(), List.of(), Set.of(), true, "");
+    }
+
+    /** {@return the content of a file that could not be parsed at all} */
+    public static FileContent failed(List<String> errors) {
+        return new FileContent(List.of(), errors, Set.of(), false, "");
+    }
+
+    /** {@return a copy that also has the errors and invalid keys of another source, whose errors come first} */
+    public FileContent withErrors(List<String> otherErrors, Set<ConfigKey> otherInvalidKeys) {
+        List<String> allErrors = new ArrayList<>(otherErrors);
+        allErrors.addAll(errors);
+        Set<ConfigKey> allInvalidKeys = new HashSet<>(invalidKeys);
+        allInvalidKeys.addAll(otherInvalidKeys);
+        return new FileContent(settings, allErrors, allInvalidKeys, isComplete, text);
     }
 }

@@ -8,8 +8,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.gossip.config.internal.file.RegularFile;
 import io.gossip.config.internal.key.ConfigKey;
-import io.gossip.config.internal.key.ConfigKey.Shape;
-import io.gossip.config.internal.key.ValueForm;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +17,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * YAML and JSON, read token by token, for a token knows its line and the text that stands there: {@code 1.10} stays
- * that, and {@code no} is no boolean.
+ * Parses JSON, and YAML through the same Jackson API. It reads token by token, because a token has a line number and
+ * its original text: {@code 1.10} does not become {@code 1.1}.
  */
 final class JsonFileParser {
-    /** A key of {@code set} may be longer than Jackson expects a name to be; the file is not. */
+    /** A name in {@code set} may exceed Jackson's default limit, so names are limited only by the file size. */
     private static final StreamReadConstraints LONG_NAMES =
             StreamReadConstraints.builder().maxNameLength(RegularFile.MAX_BYTES).build();
 
@@ -31,54 +29,55 @@ final class JsonFileParser {
 
     private final JsonParser parser;
     private final Predicate<JsonParser> isAlias;
-    private final FileContentBuilder settings;
+    private final FileContentBuilder content;
 
-    private JsonFileParser(JsonParser parser, Predicate<JsonParser> isAlias, FileContentBuilder settings) {
+    private JsonFileParser(JsonParser parser, Predicate<JsonParser> isAlias, FileContentBuilder content) {
         this.parser = parser;
         this.isAlias = isAlias;
-        this.settings = settings;
+        this.content = content;
     }
 
-    static void json(String text, FileContentBuilder settings) throws IOException {
-        read(new JsonFactory(), "JSON", SyntaxError::inJson, parser -> false, text, settings);
+    static void json(String text, FileContentBuilder content) throws IOException {
+        read(new JsonFactory(), "JSON", SyntaxError::inJson, parser -> false, text, content);
     }
 
     static void read(
             JsonFactory factory,
             String syntax,
-            BiFunction<String, JsonProcessingException, SyntaxError> mistakes,
+            BiFunction<String, JsonProcessingException, SyntaxError> describeError,
             Predicate<JsonParser> isAlias,
             String text,
-            FileContentBuilder settings)
+            FileContentBuilder content)
             throws IOException {
         factory.setStreamReadConstraints(LONG_NAMES);
         try (JsonParser parser = factory.createParser(text)) {
-            new JsonFileParser(parser, isAlias, settings).document();
+            new JsonFileParser(parser, isAlias, content).document();
         } catch (JsonProcessingException malformed) {
-            SyntaxError mistake = mistakes.apply(text, malformed);
-            settings.problem(mistake.line(), mistake.column(), "not " + syntax + ": " + mistake.advice());
-            settings.incomplete();
+            SyntaxError error = describeError.apply(text, malformed);
+            content.error(error.line(), error.column(), "invalid " + syntax + ": " + error.advice());
+            content.markIncomplete();
         }
     }
 
     private void document() throws IOException {
         JsonToken first = parser.nextToken();
         if (first == null || first == JsonToken.VALUE_NULL) {
-            return; // empty, or comments only
+            return; // empty, or only comments
         }
         if (first != JsonToken.START_OBJECT) {
-            boolean unseen = first == JsonToken.VALUE_STRING && parser.getText().indexOf(NO_BREAK_SPACE) >= 0;
-            settings.problem(
+            boolean hasNoBreakSpace =
+                    first == JsonToken.VALUE_STRING && parser.getText().indexOf(NO_BREAK_SPACE) >= 0;
+            content.error(
                     line(),
                     // The text is not quoted, because this may be a file of secrets or tokens.
-                    "expected keys with values, got "
-                            + (first == JsonToken.VALUE_STRING && !unseen ? "plain text" : got())
-                            + (unseen ? ", with a no-break space where a plain one belongs" : ""));
-            settings.incomplete();
+                    "expected a map of keys and values, got "
+                            + (first == JsonToken.VALUE_STRING && !hasNoBreakSpace ? "plain text" : describeToken())
+                            + (hasNoBreakSpace ? "; replace the no-break space with a normal space" : ""));
+            content.markIncomplete();
             return;
         }
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            Optional<ConfigKey> key = settings.begin(parser.currentName(), line());
+            Optional<ConfigKey> key = content.begin(parser.currentName(), line());
             int line = line();
             parser.nextToken();
             if (key.isPresent()) {
@@ -88,19 +87,19 @@ final class JsonFileParser {
             }
         }
         if (parser.nextToken() != null) {
-            settings.problem(line(), "expected the end, got more: one document a file");
-            settings.incomplete();
+            content.error(line(), "unexpected content after the first document; the file must contain only one");
+            content.markIncomplete();
         }
     }
 
     private void value(ConfigKey key, int line) throws IOException {
         switch (key.shape()) {
-            case ONE -> {
+            case SINGLE -> {
                 String text = scalar(key);
                 if (text == null) {
                     unexpected(key);
                 } else {
-                    settings.set(key, List.of(text), line);
+                    content.set(key, List.of(text), line);
                 }
             }
             case LIST -> list(key, line);
@@ -114,7 +113,7 @@ final class JsonFileParser {
             if (only == null) {
                 unexpected(key);
             } else {
-                settings.set(key, List.of(only), line);
+                content.set(key, List.of(only), line);
             }
             return;
         }
@@ -127,7 +126,7 @@ final class JsonFileParser {
                 texts.add(text);
             }
         }
-        settings.set(key, texts, line);
+        content.set(key, texts, line);
     }
 
     private void map(ConfigKey key) throws IOException {
@@ -143,44 +142,42 @@ final class JsonFileParser {
             if (text == null) {
                 unexpected(key, "'" + name + "'");
             } else {
-                settings.add(key, name, text, line);
+                content.add(key, name, text, line);
             }
         }
     }
 
-    /** The text of the value as it stands in the file; null if it is none of the right kind. */
+    /** Returns the text of the current value as written in the file, or null if it has the wrong type. */
     private @Nullable String scalar(ConfigKey key) throws IOException {
         JsonToken token = parser.currentToken();
         boolean alias = isAlias.test(parser);
-        // What people store under keys of their own is text, however YAML would read it.
-        boolean anyText = key.shape() == Shape.MAP && key.form() == ValueForm.TEXT && isScalar(token);
-        // Where a number is wanted, YAML's 1_000_000 is one.
+        // The values of a text map are strings, even if YAML would read them as numbers or booleans.
+        boolean anyText = key.isTextMap() && isScalar(token);
+        // YAML allows underscores in numbers, as in 1_000_000.
         String text = anyText || !token.isNumeric()
                 ? parser.getText()
                 : parser.getText().replace("_", "");
-        return !alias && (anyText || key.form().isWrittenAs(token, text)) ? text : null;
+        return !alias && (anyText || key.type().accepts(token, text)) ? text : null;
     }
 
     private void unexpected(ConfigKey key) throws IOException {
-        settings.unexpected(key, got(), line());
+        content.unexpected(key, describeToken(), line());
         parser.skipChildren();
     }
 
     private void unexpected(ConfigKey key, String part) throws IOException {
-        boolean emptyText = parser.currentToken() == JsonToken.VALUE_NULL
-                && key.shape() == Shape.MAP
-                && key.form() == ValueForm.TEXT;
-        settings.unexpected(key, part, emptyText ? "nothing: write \"\" for a text that is empty" : got(), line());
+        boolean emptyText = parser.currentToken() == JsonToken.VALUE_NULL && key.isTextMap();
+        content.unexpected(key, part, emptyText ? "nothing; write \"\" for an empty value" : describeToken(), line());
         parser.skipChildren();
     }
 
-    private String got() throws IOException {
+    private String describeToken() throws IOException {
         if (isAlias.test(parser)) {
             return "an alias";
         }
         JsonToken token = parser.currentToken();
         return switch (token) {
-            case START_OBJECT -> "keys with values";
+            case START_OBJECT -> "a map";
             case START_ARRAY -> "a list";
             case VALUE_NULL -> "nothing";
             case VALUE_TRUE, VALUE_FALSE -> parser.getText() + " without quotes";

@@ -2,15 +2,17 @@
 package io.gossip.config.internal.source;
 
 import io.gossip.config.internal.key.ConfigKey;
-import io.gossip.config.internal.key.ValueForm;
+import io.gossip.config.internal.type.PathType;
+import io.gossip.config.internal.type.ScalarType;
+import io.gossip.config.internal.type.TextType;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds values that nobody can have meant: what another program was to fill in or to replace, and did not. */
+/** Detects values that a shell or a template engine should have expanded or unquoted, but did not. */
 final class PlaceholderCheck {
-    /** <code>${NAME}</code>, {@code $(NAME)}, {@code $NAME}, <code>{{ name }}</code> and {@code %NAME%}. */
+    /** Matches <code>${NAME}</code>, {@code $(NAME)}, {@code $NAME}, <code>{{ name }}</code> and {@code %NAME%}. */
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\$\\{[^}]*}|\\$\\([^)]*\\)|\\$[A-Z_]{2,}|\\{\\{.*}}|%[A-Z_]{2,}%");
 
@@ -18,28 +20,28 @@ final class PlaceholderCheck {
 
     private PlaceholderCheck() {}
 
-    /** {@return what is wrong with a value of a key; empty if nothing is} */
-    static Optional<String> in(ConfigKey key, String value) {
-        ValueForm form = key.form();
-        if (value.isBlank() && (form != ValueForm.TEXT || key.shape() == ConfigKey.Shape.LIST)) {
-            return Optional.of("expected " + form.expected() + ", got nothing; leave it out for the default");
+    /** {@return the error in one value of a key, or empty if there is none} */
+    static Optional<String> check(ConfigKey key, String value) {
+        ScalarType<?> type = key.type();
+        if (value.isBlank() && (!(type instanceof TextType) || key.shape() == ConfigKey.Shape.LIST)) {
+            return Optional.of("expected " + type.expected() + ", got nothing; omit the setting to use the default");
         }
         Matcher placeholder = PLACEHOLDER.matcher(value);
         if (placeholder.find()) {
-            return Optional.of("nothing replaces " + placeholder.group() + " here, write what it stands for");
+            return Optional.of("the placeholder " + placeholder.group() + " is not expanded; write the actual value");
         }
-        if (form.isPath() && HOME.matcher(value).find()) {
-            return Optional.of("only a shell knows what ~ is, write the whole path");
+        if (type instanceof PathType && HOME.matcher(value).find()) {
+            return Optional.of("~ is not expanded; write the full path");
         }
-        return loneQuote(value);
+        return unmatchedQuote(value);
     }
 
-    /** {@return what is wrong with a text if a quote stands alone at one of its ends; empty if none does} */
-    static Optional<String> loneQuote(String text) {
+    /** {@return an error if the text starts or ends with an unmatched quote, otherwise empty} */
+    static Optional<String> unmatchedQuote(String text) {
         return Stream.of(text.substring(0, Math.min(1, text.length())), text.substring(Math.max(0, text.length() - 1)))
                 .filter(end -> end.equals("\"") || end.equals("'"))
                 .filter(quote -> text.chars().filter(c -> c == quote.charAt(0)).count() % 2 == 1)
                 .findFirst()
-                .map(quote -> "a quote alone at one end of " + text + ", write none there or one at each end");
+                .map(quote -> "unmatched quote in " + text + "; remove it or add the other quote");
     }
 }

@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** Properties: {@code key=value}, {@code list=a,b}, {@code map.name=value}. */
+/** Parses properties files, which hold {@code key=value}, {@code list=a,b} and {@code map.name=value}. */
 final class PropertiesFileParser {
-    private static final Pattern UNSEEN = Pattern.compile("(?<!\\\\)\\s+$"); // nobody sees blanks at the end
+    private static final Pattern TRAILING_SPACE = Pattern.compile("(?<!\\\\)\\s+$"); // invisible, so never intended
 
-    /** What stands behind a backslash that the JDK understands, besides signs. */
+    /** The letters that form an escape sequence after a backslash. */
     private static final String ESCAPED_LETTERS = "tnrfu";
 
     private static final Pattern DRIVE = Pattern.compile("[=:\\s]\\p{Alpha}:\\\\(?!\\\\)");
 
     private PropertiesFileParser() {}
 
-    static void read(String text, FileContentBuilder settings) throws IOException {
+    static void read(String text, FileContentBuilder content) throws IOException {
         Iterator<String> lines = text.lines().iterator();
         int number = 0;
         while (lines.hasNext()) {
@@ -31,28 +31,28 @@ final class PropertiesFileParser {
                 logical.append('\n').append(lines.next());
                 number++;
             }
-            entry(logical.toString(), first, settings);
+            entry(logical.toString(), first, content);
         }
     }
 
-    // One logical line at a time, for the reader of the JDK does not tell lines.
-    private static void entry(String logical, int line, FileContentBuilder settings) throws IOException {
-        Properties one = new Properties();
+    // Parses one logical line at a time, because Properties does not report line numbers.
+    private static void entry(String logical, int line, FileContentBuilder content) throws IOException {
+        Properties parsed = new Properties();
         try {
-            one.load(new StringReader(UNSEEN.matcher(logical).replaceFirst("")));
+            parsed.load(new StringReader(TRAILING_SPACE.matcher(logical).replaceFirst("")));
         } catch (IllegalArgumentException malformed) {
-            settings.problem(line, "not properties: " + malformed.getMessage());
-            settings.incomplete();
+            content.error(line, "invalid properties syntax: " + malformed.getMessage());
+            content.markIncomplete();
         }
-        if (!one.isEmpty() && losesBackslash(logical)) {
-            settings.problem(line, "a backslash alone means none here: write \\\\ or / for it");
-            settings.incomplete();
+        if (!parsed.isEmpty() && losesBackslash(logical)) {
+            content.error(line, "a single backslash starts an escape sequence; write \\\\ or / instead");
+            content.markIncomplete();
         }
-        one.stringPropertyNames().forEach(name -> set(name, one.getProperty(name), line, settings));
+        parsed.stringPropertyNames().forEach(name -> set(name, parsed.getProperty(name), line, content));
     }
 
-    // In paths of Windows, mostly: the JDK drops a backslash that it does not know, and the one before "temp" makes a
-    // tab.
+    // Mostly catches Windows paths: Properties drops a backslash before an unknown letter, and turns the one before
+    // "temp" into a tab.
     private static boolean losesBackslash(String logical) {
         for (int at = logical.indexOf('\\'); at >= 0 && at + 1 < logical.length(); at = logical.indexOf('\\', at + 2)) {
             char next = logical.charAt(at + 1);
@@ -63,21 +63,21 @@ final class PropertiesFileParser {
         return DRIVE.matcher(logical).find();
     }
 
-    private static void set(String name, String value, int line, FileContentBuilder settings) {
+    private static void set(String name, String value, int line, FileContentBuilder content) {
         int dot = name.indexOf('.');
         String keyName = dot < 0 ? name : name.substring(0, dot);
         if (dot >= 0) {
-            Optional<ConfigKey> map = settings.map(keyName);
+            Optional<ConfigKey> map = content.map(keyName);
             if (map.isPresent()) {
-                settings.add(map.get(), name.substring(dot + 1), value, line);
+                content.add(map.get(), name.substring(dot + 1), value, line);
                 return;
             }
         }
-        settings.begin(name, line).ifPresent(key -> {
+        content.begin(name, line).ifPresent(key -> {
             if (key.shape() == Shape.MAP) {
-                settings.unexpected(key, "one without a name, write " + key.name() + ".NAME=VALUE", line);
+                content.unexpected(key, "a value without a name; write " + key.name() + ".NAME=VALUE", line);
             } else {
-                settings.set(key, ValueSplitter.values(key, value), line);
+                content.set(key, ValueSplitter.unquoteAndSplit(key, value), line);
             }
         });
     }

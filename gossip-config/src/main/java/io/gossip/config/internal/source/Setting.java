@@ -3,112 +3,142 @@ package io.gossip.config.internal.source;
 
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKey.Shape;
+import io.gossip.config.internal.text.DurationText;
+import io.gossip.config.internal.text.Redaction;
+import io.gossip.transport.option.OptionException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What somebody set.
+ * The text that one source gives for a key. All sources are validated and converted here, by the type of the key's row.
  *
- * @param key what
- * @param values to what, as texts that the option takes: one, or any number for a list or a map ({@code NAME=VALUE})
- * @param origin where
- * @param names those of a map, one for each value, if they are known for sure: there may be an equals sign in them; else none
+ * @param key the key
+ * @param values one text, or any number of them for a list or a map; a map entry is {@code NAME=VALUE}
+ * @param origin the place where the key was set
+ * @param names the name of each map entry if the source states it separately, as a file does, because a name may contain {@code =};
+ *     otherwise empty
  */
 public record Setting(ConfigKey key, List<String> values, SettingOrigin origin, List<String> names) {
+
+    /** Copies the lists. */
     public Setting {
         values = List.copyOf(values);
         names = List.copyOf(names);
     }
 
-    /**
-     * What somebody set without names of its own.
-     *
-     * @param values to what, as texts that the option takes
-     */
+    /** Creates a setting whose source does not state the names of map entries separately. */
     public Setting(ConfigKey key, List<String> values, SettingOrigin origin) {
         this(key, values, origin, List.of());
     }
 
-    /** {@return the names of a map with their values; empty if the names are not known for sure} */
-    public Map<String, String> named() {
-        Map<String, String> named = new LinkedHashMap<>();
-        for (int i = 0; i < names.size(); i++) {
-            named.put(names.get(i), values.get(i).substring(names.get(i).length() + 1));
-        }
-        return named;
+    /** {@return the setting of a flag or system property named {@code where}, which may have been given several times} */
+    public static Setting ofArguments(ConfigKey key, List<String> arguments, String where) {
+        return new Setting(
+                key, ValueSplitter.splitItems(key, arguments), new SettingOrigin(SettingOrigin.Kind.OPTION, where));
     }
 
-    /** {@return the same as arguments of a command line} */
-    public List<String> arguments() {
-        return values.stream().map(value -> key.option() + "=" + value).toList();
+    /** {@return the values, after splitting those that hold several items} */
+    public List<String> items() {
+        return ValueSplitter.splitItems(key, values);
     }
 
-    /**
-     * Looks for all that is wrong with it: what nobody can have meant, whatever the key is for, and what does not go with the key.
-     *
-     * @param judge why a single value does not go with the key; empty if it does
-     * @return the complaints, none if nothing is wrong
-     */
-    public List<String> mistakes(Function<String, Optional<String>> judge) {
-        List<String> mistakes = new ArrayList<>();
-        List<String> parts = ValueSplitter.given(key, values);
-        for (int i = 0; i < parts.size(); i++) {
-            String part = parts.get(i);
-            String which = part.isBlank() && parts.size() > 1 ? "item " + (i + 1) + ": " : "";
-            oversight(part).or(() -> judge.apply(part)).ifPresent(why -> mistakes.add(which + why));
+    /** {@return all errors in this setting, each prefixed with its origin; empty if the setting is valid} */
+    public List<String> errors() {
+        List<String> reasons = new ArrayList<>();
+        List<String> items = items();
+        for (int i = 0; i < items.size(); i++) {
+            String item = items.get(i);
+            String position = item.isBlank() && items.size() > 1 ? "item " + (i + 1) + ": " : "";
+            itemError(item).ifPresent(reason -> reasons.add(position + reason));
         }
-        if (key.shape() == Shape.ONE && parts.size() > 1) {
-            mistakes.add("given " + parts.size() + " times, it has one value");
+        if (key.shape() == Shape.SINGLE && items.size() > 1) {
+            reasons.add("given " + items.size() + " times, but it takes one value");
         }
-        if (key.shape() == Shape.MAP && names.isEmpty()) { // of a file it is told with the line
-            twice().forEach(name -> mistakes.add("'" + name + "' is given twice"));
+        if (key.shape() == Shape.MAP && names.isEmpty()) { // the file parsers report duplicates with their line
+            duplicateNames().forEach(name -> reasons.add("'" + name + "' is given twice"));
         }
-        return mistakes;
+        return reasons.stream().map(this::error).toList();
     }
 
-    /**
-     * {@return the same without the values that are wrong, so that the others can be judged further; none if it has no others}
-     *
-     * @param judge as for {@link #mistakes}
-     */
-    public Optional<Setting> withoutMistakes(Function<String, Optional<String>> judge) {
-        if (key.shape() == Shape.ONE || !names.isEmpty()) {
-            return mistakes(judge).isEmpty() ? Optional.of(this) : Optional.empty();
-        }
-        List<String> right = ValueSplitter.given(key, values).stream()
-                .filter(value -> oversight(value).or(() -> judge.apply(value)).isEmpty())
-                .toList();
-        return right.isEmpty() && !values.isEmpty() ? Optional.empty() : Optional.of(new Setting(key, right, origin));
+    /** {@return a redacted error about this setting, prefixed with its origin} */
+    public String error(String reason) {
+        return Redaction.of(origin.describe(key) + ": " + reason);
     }
 
-    private Optional<String> oversight(String value) {
+    /** {@return this setting without its invalid items, so that the others can be checked further; empty if nothing valid remains} */
+    public Optional<Setting> validPart() {
+        if (errors().isEmpty()) {
+            return Optional.of(this);
+        }
+        if (key.shape() == Shape.SINGLE || !names.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> valid =
+                items().stream().filter(item -> itemError(item).isEmpty()).toList();
+        return valid.isEmpty() ? Optional.empty() : Optional.of(new Setting(key, valid, origin));
+    }
+
+    /** {@return the value in the JSON form of the key's option}. All items must be valid. */
+    public Object toJson() {
+        return switch (key.shape()) {
+            case SINGLE -> key.type().typed(values.get(0));
+            case LIST -> new JsonArray(items().stream().map(key.type()::typed).toList());
+            case MAP -> mapToJson();
+        };
+    }
+
+    private JsonObject mapToJson() {
+        JsonObject json = new JsonObject();
+        List<String> entries = names.isEmpty() ? items() : values;
+        for (int i = 0; i < entries.size(); i++) {
+            String entry = entries.get(i);
+            int equals = names.isEmpty() ? entry.indexOf('=') : names.get(i).length();
+            json.put(entry.substring(0, equals), key.type().typed(entry.substring(equals + 1)));
+        }
+        return json;
+    }
+
+    private Optional<String> itemError(String item) {
         if (key.shape() != Shape.MAP) {
-            return PlaceholderCheck.in(key, value);
+            return PlaceholderCheck.check(key, item).or(() -> typeError(item));
         }
-        boolean quoted = names.isEmpty() && (value.startsWith("\"") || value.startsWith("'"));
-        return quoted ? PlaceholderCheck.loneQuote(value) : Optional.empty();
+        boolean startsWithQuote = names.isEmpty() && (item.startsWith("\"") || item.startsWith("'"));
+        return startsWithQuote ? PlaceholderCheck.unmatchedQuote(item).or(() -> entryError(item)) : entryError(item);
     }
 
-    /** Names with two values, of which one would be lost without a word. */
-    private Set<String> twice() {
+    private Optional<String> entryError(String entry) {
+        int equals = entry.indexOf('=');
+        return equals <= 0
+                ? Optional.of("expected " + key.placeholder() + ", got '" + entry + "'")
+                : typeError(entry.substring(equals + 1))
+                        .map(reason -> "'" + entry.substring(0, equals) + "': " + reason);
+    }
+
+    private Optional<String> typeError(String text) {
+        try {
+            key.type().read(key.name(), key.type().typed(text));
+            return Optional.empty();
+        } catch (OptionException invalid) {
+            return Optional.of(invalid.complaint(DurationText::ofMillis));
+        } catch (IllegalArgumentException malformed) {
+            return Optional.of(String.valueOf(malformed.getMessage()));
+        }
+    }
+
+    /** Returns the names that have two different values, one of which would be lost silently. */
+    private Set<String> duplicateNames() {
         Set<String> seen = new HashSet<>();
         return values.stream()
                 .distinct()
                 .map(value -> value.replaceFirst("(?s)=.*", ""))
                 .filter(name -> !seen.add(name))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-    }
-
-    /** {@return a complaint about it} */
-    public ConfigException refused(String why) {
-        return new ConfigException(List.of(origin.accused(key) + ": " + why));
     }
 }

@@ -5,34 +5,35 @@ import io.gossip.config.internal.key.ConfigKey;
 import java.util.Locale;
 
 /**
- * Where a setting was made.
+ * The place where a key was set.
  *
- * @param kind in which kind of place
- * @param where for people: {@code gossip.yaml:3}, {@code GOSSIP_FANOUT}, {@code --fanout}
+ * @param kind the kind of source
+ * @param where the place as users know it, such as {@code gossip.yaml:3}, {@code GOSSIP_FANOUT} or {@code --fanout}
  */
 public record SettingOrigin(Kind kind, String where) {
-    /** Kinds of places. */
+
+    /** A kind of source. */
     public enum Kind {
-        /** A file. */
+        /** A configuration file. */
         FILE,
-        /** The environment. */
+        /** An environment variable. */
         ENVIRONMENT,
-        /** The command line. */
+        /** A command-line flag or a system property. */
         OPTION;
 
-        /** {@return for programs: {@code file}, {@code environment}, {@code option}} */
-        public String word() {
+        /** {@return the name in JSON output: {@code file}, {@code environment} or {@code option}} */
+        public String jsonName() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** {@return a line of a file, from 1} */
+    /** {@return a line of a file, counted from 1} */
     public static SettingOrigin inFile(String file, int line) {
         return new SettingOrigin(Kind.FILE, file + ":" + line);
     }
 
-    /** {@return the beginning of a complaint about the setting of a key there} */
-    public String accused(ConfigKey key) {
+    /** {@return the prefix of an error about a key that was set here} */
+    public String describe(ConfigKey key) {
         return switch (kind) {
             case FILE -> where + ": " + key.name();
             case ENVIRONMENT -> where + " in the environment";

@@ -12,34 +12,34 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.reader.ReaderException;
 
 /**
- * Where a text stops being YAML or JSON, and what to change there. In our words: those of the parsers are about their own
- * steps, so only the place is taken from them, and what stands at that place is looked at.
+ * A YAML or JSON syntax error, with advice on how to fix it. The parsers' own messages describe their internal state,
+ * so only the position is taken from them, and the advice is derived from the text at that position.
  *
- * @param line from 1
- * @param column from 1, in characters
- * @param advice what is wrong, and what to change
+ * @param line the line, counted from 1
+ * @param column the column in characters, counted from 1
+ * @param advice the cause and the fix
  */
 record SyntaxError(int line, int column, String advice) {
-    private static final String BEGIN_NO_VALUE = "@`%|>&*!";
+    private static final String RESERVED_INDICATORS = "@`%|>&*!";
 
     static SyntaxError inYaml(String text, JsonProcessingException malformed) {
         if (malformed.getCause() instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
             return at(text, marked.getProblemMark(), marked.getContextMark());
         }
         if (malformed.getCause() instanceof ReaderException unreadable) {
-            return forbidden(text, unreadable);
+            return forbiddenCharacter(text, unreadable);
         }
-        return at(malformed, "a key must be plain text: KEY: VALUE, one a line");
+        return at(malformed, "a key must be plain text; write one KEY: VALUE per line");
     }
 
     static SyntaxError inJson(String text, JsonProcessingException malformed) {
         if (malformed instanceof JsonEOFException) {
-            return at(malformed, "it ends too early: a closing quote, ']' or '}' is missing");
+            return at(malformed, "unexpected end of file; add the missing quote, ']' or '}'");
         }
         return at(
                 malformed,
-                "names and texts stand in double quotes, ':' between a name and its value, ',' between two of them and"
-                        + " none behind the last, no comments");
+                "put names and strings in double quotes, write ':' after each name and ',' between entries, and remove"
+                        + " comments and trailing commas");
     }
 
     private static SyntaxError at(JsonProcessingException malformed, String advice) {
@@ -49,46 +49,45 @@ record SyntaxError(int line, int column, String advice) {
                 : new SyntaxError(Math.max(1, at.getLineNr()), Math.max(1, at.getColumnNr()), advice);
     }
 
-    private static SyntaxError forbidden(String text, ReaderException unreadable) {
+    private static SyntaxError forbiddenCharacter(String text, ReaderException unreadable) {
         String before = text.substring(0, Math.min(text.length(), unreadable.getPosition()));
         int line = (int) before.chars().filter(c -> c == '\n').count() + 1;
         return new SyntaxError(
                 line,
                 before.length() - before.lastIndexOf('\n'),
                 String.format(
-                        "the character U+%04X is not allowed: take it out, or write it as an escape in double quotes",
+                        "the character U+%04X is not allowed; remove it, or write it as an escape sequence in double quotes",
                         unreadable.getCodePoint()));
     }
 
-    // The problem is where the parser gave up, the context where that began which it could not finish.
+    // The problem mark is where the parser stopped. The context mark is the start of the construct that it could not
+    // finish.
     private static SyntaxError at(String text, Mark problem, @Nullable Mark context) {
         List<String> lines = text.lines().toList();
         int found = character(lines, problem);
-        int begun = context == null ? ' ' : character(lines, context);
-        if (context != null && (begun == '"' || begun == '\'')) {
+        int opening = context == null ? ' ' : character(lines, context);
+        if (context != null && (opening == '"' || opening == '\'')) {
             return inQuotes(lines, problem, context);
         }
-        if (context != null && (begun == '[' || begun == '{')) {
-            String closing = begun == '[' ? "]" : "}";
-            return mistake(
-                    context, "what is opened here must be closed by '" + closing + "', with ',' between its parts");
+        if (context != null && (opening == '[' || opening == '{')) {
+            String closing = opening == '[' ? "]" : "}";
+            return errorAt(context, "unclosed bracket; add '" + closing + "' and separate the items with ','");
         }
         if (found == '\t') {
-            return mistake(problem, "a tab: indent with spaces");
+            return errorAt(problem, "tabs are not allowed; indent with spaces");
         }
         if (found == ':') {
-            return mistake(
-                    problem,
-                    "this ':' cannot stand here: put a text that contains one in quotes, and give keys the same"
-                            + " indentation as the line above");
+            return errorAt(
+                    problem, "unexpected ':'; quote a value that contains one, and indent a key like the line above");
         }
-        if (BEGIN_NO_VALUE.indexOf(found) >= 0) {
-            return mistake(problem, "a text cannot begin with '" + (char) found + "': put it in quotes");
+        if (RESERVED_INDICATORS.indexOf(found) >= 0) {
+            return errorAt(problem, "an unquoted value cannot start with '" + (char) found + "'; put it in quotes");
         }
         if (context != null && isKeyWithoutValue(lines, context)) {
-            return mistake(context, "a key without a value: write KEY: VALUE");
+            return errorAt(context, "the key has no value; write KEY: VALUE");
         }
-        return mistake(problem, "look for a wrong indentation, a missing ':' or a missing quote here or above");
+        return errorAt(
+                problem, "check this line and the lines above for wrong indentation, a missing ':' or a missing quote");
     }
 
     private static SyntaxError inQuotes(List<String> lines, Mark problem, Mark context) {
@@ -96,8 +95,8 @@ record SyntaxError(int line, int column, String advice) {
                 && problem.getLine() < lines.size()
                 && lines.get(problem.getLine()).startsWith("\\", problem.getColumn() - 1);
         return escape
-                ? mistake(problem, "no such escape: write \\\\ for a backslash, or put the text in single quotes")
-                : mistake(context, "this quote is never closed");
+                ? errorAt(problem, "unknown escape sequence; write \\\\ for a backslash, or use single quotes")
+                : errorAt(context, "unclosed quote; add the closing quote");
     }
 
     private static boolean isKeyWithoutValue(List<String> lines, Mark context) {
@@ -115,7 +114,7 @@ record SyntaxError(int line, int column, String advice) {
                 .orElse(' ');
     }
 
-    private static SyntaxError mistake(Mark at, String advice) {
+    private static SyntaxError errorAt(Mark at, String advice) {
         return new SyntaxError(at.getLine() + 1, at.getColumn() + 1, advice);
     }
 }

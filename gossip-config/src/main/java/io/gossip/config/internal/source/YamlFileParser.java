@@ -5,12 +5,12 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import java.io.IOException;
 
-/** YAML, whose library need not be there as long as nobody writes it. */
+/** Parses YAML. It is a separate class because the YAML library is optional. */
 final class YamlFileParser {
     private YamlFileParser() {}
 
-    static void read(String text, FileContentBuilder settings) throws IOException {
-        // yes, no, on and off are words.
+    static void read(String text, FileContentBuilder content) throws IOException {
+        // Treat yes, no, on and off as strings.
         YAMLFactory factory = new YAMLFactory().enable(YAMLParser.Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS);
         JsonFileParser.read(
                 factory,
@@ -18,6 +18,6 @@ final class YamlFileParser {
                 SyntaxError::inYaml,
                 parser -> parser instanceof YAMLParser yaml && yaml.isCurrentAlias(),
                 text,
-                settings);
+                content);
     }
 }

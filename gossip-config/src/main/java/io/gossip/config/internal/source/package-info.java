@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Files of settings, in YAML, JSON or properties: what they set and what is wrong with them, with line and advice. */
+/** Reads settings from files and the environment, validates them, and layers the sources by precedence. */
 @NullMarked
 package io.gossip.config.internal.source;
 

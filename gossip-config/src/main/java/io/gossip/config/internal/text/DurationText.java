@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Durations as people and programs write them: {@code 100ms}, {@code 1.5s}, {@code 1h30m}, {@code 10 min}, {@code 1W} or ISO 8601.
- * What has one meaning is taken; of what has two, the complaint says what to write.
+ * Parses and formats durations such as {@code 100ms}, {@code 1.5s}, {@code 1h30m}, {@code 10 min}, {@code 1W} and ISO
+ * 8601. Ambiguous input is rejected with an error that lists the alternatives.
  */
 public final class DurationText {
-    /** What is expected, for complaints. */
+    /** The phrase that follows "expected" in error messages. */
     public static final String EXPECTED = "a duration like 100ms, 1s, 10m, 24h or PT1S";
 
-    private static final String MINUTE = "m"; // the one unit that is another in capitals: a month
+    private static final String MINUTE = "m"; // the only case-sensitive unit, because M may mean months
     private static final Map<String, Long> NANOS_PER_UNIT = new LinkedHashMap<>();
 
     static {
@@ -39,7 +39,7 @@ public final class DurationText {
             .collect(Collectors.joining("|", "(", ")"));
     private static final String ISO_NUMBER = "([0-9]{1,12}([.,][0-9]{1,9})?";
 
-    /** What the text matches, in the syntax that Java, JSON Schema and Go have in common. */
+    /** The accepted syntax, as a regular expression that is valid in Java, JSON Schema and Go. */
     public static final String PATTERN =
             " *0+ *|( *([0-9]{1,12}([.][0-9]{1,9})?|[.][0-9]{1,9}) *" + UNIT + ")+ *| *[Pp](" + ISO_NUMBER
                     + "[WwDd])+([Tt]" + ISO_NUMBER + "[HhMmSs])+)?|[Tt]" + ISO_NUMBER + "[HhMmSs])+) *";
@@ -55,9 +55,9 @@ public final class DurationText {
     private DurationText() {}
 
     /**
-     * Reads a duration that is not negative.
+     * Parses a non-negative duration.
      *
-     * @throws IllegalArgumentException saying what is expected
+     * @throws IllegalArgumentException if the text is malformed or out of range
      */
     public static Duration parse(String text) {
         try {
@@ -65,9 +65,9 @@ public final class DurationText {
                 return sum(text.strip().toLowerCase(Locale.ROOT));
             }
         } catch (ArithmeticException outOfRange) {
-            // The same complaint as for any other text.
+            // Reported below, like malformed text.
         }
-        throw new IllegalArgumentException("expected " + EXPECTED + ", got '" + text + "'" + remedy(text.strip()));
+        throw new IllegalArgumentException("expected " + EXPECTED + ", got '" + text + "'" + advice(text.strip()));
     }
 
     private static Duration sum(String text) {
@@ -88,17 +88,17 @@ public final class DurationText {
                 .orElseThrow();
     }
 
-    /** What to write instead where somebody may have meant one thing or another. */
-    private static String remedy(String text) {
+    /** Returns advice for ambiguous input, or an empty string. */
+    private static String advice(String text) {
         if (COMMA.matcher(text).matches()) {
-            return ": a comma may mean two things, write " + text.replace(',', '.') + " or " + text.replace(",", "");
+            return ": the comma is ambiguous; write " + text.replace(',', '.') + " or " + text.replace(",", "");
         }
         if (WITHOUT_UNIT.matcher(text).matches()) {
-            boolean behindHours = text.matches("(?i).*h[a-z]* *[0-9.]+");
-            return ": a number without a unit, write " + text + (behindHours ? "m" : "s") + " or " + text
-                    + (behindHours ? "s" : "ms");
+            boolean afterHours = text.matches("(?i).*h[a-z]* *[0-9.]+");
+            return ": the unit is missing; write " + text + (afterHours ? "m" : "s") + " or " + text
+                    + (afterHours ? "s" : "ms");
         }
-        return MONTHS.matcher(text).matches() ? ": m is for minutes; write months and years in days, like 30d" : "";
+        return MONTHS.matcher(text).matches() ? ": m means minutes; write months and years in days, like 30d" : "";
     }
 
     private static String inAnyCase(String names) {
@@ -107,7 +107,7 @@ public final class DurationText {
                 .replaceAll(letter -> "[" + letter.group().toUpperCase(Locale.ROOT) + letter.group() + "]");
     }
 
-    /** {@return the shortest text that stands for as many milliseconds} */
+    /** {@return a duration in the largest unit that represents it exactly} */
     public static String ofMillis(long millis) {
         return Stream.of("d", "h", "m", "s")
                 .filter(unit -> millis != 0 && millis % millisPer(unit) == 0)

@@ -5,16 +5,16 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
- * Values as they stand where no shell has seen them, as in the environment: quotes around one are no part of it, as in a file
- * for {@code docker run --env-file}, and several are one text.
+ * Unquotes and splits values that no shell has processed. For example, {@code docker run --env-file} keeps the quotes
+ * around a value.
  */
 public final class EnvironmentText {
-    /** What stands between several values; none of them has a blank or a comma in it. */
+    /** The regular expression that separates list items, which therefore cannot contain commas or spaces. */
     public static final String SEPARATOR = "[,\\s]+";
 
     private EnvironmentText() {}
 
-    /** {@return a text without the blanks and the quotes around it} */
+    /** {@return the text without surrounding white space and without a surrounding pair of quotes} */
     public static String unquoted(String text) {
         String value = text.strip();
         int last = value.length() - 1;
@@ -25,10 +25,10 @@ public final class EnvironmentText {
     }
 
     /**
-     * Takes several values apart.
+     * Splits a text into items.
      *
-     * @param separator what stands between them, a regular expression
-     * @return those that are not blank
+     * @param separator a regular expression
+     * @return the items that are not blank
      */
     public static Stream<String> split(String text, String separator) {
         return Arrays.stream(text.split(separator, -1)).filter(part -> !part.isBlank());

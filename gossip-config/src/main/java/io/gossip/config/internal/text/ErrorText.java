@@ -6,22 +6,26 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.regex.Pattern;
 
-/** How failures and the words of strangers read in logs and messages. */
+/** Formats exceptions and untrusted text for logs and error messages. */
 public final class ErrorText {
-    /** Line breaks would forge log lines, escape sequences and text direction marks what a terminal shows of them. */
+    /**
+     * Line breaks could forge log lines. Escape sequences and text direction marks could change what a terminal shows.
+     */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\s\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
 
     private static final int MAX_LENGTH = 500;
 
     private ErrorText() {}
 
-    /** The message without line breaks; the name of the class where there is none. */
+    /** Returns the exception's message as one line, or its class name if it has no message. */
     public static String oneLine(Throwable failure) {
         String message = failure.getMessage();
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : oneLine(message);
     }
 
-    /** Why a file cannot be read, for whoever names it himself: of some failures the JDK tells nothing but the name. */
+    /**
+     * Returns why a file cannot be read, without the file name. For some failures, the JDK's message is only that name.
+     */
     public static String ofFile(Exception unreadable) {
         if (unreadable instanceof NoSuchFileException) {
             return "no such file";
@@ -29,7 +33,7 @@ public final class ErrorText {
         return unreadable instanceof AccessDeniedException ? "permission denied" : oneLine(unreadable);
     }
 
-    /** The text as one printable line of moderate length. */
+    /** Returns the text as one printable line, truncated to about 500 characters. */
     public static String oneLine(String text) {
         String start = text.length() > MAX_LENGTH ? Utf8.start(text, MAX_LENGTH) + " ..." : text;
         return UNPRINTABLE.matcher(start).replaceAll(" ").strip();

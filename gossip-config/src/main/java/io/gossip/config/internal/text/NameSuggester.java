@@ -7,30 +7,25 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Guesses what somebody meant to type. */
+/** Suggests the intended name for a misspelled one, by edit distance. */
 public final class NameSuggester {
     private static final int CHARACTERS_PER_TYPO = 3;
     private static final int MAX_LENGTH = 100;
 
     private NameSuggester() {}
 
-    /**
-     * Looks for the name that takes the fewest typos to become another.
-     *
-     * @param typed what is no name
-     * @return the nearest; empty if none is near
-     */
-    public static Optional<String> of(String typed, Collection<String> names) {
-        if (typed.length() > MAX_LENGTH) {
+    /** Returns the most similar name, or empty if none is similar enough to be a likely typo. */
+    public static Optional<String> of(String input, Collection<String> names) {
+        if (input.length() > MAX_LENGTH) {
             return Optional.empty();
         }
-        String folded = folded(typed);
+        String normalized = normalized(input);
         Optional<String> best = Optional.empty();
-        int least = Math.max(2, folded.length() / CHARACTERS_PER_TYPO) + 1;
+        int bestDistance = Math.max(2, normalized.length() / CHARACTERS_PER_TYPO) + 1;
         for (String name : names) {
-            int typos = typos(folded, folded(name));
-            if (typos < least) {
-                least = typos;
+            int distance = editDistance(normalized, normalized(name));
+            if (distance < bestDistance) {
+                bestDistance = distance;
                 best = Optional.of(name);
             }
         }
@@ -38,18 +33,17 @@ public final class NameSuggester {
     }
 
     /**
-     * Looks for the name that is least unlike another, however much it differs.
+     * Returns the most similar name, however different it is.
      *
-     * @param typed what is no name
-     * @param names those there are, at least one
+     * @param names the known names, at least one
      */
-    public static String among(String typed, Collection<String> names) {
-        String folded = folded(typed.substring(0, Math.min(typed.length(), MAX_LENGTH)));
-        return Collections.min(names, Comparator.comparingInt(name -> typos(folded, folded(name))));
+    public static String closest(String input, Collection<String> names) {
+        String normalized = normalized(input.substring(0, Math.min(input.length(), MAX_LENGTH)));
+        return Collections.min(names, Comparator.comparingInt(name -> editDistance(normalized, normalized(name))));
     }
 
-    /** Inserted, missing, wrong and swapped characters. */
-    static int typos(String from, String to) {
+    /** Counts the insertions, deletions, substitutions and transpositions that turn one text into the other. */
+    static int editDistance(String from, String to) {
         int[] beforeLast = new int[to.length() + 1];
         int[] last = new int[to.length() + 1];
         for (int j = 0; j <= to.length(); j++) {
@@ -75,7 +69,7 @@ public final class NameSuggester {
         return i > 1 && j > 1 && from.charAt(i - 1) == to.charAt(j - 2) && from.charAt(i - 2) == to.charAt(j - 1);
     }
 
-    private static String folded(String name) {
+    private static String normalized(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[-_. ]", "");
     }
 }

@@ -9,17 +9,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Numbers of bytes as people and programs write them: {@code 65536}, {@code 64KiB}, {@code 1.5MiB}, {@code 1MB}, {@code 1e+06}. */
+/**
+ * Parses and formats sizes in bytes, such as {@code 65536}, {@code 64KiB}, {@code 1.5MiB}, {@code 1MB} and
+ * {@code 1e+06}.
+ */
 public final class SizeText {
-    /** What is expected, for complaints. */
+    /** The phrase that follows "expected" in error messages. */
     public static final String EXPECTED = "a size like 65536, 64KiB or 1MiB";
 
-    /** What the text matches, in the syntax that Java and JSON Schema have in common. */
+    /** The accepted syntax, as a regular expression that is valid in Java and JSON Schema. */
     public static final String PATTERN =
             "([0-9]{1,18}(?:\\.[0-9]{1,18})?(?:[eE][+]?[0-9]{1,2})?) *([kKMGT]?B|[Bb]ytes?|[kKmMgGtT][iI][bB]?)?";
 
     private static final Pattern TEXT = Pattern.compile(PATTERN);
-    private static final Pattern TWO_MEANINGS = Pattern.compile("[0-9.]+ *[kKmMgGtT]");
+    private static final Pattern AMBIGUOUS_UNIT = Pattern.compile("[0-9.]+ *[kKmMgGtT]");
     private static final Map<String, Long> BYTES_PER_UNIT = Map.of(
             "k",
             1_000L,
@@ -41,9 +44,9 @@ public final class SizeText {
     private SizeText() {}
 
     /**
-     * Reads a number of bytes.
+     * Parses a size.
      *
-     * @throws IllegalArgumentException saying what is expected
+     * @throws IllegalArgumentException if the text is malformed, out of range or not a whole number of bytes
      */
     public static long parse(String text) {
         Matcher matcher = TEXT.matcher(text);
@@ -54,16 +57,17 @@ public final class SizeText {
             BigDecimal bytes = BigDecimal.valueOf(BYTES_PER_UNIT.getOrDefault(unit, 1L));
             try {
                 return new BigDecimal(matcher.group(1)).multiply(bytes).longValueExact();
-            } catch (ArithmeticException noWholeNumber) {
-                // The same complaint as for any other text.
+            } catch (ArithmeticException inexact) {
+                // Reported below, like malformed text.
             }
         }
-        String hint =
-                TWO_MEANINGS.matcher(text).matches() ? ": is that 1000 or 1024? kB, MB, GB or KiB, MiB, GiB tell" : "";
+        String hint = AMBIGUOUS_UNIT.matcher(text).matches()
+                ? ": the unit is ambiguous; write kB, MB or GB (powers of 1000), or KiB, MiB or GiB (powers of 1024)"
+                : "";
         throw new IllegalArgumentException("expected " + EXPECTED + ", got '" + text + "'" + hint);
     }
 
-    /** {@return the shortest text that stands for as many bytes} */
+    /** {@return a size in the largest binary unit that represents it exactly} */
     public static String ofBytes(long bytes) {
         return Stream.of("Gi", "Mi", "Ki")
                 .filter(unit -> bytes != 0 && bytes % bytesPer(unit) == 0)

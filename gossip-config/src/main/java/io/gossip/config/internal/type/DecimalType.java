@@ -1,39 +1,67 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.type;
 
+import com.fasterxml.jackson.core.JsonToken;
 import io.gossip.config.internal.text.NumberText;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.OptionException;
+import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 
 /**
- * Numbers above one, up to another.
+ * The type of decimal numbers in a range.
  *
- * @param above less than every value
- * @param most the greatest value
+ * @param exclusiveMin the lower bound, which is not allowed itself
+ * @param max the greatest allowed value
  */
-public record DecimalType(double above, double most) implements Form<Double> {
+public record DecimalType(double exclusiveMin, double max) implements ScalarType<Double> {
     @Override
     public Double read(String name, Object json) {
-        OptionException.unless(json instanceof Number, name, Form.mustBe("a number", json));
+        OptionException.unless(json instanceof Number, name, Form.mustBe(expected(), json));
         return checked(name, ((Number) json).doubleValue());
     }
 
     @Override
     public Object typed(String text) {
-        return NumberText.parse(text, NumberText.ANY, BigDecimal::doubleValue);
+        return NumberText.parse(text, expected(), BigDecimal::doubleValue);
     }
 
     @Override
     public Double checked(String name, Double value) {
-        OptionException.unless(
-                value > above && value <= most,
-                name,
-                Form.mustBe("above " + plain(above) + " and at most " + plain(most), value));
+        OptionException.unless(value > exclusiveMin && value <= max, name, Form.mustBe(range(), value));
         return value;
     }
 
-    private static String plain(double bound) {
-        return BigDecimal.valueOf(bound).stripTrailingZeros().toPlainString();
+    @Override
+    public String placeholder() {
+        return "NUMBER";
+    }
+
+    @Override
+    public String expected() {
+        return NumberText.ANY;
+    }
+
+    @Override
+    public String summary() {
+        return "number " + range();
+    }
+
+    @Override
+    public JsonObject schema() {
+        return new JsonObject().put("type", "number").put("exclusiveMinimum", plain(exclusiveMin));
+    }
+
+    @Override
+    public boolean accepts(JsonToken token, String text) {
+        return NumberTokens.isNumber(token, text);
+    }
+
+    private String range() {
+        return "above " + plain(exclusiveMin) + " and at most " + plain(max);
+    }
+
+    private static BigDecimal plain(double bound) {
+        return new BigDecimal(BigDecimal.valueOf(bound).stripTrailingZeros().toPlainString());
     }
 }

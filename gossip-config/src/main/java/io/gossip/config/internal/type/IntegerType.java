@@ -1,28 +1,32 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.type;
 
+import com.fasterxml.jackson.core.JsonToken;
 import io.gossip.config.internal.text.DurationText;
 import io.gossip.config.internal.text.NumberText;
 import io.gossip.config.internal.text.SizeText;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.OptionException;
+import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * Whole numbers within bounds.
+ * The type of counts, durations and sizes. JSON holds a plain integer, and users write durations and sizes with a unit.
  *
- * @param <T> type of the number
- * @param unit what they count
- * @param least the smallest value
- * @param most the greatest value
- * @param narrow makes the type of a number that is within the bounds
+ * @param <T> the Java type of the values
+ * @param unit the unit of the values
+ * @param min the smallest allowed value
+ * @param max the greatest allowed value
+ * @param narrow converts a value in the range to {@code T}
  */
-public record IntegerType<T extends Number>(Unit unit, long least, long most, LongFunction<T> narrow)
-        implements Form<T> {
-    /** What a number counts, for those who write it with a unit. */
+public record IntegerType<T extends Number>(Unit unit, long min, long max, LongFunction<T> narrow)
+        implements ScalarType<T> {
+
+    /** The unit of an integer option. */
     public enum Unit {
-        /** Things. */
+        /** A plain count. */
         NONE,
         /** Milliseconds. */
         MILLIS,
@@ -32,51 +36,124 @@ public record IntegerType<T extends Number>(Unit unit, long least, long most, Lo
 
     @Override
     public T read(String name, Object json) {
-        return narrow.apply(within(name, whole(name, json)));
+        return narrow.apply(requireInRange(name, toLong(name, json)));
     }
 
     @Override
     public Object typed(String text) {
         return switch (unit) {
             case NONE -> NumberText.parse(text, NumberText.WHOLE, BigDecimal::longValueExact);
-            case MILLIS -> millis(text);
+            case MILLIS -> parseMillis(text);
             case BYTES -> SizeText.parse(text);
         };
     }
 
-    private static long millis(String text) {
-        try {
-            return DurationText.parse(text).toMillis();
-        } catch (ArithmeticException tooLong) {
-            throw new IllegalArgumentException("is far too long: " + text);
-        }
-    }
-
     @Override
     public T checked(String name, T value) {
-        within(name, value.longValue());
+        requireInRange(name, value.longValue());
         return value;
     }
 
-    private long within(String name, long value) {
-        if (value < least || value > most) {
+    @Override
+    public String placeholder() {
+        return switch (unit) {
+            case NONE -> "N";
+            case MILLIS -> "DURATION";
+            case BYTES -> "SIZE";
+        };
+    }
+
+    @Override
+    public String expected() {
+        return switch (unit) {
+            case NONE -> NumberText.WHOLE;
+            case MILLIS -> DurationText.EXPECTED;
+            case BYTES -> SizeText.EXPECTED;
+        };
+    }
+
+    @Override
+    public String summary() {
+        String name = unit == Unit.NONE ? "integer" : placeholder();
+        if (max < Long.MAX_VALUE) {
+            return name + " from " + format(min) + " to " + format(max);
+        }
+        return unit == Unit.NONE && min > Long.MIN_VALUE ? name + ", at least " + min : name;
+    }
+
+    @Override
+    public JsonObject schema() {
+        return switch (unit) {
+            case NONE -> new JsonObject().put("type", "integer").put("minimum", 0);
+            // 0 is the only duration that needs no unit.
+            case MILLIS ->
+                new JsonObject()
+                        .put("type", List.of("string", "integer"))
+                        .put("pattern", DurationText.PATTERN)
+                        .put("minimum", 0)
+                        .put("maximum", 0);
+            case BYTES ->
+                new JsonObject()
+                        .put("type", List.of("integer", "string"))
+                        .put("minimum", 0)
+                        .put("pattern", SizeText.PATTERN);
+        };
+    }
+
+    @Override
+    public boolean accepts(JsonToken token, String text) {
+        return switch (unit) {
+            case NONE -> NumberTokens.isInteger(token, text);
+            case MILLIS -> token == JsonToken.VALUE_STRING || text.equals("0");
+            case BYTES -> token == JsonToken.VALUE_STRING || NumberTokens.isInteger(token, text);
+        };
+    }
+
+    @Override
+    public Object display(T value) {
+        return unit == Unit.NONE ? value : format(value.longValue());
+    }
+
+    private String format(long value) {
+        return switch (unit) {
+            case NONE -> Long.toString(value);
+            case MILLIS -> DurationText.ofMillis(value);
+            case BYTES -> SizeText.ofBytes(value);
+        };
+    }
+
+    private static long parseMillis(String text) {
+        try {
+            return DurationText.parse(text).toMillis();
+        } catch (ArithmeticException overflow) {
+            throw new IllegalArgumentException("the duration " + text + " is too long");
+        }
+    }
+
+    private long requireInRange(String name, long value) {
+        if (value < min || value > max) {
             throw switch (unit) {
-                case NONE -> new OptionException(name, complaint(value, "", Long::toString));
-                case MILLIS -> new OptionException(name, numbers -> complaint(value, "", numbers));
-                case BYTES -> new OptionException(name, complaint(value, " bytes", Long::toString));
+                case NONE ->
+                    new OptionException(
+                            name,
+                            max == Long.MAX_VALUE
+                                    ? Form.mustBe("at least " + min, value)
+                                    : rangeError(value, "", Long::toString));
+                case MILLIS -> new OptionException(name, numberFormat -> rangeError(value, "", numberFormat));
+                case BYTES -> new OptionException(name, rangeError(value, " bytes", Long::toString));
             };
         }
         return value;
     }
 
-    private String complaint(long value, String unit, LongFunction<String> numbers) {
-        return "must be between " + numbers.apply(least) + " and " + numbers.apply(most) + unit + ", was "
-                + numbers.apply(value);
+    private String rangeError(long value, String suffix, LongFunction<String> numberFormat) {
+        return "must be between " + numberFormat.apply(min) + " and " + numberFormat.apply(max) + suffix + ", was "
+                + numberFormat.apply(value);
     }
 
-    // Programs write whole numbers as 3.0 and 1e+06, too.
-    private static long whole(String name, Object json) {
-        OptionException.unless(json instanceof Number, name, Form.mustBe("a whole number", json));
+    // Generated JSON may write integers as 3.0 or 1e+06.
+    private static long toLong(String name, Object json) {
+        OptionException.unless(json instanceof Number, name, Form.mustBe(NumberText.WHOLE, json));
         try {
             return new BigDecimal(json.toString()).longValueExact();
         } catch (ArithmeticException | NumberFormatException inexact) {

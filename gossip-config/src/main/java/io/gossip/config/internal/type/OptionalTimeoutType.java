@@ -1,17 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.type;
 
+import com.fasterxml.jackson.core.JsonToken;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.OptionException;
+import io.vertx.core.json.JsonObject;
 
 /**
- * A timeout in milliseconds that the text {@code never} disables.
+ * The type of a timeout in milliseconds that the text {@code never} disables.
  *
- * @param finite the allowed timeouts
- * @param neverMillis the value that stands for {@code never}, outside the bounds of {@code finite}
+ * @param finite the type of the other values
+ * @param neverMillis the value that stands for {@code never}, outside the range of {@code finite}
  */
-public record OptionalTimeoutType(Form<Long> finite, long neverMillis) implements Form<Long> {
+public record OptionalTimeoutType(ScalarType<Long> finite, long neverMillis) implements ScalarType<Long> {
     private static final String NEVER = "never";
+
+    /** {@return the type of timeouts from 0 to {@code maxMillis}, or {@code never}} */
+    public static OptionalTimeoutType upTo(long maxMillis, long neverMillis) {
+        return new OptionalTimeoutType(
+                new IntegerType<Long>(IntegerType.Unit.MILLIS, 0, maxMillis, number -> number), neverMillis);
+    }
 
     @Override
     public Long read(String name, Object json) {
@@ -43,5 +51,36 @@ public record OptionalTimeoutType(Form<Long> finite, long neverMillis) implement
     @Override
     public Object write(Long value) {
         return value == neverMillis ? NEVER : value;
+    }
+
+    @Override
+    public String placeholder() {
+        return finite.placeholder();
+    }
+
+    @Override
+    public String expected() {
+        return finite.expected();
+    }
+
+    @Override
+    public String summary() {
+        return finite.summary() + ", or `" + NEVER + "`";
+    }
+
+    @Override
+    public JsonObject schema() {
+        JsonObject schema = finite.schema();
+        return schema.put("pattern", NEVER + "|" + schema.getString("pattern"));
+    }
+
+    @Override
+    public boolean accepts(JsonToken token, String text) {
+        return finite.accepts(token, text);
+    }
+
+    @Override
+    public Object display(Long value) {
+        return value == neverMillis ? NEVER : finite.display(value);
     }
 }

@@ -3,24 +3,53 @@ package io.gossip.config.internal.type;
 
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.OptionException;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** Names of files; in a file of settings relative to its folder. */
-public record PathType() implements Form<String> {
+/** The types of paths. A relative path in a configuration file is resolved against the directory of that file. */
+public enum PathType implements ScalarType<String> {
+    /** The path of a file. */
+    FILE("FILE", "the name of a file"),
+    /** The path of a directory. */
+    DIRECTORY("DIR", "the name of a directory");
+
+    private final String placeholder;
+    private final String expected;
+
+    PathType(String placeholder, String expected) {
+        this.placeholder = placeholder;
+        this.expected = expected;
+    }
+
     @Override
     public String read(String name, Object json) {
-        OptionException.unless(json instanceof String, name, Form.mustBe("the name of a file", json));
+        OptionException.unless(json instanceof String, name, Form.mustBe(expected, json));
         return checked(name, (String) json);
     }
 
     @Override
     public String checked(String name, String value) {
         try {
-            OptionException.unless(!Path.of(value).toString().isBlank(), name, "must be the name of a file, was empty");
+            OptionException.unless(!Path.of(value).toString().isBlank(), name, "must be " + expected + ", was empty");
             return value;
-        } catch (InvalidPathException strange) {
-            throw new OptionException(name, Form.mustBe("the name of a file", value));
+        } catch (InvalidPathException invalid) {
+            throw new OptionException(name, Form.mustBe(expected, value));
         }
+    }
+
+    @Override
+    public String placeholder() {
+        return placeholder;
+    }
+
+    @Override
+    public String expected() {
+        return expected;
+    }
+
+    @Override
+    public JsonObject schema() {
+        return new JsonObject().put("type", "string").put("minLength", 1);
     }
 }

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.type;
 
+import com.fasterxml.jackson.core.JsonToken;
 import io.gossip.config.internal.text.NumberText;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.OptionException;
+import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
-/** Whole numbers of 64 bits without a sign, in Java those of a long. */
-public record UnsignedLongType() implements Form<Long> {
+/** The type of unsigned 64-bit integers, which are held in the bits of a {@code long}. */
+public record UnsignedLongType() implements ScalarType<Long> {
     @Override
     public Long read(String name, Object json) {
         if (json instanceof Number given && Double.isFinite(given.doubleValue())) {
@@ -24,7 +26,7 @@ public record UnsignedLongType() implements Form<Long> {
 
     @Override
     public Object typed(String text) {
-        return NumberText.parse(text, NumberText.WHOLE, BigDecimal::toBigIntegerExact);
+        return NumberText.parse(text, expected(), BigDecimal::toBigIntegerExact);
     }
 
     @Override
@@ -32,7 +34,32 @@ public record UnsignedLongType() implements Form<Long> {
         return number(value);
     }
 
-    /** The number that JSON shows without a sign. */
+    @Override
+    public String placeholder() {
+        return "N";
+    }
+
+    @Override
+    public String expected() {
+        return NumberText.WHOLE;
+    }
+
+    @Override
+    public String summary() {
+        return "unsigned 64-bit integer";
+    }
+
+    @Override
+    public JsonObject schema() {
+        return new JsonObject().put("type", "integer").put("minimum", 0);
+    }
+
+    @Override
+    public boolean accepts(JsonToken token, String text) {
+        return NumberTokens.isInteger(token, text);
+    }
+
+    /** {@return a number that JSON encodes as the unsigned value of the given bits} */
     public static Number number(long value) {
         return value >= 0 ? value : new BigInteger(Long.toUnsignedString(value));
     }

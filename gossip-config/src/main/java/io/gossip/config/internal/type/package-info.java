@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The value types of options. */
+/** The value types of options: how each is parsed, validated, written and documented. */
 @NullMarked
 package io.gossip.config.internal.type;
 

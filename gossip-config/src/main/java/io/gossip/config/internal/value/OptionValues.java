@@ -12,40 +12,40 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that one object has for the options of a table.
+ * The values that one options object holds for the rows of its table.
  *
- * <p><b>Threads:</b> confined.
+ * <p><b>Threads:</b> confined to one thread.
  */
 public final class OptionValues {
     private final OptionTable table;
     private final Map<String, Object> set;
 
-    /** All defaults. */
+    /** Creates values that are all at their defaults. */
     public OptionValues(OptionTable table) {
         this.table = table;
         this.set = new HashMap<>();
     }
 
-    /** A copy. Values are shared: those that can change have to be copied by their owner. */
+    /** Creates a shallow copy. The owner has to copy mutable values itself. */
     public OptionValues(OptionValues other) {
         this.table = other.table;
         this.set = new HashMap<>(other.set);
     }
 
-    /** {@return the value of an option that always has one} */
+    /** {@return the value of an option that is set or has a default} */
     public <T> T get(Option<T> option) {
         return Objects.requireNonNull(find(option), option.name());
     }
 
-    /** {@return the value of an option; null if it is not set and has no default} */
-    // Only set() puts values, and of the type of their option.
+    /** {@return the value of an option, or null if it is not set and has no default} */
+    // Safe, because every stored value has passed through the type of its option.
     @SuppressWarnings("unchecked")
     public <T> @Nullable T find(Option<T> option) {
         T value = (T) set.get(option.name());
         return value != null ? value : option.byDefault();
     }
 
-    /** {@return whether somebody gave the option a value} */
+    /** {@return whether the option was set explicitly} */
     public boolean isSet(Option<?> option) {
         return set.containsKey(option.name());
     }
@@ -53,8 +53,8 @@ public final class OptionValues {
     /**
      * Sets an option.
      *
-     * @param value its value; null for the default
-     * @throws OptionException if it cannot have this value
+     * @param value the value, or null for the default
+     * @throws OptionException if the value is invalid
      */
     public <T> void set(Option<T> option, @Nullable T value) {
         if (value == null) {
@@ -64,16 +64,15 @@ public final class OptionValues {
         }
     }
 
-    /** Takes over what others have for an option. */
+    /** Copies one option from other values, including whether it is set. */
     public <T> void copy(Option<T> option, OptionValues others) {
         set(option, others.isSet(option) ? others.find(option) : null);
     }
 
     /**
-     * Reads options; null stands for the default, as if the name were absent.
+     * Sets the options that a JSON object names. A null value restores the default.
      *
-     * @param json what {@link #toJson()} wrote, or somebody by hand
-     * @throws IllegalArgumentException naming the option, for an unknown one or a value that it cannot have
+     * @throws IllegalArgumentException if a name is unknown or a value is invalid; the message names the option
      */
     public void read(JsonObject json) {
         for (String name : json.fieldNames()) {
@@ -87,7 +86,7 @@ public final class OptionValues {
         }
     }
 
-    /** {@return all options that have a value, defaults included} */
+    /** {@return all options that have a value, including defaults} */
     public JsonObject toJson() {
         JsonObject json = new JsonObject();
         table.options().forEach(option -> write(option, json));
@@ -101,7 +100,7 @@ public final class OptionValues {
         }
     }
 
-    /** {@return the options that have another value in others, in the order of the table} */
+    /** {@return the options whose values differ, in the order of the table} */
     public List<Option<?>> differences(OptionValues others) {
         return table.options().stream()
                 .filter(option -> !Objects.equals(find(option), others.find(option)))

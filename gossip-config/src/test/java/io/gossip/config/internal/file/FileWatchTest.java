@@ -22,13 +22,13 @@ final class FileWatchTest {
     private long seconds = 1_000_000;
 
     @BeforeEach
-    void writeTheFirst() throws IOException {
+    void writeInitialContent() throws IOException {
         file = directory.resolve("gossip.yaml");
         write(file, "a");
     }
 
     @Test
-    void tellsAnEditOnceAndOnlyWhenItIsAtRest() throws IOException {
+    void reportsAnEditOnceAfterItHasSettled() throws IOException {
         FileWatch watch = new FileWatch(List.of(file));
         assertThat(watch.hasChanged(List.of(file))).isFalse();
 
@@ -41,7 +41,7 @@ final class FileWatchTest {
     }
 
     @Test
-    void tellsAnEditAgainWhereItCouldNotBeUsed() throws IOException {
+    void reportsAnEditAgainAfterRetry() throws IOException {
         FileWatch watch = new FileWatch(List.of(file));
         write(file, "b");
         assertChangedOnce(watch);
@@ -55,7 +55,7 @@ final class FileWatchTest {
     }
 
     @Test
-    void seesAFileMovedOverIt() throws IOException {
+    void detectsAnAtomicReplacement() throws IOException {
         FileWatch watch = new FileWatch(List.of(file));
         Path next = directory.resolve("next");
         write(next, "b");
@@ -66,8 +66,9 @@ final class FileWatchTest {
     }
 
     @Test
-    void seesALinkThatPointsElsewhere() throws IOException {
-        // As Kubernetes mounts a ConfigMap: gossip.yaml -> ..data/gossip.yaml, ..data -> a directory that is exchanged.
+    void detectsASwappedSymbolicLink() throws IOException {
+        // Kubernetes mounts a ConfigMap like this: gossip.yaml -> ..data/gossip.yaml, and ..data -> a directory that is
+        // swapped.
         Path first = Files.createDirectory(directory.resolve("first"));
         Path second = Files.createDirectory(directory.resolve("second"));
         write(first.resolve("gossip.yaml"), "a");
@@ -86,7 +87,7 @@ final class FileWatchTest {
     }
 
     @Test
-    void takesTheSameContentForNoChange() throws IOException {
+    void ignoresARewriteWithTheSameContent() throws IOException {
         FileWatch watch = new FileWatch(List.of(file));
         write(file, "a");
 
@@ -106,7 +107,7 @@ final class FileWatchTest {
     }
 
     @Test
-    void seesAFileGoAndComeBack() throws IOException {
+    void detectsDeletionAndRecreation() throws IOException {
         FileWatch watch = new FileWatch(List.of(file));
         Files.delete(file);
         assertChangedOnce(watch);
@@ -115,7 +116,7 @@ final class FileWatchTest {
     }
 
     @Test
-    void takesFilesInWithoutCallingThemChanged() throws IOException {
+    void doesNotReportANewlyWatchedFile() throws IOException {
         FileWatch watch = new FileWatch(List.of(file));
         Path tokens = directory.resolve("tokens");
         write(tokens, "1");
@@ -165,7 +166,7 @@ final class FileWatchTest {
         assertThat(watch.hasChanged(List.of(file))).isFalse();
     }
 
-    /** Each write with a time of its own, however coarse the clock of the file system is. */
+    /** Gives each write its own modification time, however coarse the file system's clock is. */
     private void write(Path target, String text) throws IOException {
         Files.writeString(target, text);
         Files.setLastModifiedTime(target, FileTime.fromMillis(1_000 * ++seconds));

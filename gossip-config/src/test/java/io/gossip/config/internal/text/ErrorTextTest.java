@@ -10,18 +10,18 @@ import org.junit.jupiter.api.Test;
 
 final class ErrorTextTest {
     @Test
-    void wordsOfStrangersCannotForgeLogLines() {
+    void untrustedTextCannotForgeLogLines() {
         assertThat(ErrorText.oneLine("a\r\n2026 ERROR b\u001b[31m\u2028c\u202ed\u0085"))
                 .isEqualTo("a 2026 ERROR b [31m c d");
     }
 
     @Test
-    void wordsOfStrangersAreCutShort() {
+    void truncatesLongText() {
         assertThat(ErrorText.oneLine("x".repeat(65_535))).hasSize(504).endsWith("x ...");
     }
 
     @Test
-    void aFileThatCannotBeReadIsNotNamedTwice() {
+    void omitsTheNameOfAnUnreadableFile() {
         assertThat(ErrorText.ofFile(new NoSuchFileException("/a/file"))).isEqualTo("no such file");
         assertThat(ErrorText.ofFile(new AccessDeniedException("/a/file"))).isEqualTo("permission denied");
         assertThat(ErrorText.ofFile(new IOException("it is a directory"))).isEqualTo("it is a directory");

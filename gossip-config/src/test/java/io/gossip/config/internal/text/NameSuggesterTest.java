@@ -21,25 +21,25 @@ final class NameSuggesterTest {
         "MAX_MEMBER, max-members",
         "sevrice, service",
     })
-    void findsWhatWasMeant(String typed, String meant) {
-        assertThat(NameSuggester.of(typed, NAMES)).contains(meant);
+    void suggestsTheIntendedName(String input, String intended) {
+        assertThat(NameSuggester.of(input, NAMES)).contains(intended);
     }
 
     @ParameterizedTest
     @CsvSource({"colour", "x", "completely-different"})
-    void doesNotGuessWildly(String typed) {
-        assertThat(NameSuggester.of(typed, List.of("fanout", "service", "gossip-interval")))
+    void suggestsNothingForADissimilarName(String input) {
+        assertThat(NameSuggester.of(input, List.of("fanout", "service", "gossip-interval")))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"'', abc, 3", "abc, abc, 0", "abc, acb, 1", "abc, abd, 1", "abc, ab, 1", "ab, ba, 1", "abcd, dcba, 3"})
-    void countsTypos(String from, String to, int typos) {
-        assertThat(NameSuggester.typos(from, to)).isEqualTo(typos);
+    void computesTheEditDistance(String from, String to, int editDistance) {
+        assertThat(NameSuggester.editDistance(from, to)).isEqualTo(editDistance);
     }
 
     @Test
-    void isNotKeptBusyByLongNames() {
+    void skipsVeryLongInput() {
         assertThat(NameSuggester.of("x".repeat(1_000_000), NAMES)).isEmpty();
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests. */
+/** Tests of parsing and formatting. */
 @NullMarked
 package io.gossip.config.internal.text;
 

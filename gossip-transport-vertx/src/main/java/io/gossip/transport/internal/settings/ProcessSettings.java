@@ -3,174 +3,131 @@ package io.gossip.transport.internal.settings;
 
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKeys;
-import io.gossip.config.internal.key.ValueForm;
+import io.gossip.config.internal.source.ConfigEnvironment;
 import io.gossip.config.internal.source.ConfigFile;
 import io.gossip.config.internal.source.FileContent;
 import io.gossip.config.internal.source.Setting;
-import io.gossip.config.internal.source.SettingOrigin;
-import io.gossip.config.internal.source.ValueSplitter;
-import io.gossip.config.internal.text.DurationText;
 import io.gossip.config.internal.text.EnvironmentText;
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.config.internal.text.Redaction;
-import io.gossip.config.internal.type.EnumType;
 import io.gossip.transport.internal.logging.Loggers;
-import io.gossip.transport.option.Form;
-import io.gossip.transport.option.Option;
-import io.gossip.transport.option.OptionException;
 import io.gossip.transport.option.OptionTable;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * The options of a node as its process has them, for who is started without any: the system property {@code gossip.seed},
- * else the environment variable {@code GOSSIP_SEED}, else the key {@code seed} of the file that {@code gossip.config} or {@code
- * GOSSIP_CONFIG} names, and so on, by the names and with the forms that the command line has.
+ * Reads the options of an embedded node from its process. For the key {@code seed}, the system property {@code gossip.seed} takes precedence
+ * over the environment variable {@code GOSSIP_SEED}, which takes precedence over the file that {@code gossip.config} or {@code GOSSIP_CONFIG}
+ * names. Keys and values are the same as for the program.
  */
 public final class ProcessSettings {
-    private static final String PROPERTY = "gossip.";
-    private static final String FILE = "config";
-
+    private static final String PROPERTY_PREFIX = "gossip.";
+    private static final String FILE_KEY = "config";
     private static final System.Logger LOG = Loggers.of(ProcessSettings.class);
 
-    private final OptionTable table;
     private final ConfigKeys keys;
 
+    /** Creates a reader for the keys of a table. */
     public ProcessSettings(OptionTable table) {
-        this.table = table;
-        keys = new ConfigKeys(table.options().stream().map(this::key).toList(), Map.of());
+        keys = ConfigKeys.of(table);
     }
 
     /**
-     * Reads the options.
+     * Reads the options. Blocks if a file is named.
      *
-     * @param properties as of the system
-     * @param environment as of the system; what is empty there is not set
-     * @return what is set, by the names of the options
-     * @throws IllegalArgumentException naming all that is wrong, by property, variable or line of the file
+     * @param properties the system properties
+     * @param environment the environment variables; an empty variable sets nothing
+     * @return the options that are set, in their JSON form
+     * @throws IllegalArgumentException with all errors, each naming its property, variable or line
      */
     public JsonObject read(Properties properties, Map<String, String> environment) {
-        String fileOfEnvironment = EnvironmentText.unquoted(environment.getOrDefault(ConfigKeys.variable(FILE), ""));
-        FileContent file = file(properties.getProperty(PROPERTY + FILE, fileOfEnvironment));
-        List<String> problems = new ArrayList<>(file.problems());
+        String fileVariable = EnvironmentText.unquoted(environment.getOrDefault(ConfigFile.VARIABLE, ""));
+        FileContent file = readFile(properties.getProperty(PROPERTY_PREFIX + FILE_KEY, fileVariable));
+
+        // Unlike the program, a library accepts a key together with its alternative, and the options class chooses
+        // between them.
+        Map<ConfigKey, Setting> effective = new HashMap<>();
+        Stream.of(
+                        file.settings(),
+                        ConfigEnvironment.read(environment, keys, Set.of()).settings(),
+                        fromProperties(properties))
+                .flatMap(List::stream)
+                .forEach(setting -> effective.put(setting.key(), setting));
+        List<Setting> settings = keys.all().stream()
+                .flatMap(key -> Stream.ofNullable(effective.get(key)))
+                .toList();
+
+        List<String> errors = new ArrayList<>(file.errors());
+        settings.forEach(setting -> errors.addAll(setting.errors()));
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(Redaction.of(String.join("; ", errors)));
+        }
+        misspellingWarnings(properties, environment).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         JsonObject json = new JsonObject();
-        for (Option<?> option : table.options()) {
-            ConfigKey key = keys.find(table.setting(option)).orElseThrow();
-            setting(key, properties, environment, file).ifPresent(setting -> {
-                List<String> mistakes = setting.mistakes(text -> refusal(option.form(), text));
-                mistakes.forEach(why -> problems.addAll(setting.refused(why).problems()));
-                if (mistakes.isEmpty()) {
-                    json.put(option.name(), value(option.form(), setting));
-                }
-            });
-        }
-        if (!problems.isEmpty()) {
-            throw new IllegalArgumentException(Redaction.of(String.join("; ", problems)));
-        }
-        misspelt(properties, environment).forEach(told -> LOG.log(System.Logger.Level.WARNING, told));
+        settings.forEach(setting -> json.put(setting.key().option().name(), setting.toJson()));
         return json;
     }
 
-    /** What looks much like a setting and is none; other things may have names of their own that begin as ours do. */
-    public List<String> misspelt(Properties properties, Map<String, String> environment) {
-        List<String> told = new ArrayList<>();
+    /**
+     * Returns a warning for each property and variable that resembles a key. Other names with the same prefix are ignored, because they may
+     * belong to the application.
+     */
+    public List<String> misspellingWarnings(Properties properties, Map<String, String> environment) {
+        List<String> warnings = new ArrayList<>();
         for (String name : new TreeSet<>(properties.stringPropertyNames())) {
-            if (name.startsWith(PROPERTY)) {
-                meant(name.substring(PROPERTY.length()))
-                        .ifPresent(key -> told.add("system property " + name + " is no setting, did you mean "
-                                + PROPERTY + key.name() + "?"));
+            if (name.startsWith(PROPERTY_PREFIX)) {
+                suggest(name.substring(PROPERTY_PREFIX.length()))
+                        .ifPresent(key -> warnings.add("Ignoring unknown system property " + name + ", did you mean "
+                                + PROPERTY_PREFIX + key.name() + "?"));
             }
         }
-        String prefix = ConfigKeys.variable("");
         for (String name : new TreeSet<>(environment.keySet())) {
-            if (name.startsWith(prefix)) {
-                meant(name.substring(prefix.length()).toLowerCase(Locale.ROOT).replace('_', '-'))
-                        .ifPresent(key -> told.add("environment variable " + name + " is no setting, did you mean "
-                                + key.variable() + "?"));
+            if (name.startsWith(ConfigKey.VARIABLE_PREFIX)) {
+                suggest(name.substring(ConfigKey.VARIABLE_PREFIX.length())
+                                .toLowerCase(Locale.ROOT)
+                                .replace('_', '-'))
+                        .ifPresent(key -> warnings.add("Ignoring unknown environment variable " + name
+                                + ", did you mean " + key.variable() + "?"));
             }
         }
-        return told;
+        return warnings;
     }
 
-    private Optional<ConfigKey> meant(String name) {
-        return name.equals(FILE) || keys.find(name).isPresent() ? Optional.empty() : keys.nearest(name);
+    private Optional<ConfigKey> suggest(String name) {
+        return name.equals(FILE_KEY) || keys.find(name).isPresent() ? Optional.empty() : keys.suggest(name);
     }
 
-    /** What the strongest source says. */
-    private static Optional<Setting> setting(
-            ConfigKey key, Properties properties, Map<String, String> environment, FileContent file) {
-        String property = PROPERTY + key.name();
-        String text = properties.getProperty(property);
-        String variable = environment.getOrDefault(key.variable(), "");
-        if (text != null) {
-            return Optional.of(new Setting(
-                    key,
-                    ValueSplitter.given(key, List.of(text)),
-                    new SettingOrigin(SettingOrigin.Kind.OPTION, property)));
+    private List<Setting> fromProperties(Properties properties) {
+        List<Setting> settings = new ArrayList<>();
+        for (ConfigKey key : keys.all()) {
+            String property = PROPERTY_PREFIX + key.name();
+            String text = properties.getProperty(property);
+            if (text != null) {
+                settings.add(Setting.ofArguments(key, List.of(text), property));
+            }
         }
-        // Kubernetes sets GOSSIP_PEER_PORT=tcp://… if there is a Service named gossip-peer.
-        boolean isServiceLink = key.variable().endsWith("_PORT") && variable.matches("(tcp|udp|sctp)://.*");
-        return variable.isBlank() || isServiceLink
-                ? file.settings().stream()
-                        .filter(setting -> setting.key().equals(key))
-                        .findFirst()
-                : Optional.of(new Setting(
-                        key,
-                        ValueSplitter.values(key, variable),
-                        new SettingOrigin(SettingOrigin.Kind.ENVIRONMENT, key.variable())));
+        return settings;
     }
 
-    private ConfigKey key(Option<?> option) {
-        String setting = table.setting(option);
-        return new ConfigKey(
-                setting,
-                "--" + setting,
-                ConfigKeys.variable(setting),
-                option.form().isList() ? ConfigKey.Shape.LIST : ConfigKey.Shape.ONE,
-                ValueForm.of(option.form()),
-                option.form() instanceof EnumType<?> word
-                        ? List.copyOf(word.constants().keySet())
-                        : List.of(),
-                option.says(),
-                "",
-                false);
-    }
-
-    @SuppressWarnings("UnusedException") // its message repeats the name, which may be a secret
-    private FileContent file(String name) {
+    @SuppressWarnings("UnusedException") // the cause repeats the file name, which may be a misplaced secret
+    private FileContent readFile(String name) {
         try {
             return name.isBlank() ? FileContent.empty() : ConfigFile.read(Path.of(name), keys);
         } catch (IOException | InvalidPathException unreadable) {
             throw new IllegalArgumentException(
                     Redaction.of("cannot read " + name + ": " + ErrorText.ofFile(unreadable)));
         }
-    }
-
-    /** Why a text is no value, or none of several; empty if it is one. */
-    private static Optional<String> refusal(Form<?> form, String text) {
-        try {
-            form.read("", form.typed(text));
-            return Optional.empty();
-        } catch (OptionException outOfBounds) {
-            return Optional.of(outOfBounds.complaint(DurationText::ofMillis));
-        } catch (IllegalArgumentException misspelt) {
-            return Optional.of(String.valueOf(misspelt.getMessage()));
-        }
-    }
-
-    private static Object value(Form<?> form, Setting setting) {
-        return setting.key().shape() == ConfigKey.Shape.LIST
-                ? new JsonArray(ValueSplitter.given(setting.key(), setting.values()))
-                : form.typed(setting.values().get(0));
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Settings that a node takes from its process: system properties, environment variables and a file. */
+/** Reads the options of an embedded node from system properties, environment variables and a configuration file. */
 @NullMarked
 package io.gossip.transport.internal.settings;
 

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.config;
+
+import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.Streams;
+import io.gossip.config.internal.source.ConfigException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code gossip config}: shows or validates a configuration without starting a member. */
+@Command(
+        name = "config",
+        description = {
+            "Show or validate the configuration of a member without starting it.",
+            "Accepts all options of 'gossip node'."
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+public final class ConfigCommand implements Callable<Integer> {
+    @ArgGroup(multiplicity = "0..1", exclusive = true)
+    Task task = new Task();
+
+    @Option(names = "--json", description = "Print the effective configuration as JSON.")
+    boolean json;
+
+    @Mixin
+    ConfigFlags flags = new ConfigFlags();
+
+    @Spec
+    @Nullable
+    CommandSpec spec;
+
+    private final Streams streams;
+
+    public ConfigCommand(Streams streams) {
+        this.streams = streams;
+    }
+
+    /** The mutually exclusive tasks of the command. */
+    static final class Task {
+        @Option(
+                names = "--effective",
+                description = "Print the value and the origin of every key. This is the default.",
+                required = true)
+        boolean effective;
+
+        @Option(
+                names = "--check",
+                paramLabel = "FILE",
+                description = "Validate a configuration file and print all of its errors.",
+                required = true)
+        @Nullable
+        Path check;
+
+        @Option(
+                names = "--schema",
+                description = "Print the JSON Schema of the configuration file, for editors.",
+                required = true)
+        boolean schema;
+
+        @Option(names = "--table", hidden = true, description = "Print the manual's list of all keys.", required = true)
+        boolean table;
+    }
+
+    @Override
+    public Integer call() {
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        try {
+            run();
+        } catch (ConfigException e) {
+            e.errors().forEach(streams::remark);
+            return ExitCode.USAGE;
+        } catch (RunException e) {
+            e.lines().forEach(streams::remark);
+            return ExitCode.SOFTWARE;
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(line, String.valueOf(e.getMessage()), e);
+        }
+        return 0;
+    }
+
+    private void run() {
+        Path checked = task.check;
+        if (checked == null && !task.schema && !task.table) {
+            printEffective(flags.sources(System.getenv()));
+            return;
+        }
+        // The other tasks do not use the flags, but an invalid one is still a usage error.
+        List<String> errors = flags.settings().stream()
+                .flatMap(setting -> setting.errors().stream())
+                .toList();
+        if (!errors.isEmpty()) {
+            throw new ConfigException(errors);
+        }
+        if (checked != null) {
+            NodeConfiguration.of(ConfigSources.ofFile(checked).read());
+            streams.line(checked + ": no errors found");
+        } else if (task.schema) {
+            streams.line(ConfigSchema.of(ProgramOptionTable.KEYS).toPrettyString());
+        } else {
+            streams.line(KeyReference.markdown(ProgramOptionTable.ALL_KEYS));
+        }
+    }
+
+    private void printEffective(ConfigSources sources) {
+        NodeConfiguration loaded = NodeConfiguration.of(sources.read());
+        sources.environment().warnings().forEach(streams::remark);
+        streams.line(
+                json
+                        ? EffectiveConfig.json(loaded.configuration()).toPrettyString()
+                        : String.join("\n", EffectiveConfig.lines(loaded.configuration())));
+    }
+}

@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.config;
+
+import io.gossip.cli.client.ConnectionOptions;
+import io.gossip.cli.console.Failures;
+import io.gossip.cli.console.RunException;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.source.ConfigEnvironment;
+import io.gossip.config.internal.source.ConfigException;
+import io.gossip.config.internal.source.ConfigFile;
+import io.gossip.config.internal.source.Configuration;
+import io.gossip.config.internal.source.FileContent;
+import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.text.EnvironmentText;
+import io.gossip.web.TokenRole;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sources of a member's configuration. Flags override the environment, which overrides the file. Only the file can change while the member
+ * runs.
+ *
+ * @param file the configuration file, or null if there is none
+ * @param environment the settings in the environment
+ * @param flags the settings on the command line
+ */
+public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, List<Setting> flags) {
+
+    /** Copies the list. */
+    public ConfigSources {
+        flags = List.copyOf(flags);
+    }
+
+    /** {@return sources that consist only of a file} */
+    public static ConfigSources ofFile(Path file) {
+        return new ConfigSources(file, ConfigEnvironment.empty(), List.of());
+    }
+
+    /**
+     * Returns the sources of a command.
+     *
+     * @param fileFlag the value of {@code --config}, or null to use {@code GOSSIP_CONFIG}
+     * @throws InvalidOptionException if that variable is not a valid path
+     */
+    static ConfigSources of(@Nullable Path fileFlag, Map<String, String> variables, List<Setting> flags) {
+        Set<String> otherVariables = new TreeSet<>(ConnectionOptions.VARIABLES);
+        otherVariables.add(ConfigFile.VARIABLE);
+        return new ConfigSources(
+                fileFlag != null ? fileFlag : path(variables.getOrDefault(ConfigFile.VARIABLE, "")),
+                ConfigEnvironment.read(variables, ProgramOptionTable.KEYS, otherVariables),
+                flags);
+    }
+
+    /**
+     * Reads the file and layers the other sources over it. Blocks.
+     *
+     * @return the configuration, which is not validated yet
+     * @throws RunException if the file cannot be read
+     * @throws ConfigException if the file cannot be read and the other sources have errors too
+     */
+    public Configuration read() {
+        try {
+            return layeredOver(readFile());
+        } catch (RunException unreadable) {
+            List<String> errors = allErrors(List.of(), Set.of());
+            throw errors.size() == 1 ? unreadable : new ConfigException(errors);
+        }
+    }
+
+    /**
+     * Validates all sources and returns their errors.
+     *
+     * @param usageErrors errors in the syntax of the command line, which are listed first
+     * @param misspelled the keys that unknown flags probably stand for
+     */
+    List<String> allErrors(List<String> usageErrors, Set<ConfigKey> misspelled) {
+        FileContent content;
+        try {
+            content = readFile();
+        } catch (RunException unreadable) {
+            content = FileContent.failed(unreadable.lines());
+        }
+        try {
+            NodeConfiguration.of(layeredOver(content.withErrors(usageErrors, misspelled)));
+            return List.of();
+        } catch (ConfigException invalid) {
+            return invalid.errors();
+        } catch (RunException unreadable) {
+            return unreadable.lines();
+        }
+    }
+
+    /** {@return the files whose change triggers a reload: the configuration file and the token files} */
+    public List<Path> watchedFiles(Configuration configuration) {
+        Stream<Path> tokenFiles = Stream.of(TokenRole.values())
+                .flatMap(role ->
+                        configuration.setting(ProgramOptionTable.key(HttpSettings.tokenFileOption(role))).stream())
+                .flatMap(setting -> setting.values().stream())
+                .map(Path::of);
+        return Stream.concat(Stream.ofNullable(file), tokenFiles).toList();
+    }
+
+    private FileContent readFile() {
+        try {
+            return file == null ? FileContent.empty() : ConfigFile.read(file, ProgramOptionTable.KEYS);
+        } catch (IOException unreadable) {
+            throw new RunException("cannot read " + file + ": " + Failures.reason(unreadable), unreadable);
+        }
+    }
+
+    private Configuration layeredOver(FileContent content) {
+        return Configuration.layered(
+                        ProgramOptionTable.KEYS, List.of(content.settings(), environment.settings(), flags))
+                .withFile(content);
+    }
+
+    private static @Nullable Path path(String variable) {
+        String text = EnvironmentText.unquoted(variable);
+        try {
+            return text.isBlank() ? null : Path.of(text);
+        } catch (InvalidPathException e) {
+            throw new InvalidOptionException(ConfigFile.VARIABLE, "the file name is not valid in this locale", e);
+        }
+    }
+}

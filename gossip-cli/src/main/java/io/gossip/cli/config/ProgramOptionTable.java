@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.config;
+
+import static io.gossip.transport.option.KeyMetadata.Scope.PROGRAM;
+import static io.gossip.transport.option.KeyMetadata.Topic.DIAGNOSTICS;
+import static io.gossip.transport.option.KeyMetadata.Topic.GOSSIP;
+import static io.gossip.transport.option.KeyMetadata.Topic.HTTP;
+import static io.gossip.transport.option.KeyMetadata.Topic.STATE;
+
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKeys;
+import io.gossip.config.internal.type.AddressType;
+import io.gossip.config.internal.type.IntegerType;
+import io.gossip.config.internal.type.MapType;
+import io.gossip.config.internal.type.PathType;
+import io.gossip.config.internal.type.TextType;
+import io.gossip.transport.HostPort;
+import io.gossip.transport.NodeOptionTable;
+import io.gossip.transport.option.Form;
+import io.gossip.transport.option.Option;
+import io.gossip.transport.option.OptionTable;
+import io.gossip.web.WebOptionTable;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The options that only the program has, and the list of all keys that it accepts. {@link MemberSettings} translates these rows into the
+ * options of the libraries.
+ */
+public final class ProgramOptionTable {
+    private static final Form<String> ADDRESS = new AddressType(HostPort::parse);
+
+    static final OptionTable OPTIONS = new OptionTable();
+
+    static final Option<String> LISTEN_ADDRESS = OPTIONS.define(HTTP, "listenAddr", ADDRESS)
+            .scopes(PROGRAM)
+            .flagAlias("--listen_addr")
+            .defaultValue("127.0.0.1:10000")
+            .description("The address on which the HTTP API listens.")
+            .guidance("Set token files before you listen on an address that others can reach, because otherwise every "
+                    + "client can write.")
+            .fixed();
+
+    static final Option<Integer> INTERVAL_MILLIS = OPTIONS.define(GOSSIP, "intervalMs", Form.whole(1, 3_600_000))
+            .scopes(PROGRAM)
+            .flagAlias("--interval_ms")
+            .alternativeTo("gossip-interval")
+            .defaultText("see --gossip-interval")
+            .description("The gossip interval in milliseconds. Set either this or `gossip-interval`.")
+            .live();
+
+    static final Option<String> SERVICE = OPTIONS.define(STATE, "service", TextType.ANY)
+            .scopes(PROGRAM)
+            .placeholder("NAME")
+            .defaultValue("api_gateway")
+            .description("The type of the service that this member offers, or `none`.")
+            .guidance(
+                    "The built-in types are `analytics`, `data_processor`, `searcher` and `storage`, which have shards, "
+                            + "and `api_gateway` and `load_balancer`.")
+            .live();
+
+    static final Option<Long> SHARD = OPTIONS.define(
+                    STATE, "shard", new IntegerType<Long>(IntegerType.Unit.NONE, 0, Long.MAX_VALUE, number -> number))
+            .scopes(PROGRAM)
+            .defaultValue(0L)
+            .description("The shard of the service. It must be 0 for a type without shards.")
+            .live();
+
+    static final Option<String> SERVICE_HOST = OPTIONS.define(STATE, "serviceHost", ADDRESS)
+            .scopes(PROGRAM)
+            .defaultText("the advertised HTTP address")
+            .description("The address at which clients reach the service.")
+            .live();
+
+    static final Option<Map<String, Boolean>> SERVICE_TYPES = OPTIONS.define(
+                    STATE, "serviceTypes", new MapType<>(Form.truth()))
+            .key("service-type")
+            .scopes(PROGRAM)
+            .placeholder("NAME=SHARDED")
+            .defaultValue(Map.of())
+            .description("An additional service type, and whether it has shards (`true` or `false`).")
+            .fixed();
+
+    static final Option<Map<String, String>> INITIAL_KEYS = OPTIONS.define(
+                    STATE, "initialKeys", new MapType<>(TextType.ANY))
+            .key("set")
+            .scopes(PROGRAM)
+            .placeholder("KEY=VALUE")
+            .defaultValue(Map.of())
+            .description("A key that this member sets at startup. The keys are written in the given order.")
+            .live();
+
+    static final Option<String> DATA_DIR = OPTIONS.define(STATE, "dataDir", PathType.DIRECTORY)
+            .scopes(PROGRAM)
+            .defaultText("none; nothing is persisted")
+            .description("The directory in which this member persists its keys, peers and generation across restarts.")
+            .guidance("Each member needs a directory of its own.")
+            .fixed();
+
+    static final Option<Long> READY_TIMEOUT = OPTIONS.define(HTTP, "readyTimeoutMillis", Form.millis(0, Long.MAX_VALUE))
+            .scopes(PROGRAM)
+            .defaultText("no timeout")
+            .description(
+                    "The time after which `/health/ready` reports ready although no peer has responded. 0 waits without a"
+                            + " limit.")
+            .guidance(
+                    "Without a timeout, the first member of a new cluster is not ready until a second one contacts it. "
+                            + "With a short one, an isolated member receives traffic.")
+            .live();
+
+    static final Option<String> LOG = OPTIONS.define(DIAGNOSTICS, "log", TextType.ANY)
+            .scopes(PROGRAM)
+            .placeholder("LEVELS")
+            .defaultText("info")
+            .description(
+                    "The log level (`error`, `warn`, `info`, `debug`, `trace` or `off`), LOGGER=LEVEL pairs, and `json` "
+                            + "for JSON lines, separated by commas.")
+            .live();
+
+    static final Option<String> READ_TOKEN_FILE = OPTIONS.define(HTTP, "readTokenFile", PathType.FILE)
+            .scopes(PROGRAM)
+            .description(
+                    "The file of bearer tokens that allow reading, one per line. If either token file is set, clients "
+                            + "need a token.")
+            .live();
+
+    static final Option<String> WRITE_TOKEN_FILE = OPTIONS.define(HTTP, "writeTokenFile", PathType.FILE)
+            .scopes(PROGRAM)
+            .description("The file of bearer tokens that allow reading and writing, one per line.")
+            .live();
+
+    static final Option<Boolean> SET_KV_BY_POST_ONLY = OPTIONS.define(HTTP, "setKvByPostOnly", Form.truth())
+            .scopes(PROGRAM)
+            .defaultValue(false)
+            .description("Whether `GET /set_kv` is rejected with status 405, so that only POST and PUT can write.")
+            .fixed();
+
+    static final Option<String> TLS_CERTIFICATE = OPTIONS.define(HTTP, "tlsCert", PathType.FILE)
+            .scopes(PROGRAM)
+            .defaultText("no TLS")
+            .description("The PEM file with the certificate chain for HTTPS. It is reloaded when it changes.")
+            .guidance("Turning TLS on or off needs a restart.")
+            .live();
+
+    static final Option<String> TLS_KEY = OPTIONS.define(HTTP, "tlsKey", PathType.FILE)
+            .scopes(PROGRAM)
+            .defaultText("no TLS")
+            .description("The PEM file with the unencrypted RSA or EC private key for HTTPS.")
+            .live();
+
+    /** The keys that most users need, which the help text lists first. */
+    private static final List<String> LEADING_KEYS =
+            List.of("listen-addr", "gossip-addr", "advertise-addr", "seed", "interval-ms");
+
+    /** The keys of the program and of the libraries. */
+    static final ConfigKeys ALL_KEYS = allKeys();
+
+    /** The keys that the program accepts. */
+    public static final ConfigKeys KEYS = new ConfigKeys(ALL_KEYS.all().stream()
+            .filter(key -> key.metadata().scopes().contains(PROGRAM))
+            .toList());
+
+    private ProgramOptionTable() {}
+
+    /** {@return the key of one of these rows} */
+    static ConfigKey key(Option<?> option) {
+        return ConfigKey.of(OPTIONS, option).orElseThrow();
+    }
+
+    private static ConfigKeys allKeys() {
+        ConfigKeys inTableOrder = new ConfigKeys(
+                Stream.of(NodeOptionTable.OPTIONS, OPTIONS, WebOptionTable.OPTIONS, WebOptionTable.SECURITY_OPTIONS)
+                        .flatMap(table -> ConfigKeys.of(table).all().stream())
+                        .toList());
+        Stream<ConfigKey> leading =
+                LEADING_KEYS.stream().map(name -> inTableOrder.find(name).orElseThrow());
+        return new ConfigKeys(
+                Stream.concat(leading, inTableOrder.all().stream()).toList());
+    }
+}

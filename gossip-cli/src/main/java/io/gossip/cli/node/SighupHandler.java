@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.node;
+
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+
+/**
+ * Reloads the configuration on SIGHUP, as other daemons do. If the signal means that the member's terminal was closed,
+ * it stops the process instead.
+ */
+final class SighupHandler {
+    private static final String TERMINAL = "/dev/tty";
+
+    private SighupHandler() {}
+
+    /**
+     * Installs the handler for the life of the process. This has no effect under {@code nohup}, or on a platform
+     * without SIGHUP.
+     */
+    static void install(Runnable reload) {
+        boolean fromTerminal = hasTerminal();
+        Runnable action = () -> {
+            if (fromTerminal && !hasTerminal()) {
+                ShutdownHook.endProcess();
+            } else {
+                reload.run();
+            }
+        };
+        try {
+            // Reflection avoids the compiler's warning about sun.misc.Signal, which cannot be suppressed. The JDK has
+            // no other signal API.
+            Class<?> signal = Class.forName("sun.misc.Signal");
+            Class<?> handler = Class.forName("sun.misc.SignalHandler");
+            Object proxyHandler = Proxy.newProxyInstance(
+                    SighupHandler.class.getClassLoader(), new Class<?>[] {handler}, (proxy, method, arguments) -> {
+                        action.run();
+                        return null;
+                    });
+            signal.getMethod("handle", signal, handler)
+                    .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), proxyHandler);
+        } catch (ReflectiveOperationException noSuchSignal) {
+            System.getLogger(SighupHandler.class.getName())
+                    .log(System.Logger.Level.DEBUG, "Cannot handle SIGHUP, so it will end the process", noSuchSignal);
+        }
+    }
+
+    private static boolean hasTerminal() {
+        try {
+            new FileInputStream(TERMINAL).close();
+            return true;
+        } catch (IOException none) {
+            return false;
+        }
+    }
+}

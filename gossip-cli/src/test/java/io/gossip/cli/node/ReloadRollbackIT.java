@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cli.LocalNode;
+import io.gossip.cli.Pem;
+import io.gossip.cli.config.ConfigSources;
+import io.gossip.cli.config.NodeConfiguration;
+import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipVerticle;
+import io.gossip.transport.Reconfiguration;
+import io.gossip.web.GossipServer;
+import io.gossip.web.GossipServerOptions;
+import io.gossip.web.GossipWebOptions;
+import io.gossip.web.GossipWebVerticle;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemTrustOptions;
+import io.vertx.ext.web.client.HttpResponse;
+import io.vertx.ext.web.client.WebClient;
+import io.vertx.ext.web.client.WebClientOptions;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that a reload is atomic: if one part fails, nothing is applied, and the response says why. */
+@Timeout(600)
+final class ReloadRollbackIT {
+    private static final String OLD_TOKEN = "the-old-token-of-the-test";
+    private static final String NEW_TOKEN = "the-new-token-of-the-test";
+    private static final String BASE = """
+            node-id: first
+            listen-addr: 127.0.0.1:0
+            gossip-interval: 500ms
+            write-token-file: tokens
+            """;
+    private static final String CHANGED = BASE.replace("500ms", "700ms") + "fanout: 5\nset: {a: 1}\n";
+
+    @TempDir
+    Path directory = Path.of("unset");
+
+    private final Vertx vertx = Vertx.vertx();
+    private final MemberProcess process = new MemberProcess();
+    private WebClient client = WebClient.create(vertx);
+
+    @BeforeEach
+    void writeTokens() throws IOException {
+        write("tokens", OLD_TOKEN);
+    }
+
+    @AfterEach
+    void stop() {
+        LocalNode.await(process.stop());
+        LocalNode.await(vertx.close());
+    }
+
+    @Test
+    void mismatchedCertificatesChangeNothing() throws Exception {
+        Pem pair = Pem.selfSigned(directory, "pair");
+        Pem other = Pem.selfSigned(directory, "other");
+        String tls = "tls-cert: %s\ntls-key: %s\n".formatted(pair.certificate(), pair.key());
+        RunningMember member = start(BASE + tls);
+        client = WebClient.create(
+                vertx,
+                new WebClientOptions()
+                        .setSsl(true)
+                        .setTrustOptions(new PemTrustOptions()
+                                .addCertValue(Buffer.buffer(Files.readString(pair.certificate())))));
+
+        unchanged(
+                member,
+                CHANGED + "tls-cert: %s\ntls-key: %s\n".formatted(other.certificate(), pair.key()),
+                "the key is not that of the certificate");
+        Path rubbish = write("rubbish.pem", "no certificate");
+        unchanged(member, CHANGED + "tls-cert: %s\ntls-key: %s\n".formatted(rubbish, pair.key()), "rubbish.pem");
+        unchanged(
+                member, CHANGED + "tls-cert: none.pem\ntls-key: %s\n".formatted(pair.key()), "none.pem: no such file");
+    }
+
+    @Test
+    void anUnreadableTokenFileChangesNothing() throws IOException {
+        RunningMember member = start(BASE);
+
+        unchanged(member, CHANGED.replace(": tokens", ": none"), "none: no such file");
+        unchanged(member, CHANGED.replace(": tokens", ": ."), "it is a directory");
+        write("tokens", "short");
+        unchanged(member, CHANGED, "a token must have at least");
+    }
+
+    @Test
+    void anEmptyOrTruncatedFileChangesNothing() throws IOException {
+        RunningMember member = start(BASE);
+
+        unchanged(member, "", "gossip.yaml: the file is empty");
+        unchanged(member, BASE.replace("500ms", "600ms").replace("write-token-file: tokens\n", ""), "looks truncated");
+        write("gossip.yaml", BASE);
+        write("tokens", OLD_TOKEN.substring(0, 20));
+        unchanged(member, BASE, "write-token-file: a token is a prefix of a previous token");
+    }
+
+    @Test
+    void aTokenThatWasAppendedWithoutANewlineIsRejectedUntilTheFileIsCorrected() throws IOException {
+        RunningMember member = start(BASE);
+
+        write("tokens", OLD_TOKEN + NEW_TOKEN + "\n");
+        unchanged(member, BASE, "two tokens are on one line");
+        write("tokens", OLD_TOKEN + "\n" + NEW_TOKEN + "\n");
+
+        assertThat(reload(member, OLD_TOKEN).statusCode()).isEqualTo(200);
+        assertThat(reload(member, NEW_TOKEN).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void onlyARestartRemovesAccessControl() throws IOException {
+        RunningMember member = start(BASE + "allowed-host: [gossip.example]\nfanout: 5\n");
+
+        write("gossip.yaml", "node-id: first\nlisten-addr: 127.0.0.1:0\nfanout: 6\n");
+        JsonObject report = reload(member, OLD_TOKEN).bodyAsJsonObject();
+
+        assertThat(report.getJsonArray("applied")).containsExactly("gossip-interval", "fanout");
+        assertThat(report.getJsonArray("need_restart")).containsExactly("write-token-file", "allowed-host");
+        assertThat(reload(member, NEW_TOKEN).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void aRejectedInitialKeyLeavesTheTokensUnchanged() throws IOException {
+        RunningMember member = start(BASE);
+        write("tokens", NEW_TOKEN);
+
+        unchanged(member, CHANGED.replace("{a: 1}", "{a: 1, gossip:state: leaving}"), "gossip:state");
+        assertThat(reload(member, OLD_TOKEN).statusCode())
+                .as("with what is wrong taken out")
+                .isEqualTo(422);
+        write("gossip.yaml", BASE);
+        assertThat(reload(member, OLD_TOKEN).bodyAsJsonObject().getJsonArray("applied"))
+                .containsExactly("write-token-file");
+        assertThat(reload(member, OLD_TOKEN).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void aNewPortIsReportedAsNeedingARestartAndNotBound() throws IOException {
+        RunningMember member = start(BASE);
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            write("gossip.yaml", CHANGED.replace(":0\n", ":" + taken.getLocalPort() + "\n"));
+
+            JsonObject report = reload(member, OLD_TOKEN).bodyAsJsonObject();
+
+            assertThat(report.getJsonArray("need_restart")).containsExactly("listen-addr");
+            assertThat(report.getJsonArray("applied")).containsExactly("gossip-interval", "fanout", "set");
+            assertThat(reload(member, OLD_TOKEN).statusCode()).isEqualTo(200);
+        }
+    }
+
+    /** The node accepts the change during validation, but fails to apply it. */
+    @Test
+    void rollsBackTheWebOptionsIfTheNodeFails() throws IOException {
+        IllegalStateException failure = new IllegalStateException("the node has left");
+        GossipServer server = failing(failure, web -> web);
+        JsonObject before = server.options().toJson();
+
+        Future<Reconfiguration> changed = server.reconfigure(changed());
+
+        LocalNode.await(changed.otherwiseEmpty());
+        assertThat(changed.cause()).isSameAs(failure).hasNoSuppressedExceptions();
+        assertThat(server.options().toJson()).isEqualTo(before);
+    }
+
+    @Test
+    void reportsAFailedRollbackAsSuppressed() throws IOException {
+        IllegalStateException failure = new IllegalStateException("the node has left");
+        IllegalStateException rollbackFailure = new IllegalStateException("the web interface has stopped");
+        GossipServer server = failing(failure, web -> new GossipWebVerticle(web()) {
+            private boolean changed;
+
+            @Override
+            public Future<Reconfiguration> reconfigure(GossipWebOptions wanted) {
+                boolean back = changed;
+                changed = true;
+                return back ? Future.failedFuture(rollbackFailure) : Future.succeededFuture(Reconfiguration.NOTHING);
+            }
+        });
+
+        Future<Reconfiguration> changed = server.reconfigure(changed());
+
+        LocalNode.await(changed.otherwiseEmpty());
+        assertThat(changed.cause()).isSameAs(failure).hasSuppressedException(rollbackFailure);
+    }
+
+    /** Starts a member whose reconfiguration passes validation and then fails. */
+    private GossipServer failing(Throwable failure, UnaryOperator<GossipWebVerticle> setup) throws IOException {
+        write("gossip.yaml", BASE);
+        GossipServerOptions options =
+                NodeConfiguration.of(sources().read()).member().server();
+        GossipVerticle gossip = new GossipVerticle(options.getGossip()) {
+            @Override
+            public Future<Reconfiguration> reconfigure(GossipOptions wanted) {
+                return Future.failedFuture(failure);
+            }
+        };
+        return LocalNode.await(GossipServer.start(vertx, options, gossip, setup));
+    }
+
+    private GossipWebOptions web() {
+        return new GossipWebOptions().setPort(0);
+    }
+
+    private GossipServerOptions changed() throws IOException {
+        write("tokens", NEW_TOKEN);
+        write("gossip.yaml", CHANGED);
+        return NodeConfiguration.of(sources().read()).member().server();
+    }
+
+    @Test
+    void shortensAVeryLongValueInTheResponse() throws IOException {
+        RunningMember member = start(BASE);
+
+        write("gossip.yaml", BASE + "fanout: '" + "9".repeat(100_000) + "'\n");
+        HttpResponse<Buffer> rejected = reload(member, OLD_TOKEN);
+
+        assertThat(rejected.statusCode()).isEqualTo(422);
+        assertThat(rejected.bodyAsString()).contains("fanout").hasSizeLessThan(5_000);
+    }
+
+    private RunningMember start(String settings) throws IOException {
+        write("gossip.yaml", settings);
+        ReloadableMember member = ReloadableMember.of(sources(), TimeUnit.HOURS.toMillis(1)); // reload only on request
+        return LocalNode.await(member.start(process));
+    }
+
+    private ConfigSources sources() {
+        return ConfigSources.ofFile(directory.resolve("gossip.yaml"));
+    }
+
+    private void unchanged(RunningMember member, String settings, String why) throws IOException {
+        JsonObject before = member.server().options().toJson();
+        write("gossip.yaml", settings);
+
+        HttpResponse<Buffer> rejected = reload(member, OLD_TOKEN);
+
+        assertThat(rejected.statusCode()).as(rejected.bodyAsString()).isEqualTo(422);
+        assertThat(rejected.bodyAsString()).contains(why);
+        assertThat(member.server().options().toJson()).isEqualTo(before);
+    }
+
+    private HttpResponse<Buffer> reload(RunningMember member, String token) {
+        return LocalNode.await(client.postAbs(member.url("/api/v1/reload"))
+                .bearerTokenAuthentication(token)
+                .send());
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path next = Files.writeString(directory.resolve(name + ".next"), text);
+        return Files.move(
+                next, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+}

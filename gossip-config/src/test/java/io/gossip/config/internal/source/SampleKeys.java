@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.config.internal.source;
+
+import io.gossip.config.internal.key.ConfigKeys;
+import io.gossip.config.internal.type.AddressType;
+import io.gossip.config.internal.type.MapType;
+import io.gossip.config.internal.type.PathType;
+import io.gossip.config.internal.type.TextType;
+import io.gossip.transport.option.Form;
+import io.gossip.transport.option.KeyMetadata.Topic;
+import io.gossip.transport.option.OptionTable;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+
+/** A small option table with one key of every type. */
+final class SampleKeys {
+    static final OptionTable TABLE = table();
+    static final ConfigKeys KEYS = ConfigKeys.of(TABLE);
+
+    private SampleKeys() {}
+
+    private enum Mode {
+        FAST,
+        SLOW
+    }
+
+    /** {@return the values of settings as {@code --key=value}, which is compact to compare} */
+    static List<String> asFlags(Collection<Setting> settings) {
+        return settings.stream()
+                .flatMap(setting ->
+                        setting.values().stream().map(value -> setting.key().flag() + "=" + value))
+                .toList();
+    }
+
+    private static OptionTable table() {
+        AddressType address = new AddressType((name, value) -> {});
+        OptionTable table = new OptionTable();
+        table.define(Topic.NETWORK, "bindAddr", address).fixed();
+        table.define(Topic.NETWORK, "seeds", Form.list(address, "strings"))
+                .key("seed")
+                .live();
+        table.define(Topic.STATE, "set", new MapType<>(TextType.ANY)).live();
+        table.define(Topic.STATE, "type", new MapType<>(Form.truth())).fixed();
+        table.define(Topic.GOSSIP, "intervalMillis", Form.millis(1, 60_000)).live();
+        table.define(Topic.GOSSIP, "intervalMs", Form.whole(1, 60_000))
+                .alternativeTo("interval")
+                .live();
+        table.define(Topic.LIMITS, "limit", Form.bytes(0, 1 << 20)).live();
+        table.define(Topic.GOSSIP, "phi", Form.above(0, 100)).live();
+        table.define(
+                        Topic.GOSSIP,
+                        "mode",
+                        Form.word(Mode.values(), mode -> mode.name().toLowerCase(Locale.ROOT)))
+                .live();
+        table.define(Topic.GOSSIP, "strict", Form.truth()).live();
+        table.define(Topic.SECURITY, "tokenFile", PathType.FILE).live();
+        return table;
+    }
+}
