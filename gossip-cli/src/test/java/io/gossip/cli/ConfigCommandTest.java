@@ -99,7 +99,7 @@ final class ConfigCommandTest {
         assertThat(run.status()).isEqualTo(2);
         assertThat(run.err().lines())
                 .extracting(line -> line.replaceFirst("^gossip: ", "")
-                        .replaceFirst("(expected|must|starts).*?(, (got|was) .*|$)", "$2"))
+                        .replaceFirst("\\b(expected|must|starts).*?(, (got|was) .*|$)", "$2"))
                 .containsExactlyInAnyOrder(
                         "unknown option '--fanuot=3', did you mean '--fanout'?",
                         "unexpected argument 'stray'",

@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
             "Accepts all options of 'gossip node'."
         },
         mixinStandardHelpOptions = true,
+        abbreviateSynopsis = true,
         sortOptions = false)
 public final class ConfigCommand implements Callable<Integer> {
     @ArgGroup(multiplicity = "0..1", exclusive = true)

@@ -28,7 +28,7 @@ public final class ConfigFlags {
             names = FILE_FLAG,
             paramLabel = "FILE",
             description =
-                    "The configuration file (.yaml, .json or .properties), which is reloaded when it changes. Its keys are these"
+                    "The configuration file (YAML, JSON or properties), which is reloaded when it changes. Its keys are these"
                             + " options without the dashes. Options override GOSSIP_* environment variables, which override the file."
                             + " Default: GOSSIP_CONFIG, else none.")
     @Nullable

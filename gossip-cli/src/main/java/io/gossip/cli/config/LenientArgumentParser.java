@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -54,7 +55,8 @@ public final class LenientArgumentParser {
                 command.mixins().values().stream().anyMatch(mixin -> mixin.userObject() instanceof ConfigFlags);
         boolean isSyntaxError = first.getArgSpec() != null
                 || first instanceof UnmatchedArgumentException
-                || first instanceof MissingParameterException;
+                || first instanceof MissingParameterException
+                || first instanceof OverwrittenOptionException;
         if (!hasConfigFlags || !isSyntaxError) {
             return List.of();
         }

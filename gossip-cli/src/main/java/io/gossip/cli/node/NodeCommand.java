@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
             "SIGINT or SIGTERM makes it leave gracefully, and SIGHUP reloads its configuration."
         },
         mixinStandardHelpOptions = true,
+        abbreviateSynopsis = true,
         sortOptions = false)
 public final class NodeCommand implements Callable<Integer> {
 

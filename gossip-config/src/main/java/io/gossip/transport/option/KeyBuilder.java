@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds a row that is also a configuration key. {@link #live()} or {@link #fixed()} adds the row to its table. Not meant for applications.
  *
- * <p>Texts are full sentences and may contain Markdown code spans. Help texts and the schema leave out the backticks.
+ * <p>Texts are full sentences and may contain Markdown code spans. Help texts and the schema show them in quotes.
  *
  * <p><b>Threads:</b> confined to one thread.
  *

@@ -88,9 +88,9 @@ public record ConfigKey(String name, OptionTable table, Option<?> option, KeyMet
         };
     }
 
-    /** {@return the description without Markdown} */
+    /** {@return the description with quotes in place of Markdown code spans} */
     public String plainDescription() {
-        return option.says().replace("`", "");
+        return option.says().replace('`', '\'');
     }
 
     /** {@return the default as users would write it in a file, or empty if the key has no single default value} */

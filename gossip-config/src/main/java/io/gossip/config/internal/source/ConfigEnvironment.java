@@ -58,7 +58,7 @@ public record ConfigEnvironment(List<Setting> settings, List<String> warnings) {
         return new ConfigEnvironment(settings, warnings);
     }
 
-    /** Returns whether Kubernetes or Docker set the variable. No key may have such a name, except for ports. */
+    /** Returns whether a variable that is not a key was set by Kubernetes or Docker. */
     private static boolean isServiceLink(String name, String value) {
         return SERVICE_LINK.matcher(name).matches() || isPortLink(name, value);
     }

@@ -131,7 +131,7 @@ public final class Configuration {
         return Optional.ofNullable(settings.get(key));
     }
 
-    /** {@return the options of one table that are set, in their JSON form}. All settings must be valid. */
+    /** {@return the options of one table that are set, in their JSON form} All settings must be valid. */
     public JsonObject toJson(OptionTable table) {
         JsonObject json = new JsonObject();
         settings.forEach((key, setting) -> {

@@ -85,7 +85,7 @@ public record Setting(ConfigKey key, List<String> values, SettingOrigin origin, 
         return valid.isEmpty() ? Optional.empty() : Optional.of(new Setting(key, valid, origin));
     }
 
-    /** {@return the value in the JSON form of the key's option}. All items must be valid. */
+    /** {@return the value in the JSON form of the key's option} All items must be valid. */
     public Object toJson() {
         return switch (key.shape()) {
             case SINGLE -> key.type().typed(values.get(0));

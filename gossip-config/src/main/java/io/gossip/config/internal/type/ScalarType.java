@@ -24,7 +24,7 @@ public interface ScalarType<T> extends Form<T> {
         return placeholder();
     }
 
-    /** {@return a new JSON Schema of the value in a file}. A {@code pattern} in it is not anchored, so that a list can repeat it. */
+    /** {@return a new JSON Schema of the value in a file} A {@code pattern} in it is not anchored, so that a list can repeat it. */
     JsonObject schema();
 
     /** {@return whether a YAML or JSON token with the given text can be a value of this type} */
