@@ -7,8 +7,8 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.ownership.Rendezvous;
 import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.eventbus.internal.json.PictureJson;
-import io.gossip.eventbus.internal.table.MemberTable;
+import io.gossip.eventbus.internal.json.SnapshotJson;
+import io.gossip.eventbus.internal.snapshot.MemberTable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -293,7 +293,7 @@ public final class ClusterPicture {
      * @return the JSON; costs time and memory in proportion to all keys
      */
     public JsonObject toJson() {
-        return PictureJson.write(this);
+        return SnapshotJson.write(this);
     }
 
     /**

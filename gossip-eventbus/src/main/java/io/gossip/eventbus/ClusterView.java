@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.internal.view.FollowingView;
+import io.gossip.eventbus.internal.view.DefaultClusterView;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -32,7 +32,7 @@ public interface ClusterView {
      * @return the view with its first picture, once a verticle serves the prefix
      */
     static Future<ClusterView> follow(Vertx vertx, String addressPrefix) {
-        return FollowingView.follow(vertx, new GossipAddresses(addressPrefix));
+        return DefaultClusterView.follow(vertx, new GossipAddresses(addressPrefix));
     }
 
     /** {@return the latest picture} */

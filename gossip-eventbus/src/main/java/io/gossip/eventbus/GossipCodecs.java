@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.json.JsonTextCodec;
-import io.gossip.eventbus.internal.local.Shown;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.json.JsonObject;
@@ -21,7 +21,8 @@ public final class GossipCodecs {
             new Entry<>(KeyList.class, "key-list", KeyList::toJson, KeyList::fromJson),
             new Entry<>(WriteReply.class, "write", WriteReply::toJson, WriteReply::fromJson),
             new Entry<>(NodeStatus.class, "status", NodeStatus::toJson, GossipCodecs::neverFromJson),
-            new Entry<>(Shown.class, "picture", shown -> shown.picture().toJson(), GossipCodecs::neverFromJson));
+            new Entry<>(
+                    SnapshotUpdate.class, "picture", shown -> shown.picture().toJson(), GossipCodecs::neverFromJson));
 
     private static final String USERS = "io.gossip.eventbus.codecs";
 

@@ -4,7 +4,7 @@ package io.gossip.eventbus;
 import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.eventbus.internal.service.CallingService;
+import io.gossip.eventbus.internal.service.GossipServiceClient;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.vertx.core.Future;
@@ -39,7 +39,7 @@ public interface GossipService {
      * @return the client; nothing needs to be closed
      */
     static GossipService create(Vertx vertx, String addressPrefix) {
-        return CallingService.create(vertx, new GossipAddresses(addressPrefix), WriteCondition.NONE);
+        return GossipServiceClient.create(vertx, new GossipAddresses(addressPrefix), WriteCondition.NONE);
     }
 
     /** {@return the whole picture with fresh heartbeats} */

@@ -4,16 +4,16 @@ package io.gossip.eventbus;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.internal.local.LocalDelivery;
-import io.gossip.eventbus.internal.local.LocalMember;
-import io.gossip.eventbus.internal.member.HeldTransport;
-import io.gossip.eventbus.internal.member.JsonPublications;
-import io.gossip.eventbus.internal.member.NodeMeters;
-import io.gossip.eventbus.internal.member.Publisher;
-import io.gossip.eventbus.internal.member.RunningOptions;
-import io.gossip.eventbus.internal.member.ServiceHost;
-import io.gossip.eventbus.internal.service.JsonRequests;
-import io.gossip.eventbus.internal.service.NodeService;
+import io.gossip.eventbus.internal.inprocess.LocalDelivery;
+import io.gossip.eventbus.internal.inprocess.LocalMember;
+import io.gossip.eventbus.internal.lifecycle.DefaultServiceAddress;
+import io.gossip.eventbus.internal.lifecycle.GatedTransport;
+import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
+import io.gossip.eventbus.internal.metrics.NodeMeters;
+import io.gossip.eventbus.internal.publication.ChangePublisher;
+import io.gossip.eventbus.internal.publication.JsonPublisher;
+import io.gossip.eventbus.internal.service.JsonRequestHandler;
+import io.gossip.eventbus.internal.service.LocalGossipService;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
@@ -63,7 +63,7 @@ public class GossipVerticle extends VerticleBase {
     private @Nullable MeterRegistry registry;
     private @Nullable MemberStore store;
     private @Nullable Future<?> httpStarted;
-    private volatile @Nullable RunningOptions running;
+    private volatile @Nullable ReconfigurableMember running;
 
     /**
      * A verticle that takes its options from the deployment's configuration. If that has no {@code node}, the node has the {@linkplain
@@ -201,7 +201,7 @@ public class GossipVerticle extends VerticleBase {
                                 vertx,
                                 options.getNode(),
                                 self -> configuredKeys(self, options, types),
-                                awaited == null ? transport : new HeldTransport(transport, awaited),
+                                awaited == null ? transport : new GatedTransport(transport, awaited),
                                 store))
                 .compose(started -> serve(started, member, addresses, options, types))
                 .recover(failure -> stop().transform(done -> Future.failedFuture(failure)));
@@ -240,7 +240,7 @@ public class GossipVerticle extends VerticleBase {
      */
     public Future<Reconfiguration> reconfigure(GossipOptions wanted) {
         GossipOptions copy = new GossipOptions(wanted);
-        RunningOptions options = running;
+        ReconfigurableMember options = running;
         if (options == null) {
             return Future.failedFuture(new IllegalStateException("the member is not running"));
         }
@@ -291,8 +291,8 @@ public class GossipVerticle extends VerticleBase {
         return requireRunning().node();
     }
 
-    private RunningOptions requireRunning() {
-        RunningOptions options = running;
+    private ReconfigurableMember requireRunning() {
+        ReconfigurableMember options = running;
         if (options == null) {
             throw new IllegalStateException("the member is not running");
         }
@@ -301,12 +301,12 @@ public class GossipVerticle extends VerticleBase {
 
     private Future<?> serve(
             GossipNode node, LocalMember member, GossipAddresses addresses, GossipOptions options, ServiceTypes types) {
-        ServiceHost host =
-                new ServiceHost(node.self().gossipAddress(), node.formerConfiguration(), httpStarted != null);
-        RunningOptions serving = new RunningOptions(
+        DefaultServiceAddress host =
+                new DefaultServiceAddress(node.self().gossipAddress(), node.formerConfiguration(), httpStarted != null);
+        ReconfigurableMember serving = new ReconfigurableMember(
                 node, givenNode == null, types, host, new GossipOptions(options), GossipOptions::differences);
-        NodeService service = new NodeService(vertx, serving, member);
-        JsonRequests requests = new JsonRequests(vertx, service);
+        LocalGossipService service = new LocalGossipService(vertx, serving, member);
+        JsonRequestHandler requests = new JsonRequestHandler(vertx, service);
         MessageConsumer<Object> consumer = vertx.eventBus().localConsumer(addresses.service(), requests::handle);
         undo.push(consumer::unregister);
         undo.push(() -> {
@@ -316,13 +316,13 @@ public class GossipVerticle extends VerticleBase {
         });
         node.termination().onComplete(ended -> member.leave()); // whoever ends it
         member.protect(node.connectionSecurity());
-        member.serve(service);
+        member.setService(service);
         // Publishing runs the application's interceptors, which must stay off the event loop of a cluster manager's
         // node.
         Executor publishing = NodeInternals.of(node).callbacks().executor();
         member.notifyOn(publishing);
-        Publisher publisher =
-                new Publisher(node.clusterId(), told(member, addresses, publishing, options.isJsonPublications()));
+        ChangePublisher publisher = new ChangePublisher(
+                node.clusterId(), told(member, addresses, publishing, options.isJsonPublications()));
         return consumer.completion()
                 .compose(registered -> node.configure(host.noted(Optional.empty()), access -> {
                     if (givenNode != null) {
@@ -343,7 +343,7 @@ public class GossipVerticle extends VerticleBase {
                         snapshot -> {
                             publisher.announce(snapshot);
                             Instant now = Instant.now();
-                            member.show(ClusterPicture.of(
+                            member.reset(ClusterPicture.of(
                                     publisher.sequence(), snapshot, options.getRequiredKeys(), identity -> now));
                         },
                         publisher::publish))
@@ -356,7 +356,7 @@ public class GossipVerticle extends VerticleBase {
                 .onSuccess(measured -> running = serving);
     }
 
-    private static void offerLate(RunningOptions serving, String value, GossipOptions options) {
+    private static void offerLate(ReconfigurableMember serving, String value, GossipOptions options) {
         serving.node().withState(access -> {
             if (access.get(ServiceInfo.KEY).isEmpty()) { // else the application has offered another meanwhile
                 access.set(ServiceInfo.KEY, value);
@@ -375,13 +375,13 @@ public class GossipVerticle extends VerticleBase {
     /** Who hears of each publication, in this order: whoever hears a record may look for the picture. */
     private Consumer<ClusterPublication> told(
             LocalMember member, GossipAddresses addresses, Executor publishing, boolean inJson) {
-        Consumer<ClusterPublication> all = member::changed;
+        Consumer<ClusterPublication> all = member::apply;
         all = all.andThen(publication -> publishing.execute(
                 () -> vertx.eventBus().publish(address(addresses, publication), publication, LocalDelivery.once())));
-        return inJson ? all.andThen(new JsonPublications(vertx, addresses)) : all;
+        return inJson ? all.andThen(new JsonPublisher(vertx, addresses)) : all;
     }
 
-    private Future<?> measure(GossipNode node, NodeService service) {
+    private Future<?> measure(GossipNode node, LocalGossipService service) {
         MeterRegistry meters = registry;
         return meters == null
                 ? Future.succeededFuture()
@@ -399,14 +399,14 @@ public class GossipVerticle extends VerticleBase {
             keys.remove(ServiceInfo.KEY); // the service comes last
             keys.put(
                     ServiceInfo.KEY,
-                    RunningOptions.serviceKey(offer, self.gossipAddress().toString(), types));
+                    ReconfigurableMember.serviceKey(offer, self.gossipAddress().toString(), types));
         }
         return keys;
     }
 
     private static void check(@Nullable ServiceOffer offer, ServiceTypes types) {
         if (offer != null) {
-            RunningOptions.serviceKey(offer, "127.0.0.1:0", types);
+            ReconfigurableMember.serviceKey(offer, "127.0.0.1:0", types);
         }
     }
 

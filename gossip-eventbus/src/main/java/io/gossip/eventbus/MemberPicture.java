@@ -10,7 +10,7 @@ import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.eventbus.internal.table.KeyTable;
+import io.gossip.eventbus.internal.snapshot.KeyTable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;

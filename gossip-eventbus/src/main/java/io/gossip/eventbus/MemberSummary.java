@@ -30,7 +30,7 @@ public record MemberSummary(
     public JsonObject toJson() {
         return new JsonObject()
                 .put("id", JsonFields.identity(identity))
-                .put("state", JsonFields.word(state))
+                .put("state", JsonFields.enumName(state))
                 .put("service", service == null ? null : service.toJson())
                 .put("keys", keys)
                 .put("max_version", JsonFields.unsigned(maxVersion))

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.internal.view.ProviderWatch;
+import io.gossip.eventbus.internal.view.ProviderWatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.time.Duration;
@@ -134,7 +134,7 @@ public final class ServiceRegistry {
      * @return takes the handler away
      */
     public Registration onProviders(String type, Handler<? super List<ServiceProvider>> handler) {
-        return ProviderWatch.begin(view, type, handler);
+        return ProviderWatcher.begin(view, type, handler);
     }
 
     /**

@@ -15,7 +15,9 @@ import java.util.Locale;
 public record WriteReply(long version, WriteResult.Outcome outcome) {
     /** {@return the reply as JSON} */
     public JsonObject toJson() {
-        return new JsonObject().put("version", JsonFields.unsigned(version)).put("outcome", JsonFields.word(outcome));
+        return new JsonObject()
+                .put("version", JsonFields.unsigned(version))
+                .put("outcome", JsonFields.enumName(outcome));
     }
 
     /**

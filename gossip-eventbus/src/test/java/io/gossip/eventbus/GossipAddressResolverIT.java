@@ -31,7 +31,7 @@ class GossipAddressResolverIT {
     private static final Duration FOR_GOOD = Duration.ofDays(1);
     private static final RequestOptions STORAGE = new RequestOptions().setServer(new ServiceAddress("storage"));
 
-    private final Neighbourhood neighbourhood = new Neighbourhood();
+    private final InMemoryCluster neighbourhood = new InMemoryCluster();
     private final Vertx servers = Vertx.vertx(); // where a client's connections do not count as its own
     private final Map<String, HttpServer> running = new HashMap<>();
     private final Map<String, String> deployed = new HashMap<>();
@@ -42,7 +42,7 @@ class GossipAddressResolverIT {
     void startThreeProviders() {
         for (String name : List.of("a", "b", "c")) {
             serve(name, 0);
-            GossipOptions options = Neighbourhood.options(name, 7_001 + deployed.size())
+            GossipOptions options = InMemoryCluster.options(name, 7_001 + deployed.size())
                     .setService(new ServiceOffer("storage", deployed.size(), "127.0.0.1:" + port(name)));
             deployed.put(name, neighbourhood.deploy(options));
         }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class GossipVerticleTest {
-    private final Neighbourhood neighbourhood = new Neighbourhood();
+    private final InMemoryCluster neighbourhood = new InMemoryCluster();
 
     @AfterEach
     void close() {
@@ -44,7 +44,7 @@ class GossipVerticleTest {
         Map<String, String> keys = new LinkedHashMap<>();
         keys.put("z", "1");
         keys.put("a", "2");
-        neighbourhood.deploy(Neighbourhood.options("a", 7_001)
+        neighbourhood.deploy(InMemoryCluster.options("a", 7_001)
                 .setInitialKeyValues(keys)
                 .setService(new ServiceOffer("searcher", 1, null)));
 
@@ -63,8 +63,8 @@ class GossipVerticleTest {
 
     @Test
     void tellsTheOthersOfItsWritesWithTheVersionsItAnswered() {
-        neighbourhood.deploy(Neighbourhood.options("a", 7_001));
-        neighbourhood.deploy(Neighbourhood.options("b", 7_002));
+        neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
+        neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
         ClusterView other = neighbourhood.view("b");
         Views.until(other, picture -> isLive(picture, "a"));
         Promise<KeysPublication> heard = Promise.promise();
@@ -86,7 +86,7 @@ class GossipVerticleTest {
 
     @Test
     void publishesDeletionAndExpiry() {
-        neighbourhood.deploy(Neighbourhood.hastyOptions("a", 7_001));
+        neighbourhood.deploy(InMemoryCluster.hastyOptions("a", 7_001));
         ClusterView view = neighbourhood.view("a");
         List<KeyChange.Kind> kinds = Collections.synchronizedList(new ArrayList<>());
         view.onPublication(publication -> {
@@ -106,8 +106,8 @@ class GossipVerticleTest {
 
     @Test
     void publishesThatAMemberLeft() {
-        neighbourhood.deploy(Neighbourhood.hastyOptions("a", 7_001));
-        String other = neighbourhood.deploy(Neighbourhood.options("b", 7_002));
+        neighbourhood.deploy(InMemoryCluster.hastyOptions("a", 7_001));
+        String other = neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
         ClusterView view = neighbourhood.view("a");
         neighbourhood.acquaint("a", "b");
         List<MembersPublication> heard = Collections.synchronizedList(new ArrayList<>());
@@ -134,29 +134,29 @@ class GossipVerticleTest {
 
     @Test
     void publishesThatASilentMemberIsDeadThenRemoved() {
-        neighbourhood.deploy(Neighbourhood.hastyOptions("a", 7_001));
-        neighbourhood.deploy(Neighbourhood.options("b", 7_002));
+        neighbourhood.deploy(InMemoryCluster.hastyOptions("a", 7_001));
+        neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
         ClusterView view = neighbourhood.view("a");
         Views.until(view, picture -> isLive(picture, "b"));
-        neighbourhood.network.cut(Neighbourhood.address(7_001), Neighbourhood.address(7_002));
+        neighbourhood.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
         Views.until(view, picture -> isIn(picture, "b", MemberState.DEAD));
         Views.until(view, picture -> picture.member("b").isEmpty());
     }
 
     @Test
     void refusesAPrefixThatIsServedAlready() {
-        String first = neighbourhood.deploy(Neighbourhood.options("a", 7_001));
+        String first = neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
         Throwable failure = Waiting.failure(
-                neighbourhood.tryDeploy(Neighbourhood.options("b", 7_002).setAddressPrefix("a")));
+                neighbourhood.tryDeploy(InMemoryCluster.options("b", 7_002).setAddressPrefix("a")));
         assertThat(failure).hasMessageContaining("address prefix 'a' is served by another gossip verticle");
 
         Waiting.result(neighbourhood.vertx.undeploy(first));
-        neighbourhood.deploy(Neighbourhood.options("b", 7_002).setAddressPrefix("a"));
+        neighbourhood.deploy(InMemoryCluster.options("b", 7_002).setAddressPrefix("a"));
     }
 
     @Test
     void leavesNothingBehindWhenItIsUndeployedAndMayBeDeployedAgainAtOnce() {
-        GossipOptions options = Neighbourhood.options("a", 7_001);
+        GossipOptions options = InMemoryCluster.options("a", 7_001);
         for (int i = 0; i < 3; i++) {
             String deployment = neighbourhood.deploy(options);
             Waiting.result(neighbourhood.service("a").members());
@@ -170,15 +170,15 @@ class GossipVerticleTest {
 
     @Test
     void leavesNothingBehindWhenItCannotStart() {
-        neighbourhood.deploy(Neighbourhood.options("a", 7_001));
-        Waiting.failure(neighbourhood.tryDeploy(Neighbourhood.options("b", 7_001)));
-        neighbourhood.deploy(Neighbourhood.options("b", 7_002));
+        neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
+        Waiting.failure(neighbourhood.tryDeploy(InMemoryCluster.options("b", 7_001)));
+        neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
         Waiting.result(neighbourhood.service("b").members());
     }
 
     @Test
     void refusesToOfferAnUnknownServiceAndLeavesThePrefixFree() {
-        GossipOptions options = Neighbourhood.options("a", 7_001);
+        GossipOptions options = InMemoryCluster.options("a", 7_001);
         Throwable failure =
                 Waiting.failure(neighbourhood.tryDeploy(options.setService(new ServiceOffer("cook", 0, null))));
         assertThat(failure).hasMessageStartingWith("Unknown service type 'cook'");
@@ -187,11 +187,11 @@ class GossipVerticleTest {
 
     @Test
     void letsAViewFollowTheNodeThatReplacesIt() {
-        String first = neighbourhood.deploy(Neighbourhood.options("a", 7_001));
+        String first = neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
         ClusterView view = neighbourhood.view("a");
         NodeIdentity before = view.current().self();
         Waiting.result(neighbourhood.vertx.undeploy(first));
-        neighbourhood.deploy(Neighbourhood.options("anew", 7_003).setAddressPrefix("a"));
+        neighbourhood.deploy(InMemoryCluster.options("anew", 7_003).setAddressPrefix("a"));
 
         ClusterPicture after = Views.until(view, picture -> !picture.self().equals(before));
         assertThat(after.self().nodeId()).isEqualTo("anew");

@@ -7,7 +7,7 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.eventbus.internal.table.KeyTable;
+import io.gossip.eventbus.internal.snapshot.KeyTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MessageHeadersTest {
     private static final String ID = "correlation-id";
 
-    private final Neighbourhood neighbourhood = new Neighbourhood();
+    private final InMemoryCluster neighbourhood = new InMemoryCluster();
     private final Map<String, List<List<String>>> idsByAddress = new ConcurrentHashMap<>();
 
     @BeforeEach
@@ -43,7 +43,7 @@ class MessageHeadersTest {
 
     @Test
     void belongToOneMessageEach() {
-        neighbourhood.deploy(Neighbourhood.options("a", 7_001).setJsonPublications(true));
+        neighbourhood.deploy(InMemoryCluster.options("a", 7_001).setJsonPublications(true));
         neighbourhood.vertx.eventBus().localConsumer("a.keys", publication -> {});
         neighbourhood.vertx.eventBus().localConsumer("a.keys.json", publication -> {});
         ClusterView view = neighbourhood.view("a");

@@ -43,7 +43,7 @@ class NodeMetersTest {
             "gossip.send.failures");
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(Waiting.TIMEOUT_SECONDS);
 
-    private final Neighbourhood neighbourhood = new Neighbourhood();
+    private final InMemoryCluster neighbourhood = new InMemoryCluster();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
     @AfterEach
@@ -79,10 +79,10 @@ class NodeMetersTest {
     @Test
     void everyMeterExistsAndAgreesWithWhatHappened() {
         CountingTransport transport = new CountingTransport(neighbourhood.network.transport());
-        GossipOptions options = Neighbourhood.options("a", 7_001).setInitialKeyValues(Map.of("own", "12345"));
+        GossipOptions options = InMemoryCluster.options("a", 7_001).setInitialKeyValues(Map.of("own", "12345"));
         deploy(options, registry, transport);
-        neighbourhood.deploy(Neighbourhood.options("b", 7_002).setInitialKeyValues(Map.of("theirs", "678")));
-        GossipOptions foreign = Neighbourhood.options("c", 7_003);
+        neighbourhood.deploy(InMemoryCluster.options("b", 7_002).setInitialKeyValues(Map.of("theirs", "678")));
+        GossipOptions foreign = InMemoryCluster.options("c", 7_003);
         foreign.getNode().setClusterId("other");
         neighbourhood.deploy(foreign);
         ClusterView view = neighbourhood.view("a");
@@ -128,8 +128,8 @@ class NodeMetersTest {
 
         Waiting.result(neighbourhood.service("a").leave());
         // Nobody talks to it any more: the counters come to rest, then they must be equal.
-        neighbourhood.network.cut(Neighbourhood.address(7_001), Neighbourhood.address(7_002));
-        neighbourhood.network.cut(Neighbourhood.address(7_001), Neighbourhood.address(7_003));
+        neighbourhood.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
+        neighbourhood.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_003));
         until(
                 "all that was sent is counted, to the byte",
                 () -> sum("gossip.datagrams", "direction", "sent") == transport.sent.get()
@@ -147,7 +147,7 @@ class NodeMetersTest {
 
     @Test
     void countsWhatIsRefusedAndWhatCannotBeSent() {
-        GossipOptions options = Neighbourhood.options("a", 0);
+        GossipOptions options = InMemoryCluster.options("a", 0);
         options.getNode().setListenAddress("127.0.0.1:0").setSeedNodes(List.of());
         GossipVerticle udp = new GossipVerticle(options).meterRegistry(registry);
         Waiting.result(neighbourhood.vertx.deployVerticle(udp));
@@ -174,7 +174,7 @@ class NodeMetersTest {
         CompositeMeterRegistry composite = new CompositeMeterRegistry();
         composite.add(registry);
         CountingTransport transport = new CountingTransport(neighbourhood.network.transport());
-        String first = deploy(Neighbourhood.options("a", 7_001), composite, transport);
+        String first = deploy(InMemoryCluster.options("a", 7_001), composite, transport);
         int meters = registry.getMeters().size();
         assertThat(meters).isPositive();
 
@@ -182,23 +182,23 @@ class NodeMetersTest {
         assertThat(registry.getMeters()).isEmpty();
         assertThat(composite.getMeters()).isEmpty();
 
-        deploy(Neighbourhood.options("a", 7_001), composite, transport);
+        deploy(InMemoryCluster.options("a", 7_001), composite, transport);
         assertThat(registry.getMeters()).hasSize(meters);
     }
 
     @Test
     void aRegistryTakesOneMemberOfEachCluster() {
         CountingTransport transport = new CountingTransport(neighbourhood.network.transport());
-        deploy(Neighbourhood.options("a", 7_001), registry, transport);
+        deploy(InMemoryCluster.options("a", 7_001), registry, transport);
         int meters = registry.getMeters().size();
 
         Throwable refused = Waiting.failure(neighbourhood.vertx.deployVerticle(
-                new GossipVerticle(Neighbourhood.options("b", 7_002), transport).meterRegistry(registry)));
+                new GossipVerticle(InMemoryCluster.options("b", 7_002), transport).meterRegistry(registry)));
         assertThat(refused).hasMessageContaining("cluster 'test'").hasMessageContaining("a registry of its own");
         assertThat(registry.getMeters()).hasSize(meters);
 
-        GossipNodeOptions other = Neighbourhood.options("c", 7_003).getNode().setClusterId("other");
-        deploy(Neighbourhood.options("c", 7_003).setNode(other), registry, transport);
+        GossipNodeOptions other = InMemoryCluster.options("c", 7_003).getNode().setClusterId("other");
+        deploy(InMemoryCluster.options("c", 7_003).setNode(other), registry, transport);
         assertThat(registry.getMeters()).hasSize(2 * meters);
     }
 }

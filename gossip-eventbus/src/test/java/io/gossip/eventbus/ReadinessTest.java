@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReadinessTest {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(Waiting.TIMEOUT_SECONDS);
 
-    private final Neighbourhood neighbourhood = new Neighbourhood();
+    private final InMemoryCluster neighbourhood = new InMemoryCluster();
 
     @AfterEach
     void close() {
@@ -28,7 +28,7 @@ class ReadinessTest {
     }
 
     private static GossipOptions options(String name, int port, String... seedNodes) {
-        GossipOptions options = Neighbourhood.options(name, port);
+        GossipOptions options = InMemoryCluster.options(name, port);
         options.getNode().setSeedNodes(List.of(seedNodes));
         return options;
     }
@@ -99,7 +99,7 @@ class ReadinessTest {
         Waiting.result(neighbourhood.vertx.deployVerticle(new GossipVerticle(options("a", 7_001), cable)));
 
         cut.set(true);
-        assertThat(network.breakSocket(Neighbourhood.address(7_001), new IOException("cable cut")))
+        assertThat(network.breakSocket(InMemoryCluster.address(7_001), new IOException("cable cut")))
                 .isTrue();
 
         assertThat(until("a", verdict -> !verdict.ready()).reason()).contains("re-opened", "cable cut");

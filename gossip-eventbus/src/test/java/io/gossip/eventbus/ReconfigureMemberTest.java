@@ -11,8 +11,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ReconfigureMemberTest {
-    private final Neighbourhood neighbourhood = new Neighbourhood();
-    private final GossipOptions options = Neighbourhood.options("a", 7_001)
+    private final InMemoryCluster neighbourhood = new InMemoryCluster();
+    private final GossipOptions options = InMemoryCluster.options("a", 7_001)
             .setInitialKeyValues(Map.of("kept", "1", "changed", "1", "gone", "1"))
             .setService(new ServiceOffer("searcher", 1, null));
     private GossipVerticle verticle = new GossipVerticle(options, neighbourhood.network.transport());

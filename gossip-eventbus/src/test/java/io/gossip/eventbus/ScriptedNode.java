@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.internal.local.LocalMember;
+import io.gossip.eventbus.internal.inprocess.LocalMember;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.util.Random;
@@ -20,7 +20,7 @@ final class ScriptedNode implements AutoCloseable {
     ScriptedNode() {
         GossipCodecs.register(vertx);
         member = LocalMember.claim(vertx, GOSSIP);
-        member.show(truth);
+        member.reset(truth);
     }
 
     @Override
@@ -36,9 +36,9 @@ final class ScriptedNode implements AutoCloseable {
         truth = truth.after(publication);
         if (missed) {
             missed = false;
-            member.show(truth);
+            member.reset(truth);
         } else {
-            member.changed(publication);
+            member.apply(publication);
         }
     }
 
@@ -66,7 +66,7 @@ final class ScriptedNode implements AutoCloseable {
         member.release();
         member = LocalMember.claim(vertx, GOSSIP);
         truth = first;
-        member.show(first);
+        member.reset(first);
     }
 
     void assertReachesTheTruth(ClusterView view) {

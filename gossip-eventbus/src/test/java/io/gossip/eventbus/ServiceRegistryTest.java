@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ServiceRegistryTest {
     private static final Duration LONG = Duration.ofSeconds(Waiting.TIMEOUT_SECONDS - 1);
 
-    private final Neighbourhood neighbourhood = new Neighbourhood();
+    private final InMemoryCluster neighbourhood = new InMemoryCluster();
 
     @AfterEach
     void close() {
@@ -28,7 +28,7 @@ class ServiceRegistryTest {
 
     @Test
     void findsProvidersByTypeAndShardUntilTheyAreGone() {
-        neighbourhood.deploy(Neighbourhood.options("a", 7_001));
+        neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
         String second = neighbourhood.deploy(offering("b", 7_002, "storage", 1));
         neighbourhood.deploy(offering("c", 7_003, "storage", 2));
         neighbourhood.deploy(offering("d", 7_004, "api_gateway", 0));
@@ -104,7 +104,7 @@ class ServiceRegistryTest {
 
     @Test
     void registersUpdatesAndWithdrawsTypesOfTheUsersOwn() {
-        neighbourhood.deploy(Neighbourhood.options("a", 7_001).setServiceTypes(Map.of("billing", true)));
+        neighbourhood.deploy(InMemoryCluster.options("a", 7_001).setServiceTypes(Map.of("billing", true)));
         ServiceRegistry registry = registry("a");
         List<List<String>> told = Collections.synchronizedList(new ArrayList<>());
         Registration watch = registry.onProviders(
@@ -135,11 +135,11 @@ class ServiceRegistryTest {
 
     @Test
     void findsForeignTypesAndTakesForeignValuesForSpectators() {
-        neighbourhood.deploy(Neighbourhood.options("a", 7_001));
-        neighbourhood.deploy(Neighbourhood.options("b", 7_002)
+        neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
+        neighbourhood.deploy(InMemoryCluster.options("b", 7_002)
                 .setInitialKeyValues(
                         Map.of("service", "{\"type\":\"cook\",\"sharded\":true,\"shard\":7,\"host\":\"h\"}")));
-        neighbourhood.deploy(Neighbourhood.options("c", 7_003).setInitialKeyValues(Map.of("service", "[{\"type\":")));
+        neighbourhood.deploy(InMemoryCluster.options("c", 7_003).setInitialKeyValues(Map.of("service", "[{\"type\":")));
         ClusterView view = neighbourhood.view("a");
         Views.until(
                 view,
@@ -155,7 +155,7 @@ class ServiceRegistryTest {
 
     @Test
     void findsOnlyMembersThatShowTheRequiredKeys() {
-        neighbourhood.deploy(Neighbourhood.options("a", 7_001).setRequiredKeys(List.of("service", "warm")));
+        neighbourhood.deploy(InMemoryCluster.options("a", 7_001).setRequiredKeys(List.of("service", "warm")));
         neighbourhood.deploy(offering("b", 7_002, "storage", 0));
         ClusterView view = neighbourhood.view("a");
         Views.until(
@@ -181,7 +181,7 @@ class ServiceRegistryTest {
     }
 
     private static GossipOptions offering(String name, int port, String type, long shard) {
-        return Neighbourhood.options(name, port).setService(new ServiceOffer(type, shard, null));
+        return InMemoryCluster.options(name, port).setService(new ServiceOffer(type, shard, null));
     }
 
     private static List<String> names(List<ServiceProvider> providers) {

@@ -92,7 +92,7 @@ class UndeployTest {
     private String deploy(String name, int port) {
         // More than one page, so that one is held.
         GossipOptions options =
-                Neighbourhood.options(name, port).setInitialKeyValues(Map.of("k", "v".repeat(4_096), "l", ""));
+                InMemoryCluster.options(name, port).setInitialKeyValues(Map.of("k", "v".repeat(4_096), "l", ""));
         return Waiting.result(vertx.deployVerticle(
                 new GossipVerticle(options.setJsonPublications(true), counted(network.transport()))));
     }

@@ -4,7 +4,7 @@ package io.gossip.messaging;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.eventbus.internal.local.LocalMember;
+import io.gossip.eventbus.internal.inprocess.LocalMember;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.transport.tls.ConnectionSecurity;

@@ -4,7 +4,7 @@ package io.gossip.messaging;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipService;
-import io.gossip.eventbus.internal.local.PortClaim;
+import io.gossip.eventbus.internal.lifecycle.PortClaim;
 import io.gossip.messaging.DeliveryException.Reason;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;

@@ -4,7 +4,7 @@ package io.gossip.web;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.eventbus.internal.local.Rollback;
+import io.gossip.eventbus.internal.lifecycle.Rollback;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.Transport;
@@ -152,7 +152,7 @@ public final class GossipServer {
             GossipWebOptions webOptions =
                     webOptions(copy).setAddressPrefix(web.options().getAddressPrefix());
             return web.reconfigure(webOptions)
-                    .compose(webResult -> Rollback.unless(
+                    .compose(webResult -> Rollback.onFailure(
                                     gossip.reconfigure(copy.getGossip()),
                                     () -> web.reconfigure(previous),
                                     "the web interface")

@@ -2,7 +2,7 @@
 package io.gossip.web;
 
 import io.gossip.eventbus.GossipOptions;
-import io.gossip.eventbus.internal.local.PortClaim;
+import io.gossip.eventbus.internal.lifecycle.PortClaim;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.web.internal.openapi.NodeConstraints;

@@ -26,7 +26,7 @@ import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.gossip.eventbus.WriteReply;
-import io.gossip.eventbus.internal.local.LocalMember;
+import io.gossip.eventbus.internal.inprocess.LocalMember;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.vertx.core.Future;
@@ -113,9 +113,9 @@ public final class FakeNode {
 
     public Future<Void> serve() {
         LocalMember member = LocalMember.claim(vertx, addresses);
-        member.serve((GossipService) Proxy.newProxyInstance(
+        member.setService((GossipService) Proxy.newProxyInstance(
                 FakeNode.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
-        member.show(picture());
+        member.reset(picture());
         serving = member;
         return Future.succeededFuture();
     }
@@ -133,9 +133,9 @@ public final class FakeNode {
         LocalMember member = Objects.requireNonNull(serving);
         if (skipped) {
             skipped = false;
-            member.show(picture());
+            member.reset(picture());
         } else {
-            member.changed(publication);
+            member.apply(publication);
         }
     }
 

@@ -55,7 +55,7 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
      * @throws IllegalArgumentException if the time is negative
      */
     public static LoadBalancer passingOverFailed(Duration time) {
-        return new FailedServers(time);
+        return new FailureAwareLoadBalancer(time);
     }
 
     @Override

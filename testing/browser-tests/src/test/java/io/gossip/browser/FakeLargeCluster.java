@@ -23,7 +23,7 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
-import io.gossip.eventbus.internal.local.LocalMember;
+import io.gossip.eventbus.internal.inprocess.LocalMember;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.web.GossipWebOptions;
@@ -89,9 +89,9 @@ final class FakeLargeCluster implements AutoCloseable {
         Gossiper engine = new Gossiper(GossipConfig.builder(this.self, "large").build(), Map.of(), new Random(1), 0);
         stats = Objects.requireNonNull(engine.withState(ClusterAccess::stats, 0).value());
         member = LocalMember.claim(vertx, addresses);
-        member.serve((GossipService) Proxy.newProxyInstance(
+        member.setService((GossipService) Proxy.newProxyInstance(
                 FakeLargeCluster.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
-        member.show(picture());
+        member.reset(picture());
         DashboardCluster.await(vertx.deployVerticle(web));
     }
 
@@ -113,7 +113,7 @@ final class FakeLargeCluster implements AutoCloseable {
                     key(index == 0 ? random.nextInt(500) : 0), "now " + version, version, KeyChange.Kind.SET);
             synchronized (this) {
                 sequence++;
-                member.changed(
+                member.apply(
                         new KeysPublication(sequence, "large", identity(index), false, version, 0, List.of(change)));
             }
         });

@@ -159,7 +159,7 @@ public final class JsonFields {
     }
 
     /** A constant as JSON names it: in lower case. */
-    public static String word(Enum<?> constant) {
+    public static String enumName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 

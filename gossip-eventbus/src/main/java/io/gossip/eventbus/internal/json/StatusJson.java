@@ -20,8 +20,8 @@ public final class StatusJson {
     public static JsonObject write(NodeStatus status) {
         EngineStats stats = status.stats();
 
-        return head(status)
-                .put("protocol_version", JsonFields.word(status.protocolVersion()))
+        return header(status)
+                .put("protocol_version", JsonFields.enumName(status.protocolVersion()))
                 .put(
                         "transport",
                         health(status.transport().state(), status.transport().lastError()))
@@ -35,7 +35,7 @@ public final class StatusJson {
     }
 
     /** Whose status it is, and of when. */
-    public static JsonObject head(NodeStatus status) {
+    public static JsonObject header(NodeStatus status) {
         return new JsonObject()
                 .put("sequence", JsonFields.unsigned(status.sequence()))
                 .put("cluster_id", status.clusterId())
@@ -47,7 +47,7 @@ public final class StatusJson {
     }
 
     public static JsonObject health(Enum<?> state, Optional<String> lastError) {
-        return new JsonObject().put("state", JsonFields.word(state)).put("last_error", lastError.orElse(null));
+        return new JsonObject().put("state", JsonFields.enumName(state)).put("last_error", lastError.orElse(null));
     }
 
     private static JsonObject write(EngineStats.Members members) {
@@ -64,7 +64,7 @@ public final class StatusJson {
     private static JsonObject write(MemberVitals member) {
         JsonObject json = new JsonObject()
                 .put("id", JsonFields.identity(member.identity()))
-                .put("state", JsonFields.word(member.state()))
+                .put("state", JsonFields.enumName(member.state()))
                 .put("phi", finite(member.phi()))
                 .put("silence_ms", millis(member.silenceNanos()))
                 .put("detection_timeout_ms", millis(member.detectionTimeoutNanos()))

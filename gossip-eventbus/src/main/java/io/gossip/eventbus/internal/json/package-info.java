@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Internal: how records, identities and numbers are written in JSON, and read. */
+/** Writes and reads the JSON form of snapshots, statuses, identities and unsigned numbers. */
 @NullMarked
 package io.gossip.eventbus.internal.json;
 

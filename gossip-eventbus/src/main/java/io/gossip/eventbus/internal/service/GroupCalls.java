@@ -19,6 +19,6 @@ final class GroupCalls {
     static Future<Boolean> restart(Optional<GroupPart> part, boolean allowEmpty) {
         return part.map(own -> own.restart(allowEmpty))
                 .orElseGet(() -> Future.failedFuture("this member takes no part in consistent data"))
-                .recover(refusal -> Future.failedFuture(Refusal.of(422, Refusal.messageOf(refusal))));
+                .recover(refusal -> Future.failedFuture(ServiceErrors.of(422, ServiceErrors.messageOf(refusal))));
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Internal: how a member answers calls, and the requests in JSON that stand for them. */
+/** The client and the implementation of {@code GossipService}, and its JSON requests on the event bus. */
 @NullMarked
 package io.gossip.eventbus.internal.service;
 

@@ -13,9 +13,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class HandlerList<T> {
     private final List<Entry<T>> entries = new CopyOnWriteArrayList<>();
-    private final ContainedCalls calls;
+    private final SafeHandlerInvoker calls;
 
-    HandlerList(ContainedCalls calls) {
+    HandlerList(SafeHandlerInvoker calls) {
         this.calls = calls;
     }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Internal: how a view of the cluster tells its handlers, on its own context, of the pictures that a member shows. */
+/** The implementation of {@code ClusterView}, which reports snapshots and changes to the application's handlers. */
 @NullMarked
 package io.gossip.eventbus.internal.view;
 

@@ -4,7 +4,7 @@ package io.gossip.web.internal.api;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
-import io.gossip.eventbus.internal.table.KeyTable;
+import io.gossip.eventbus.internal.snapshot.KeyTable;
 import java.util.List;
 import java.util.Optional;
 

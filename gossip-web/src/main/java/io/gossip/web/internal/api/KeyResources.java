@@ -8,7 +8,7 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.eventbus.internal.table.KeyTable;
+import io.gossip.eventbus.internal.snapshot.KeyTable;
 import io.gossip.web.internal.cluster.ConditionalReads;
 import io.gossip.web.internal.cluster.ConditionalWrites;
 import io.gossip.web.internal.rendering.DocumentCache;

@@ -49,7 +49,9 @@ public final class MemberResources {
         EntityTag tag() {
             return EntityTag.of(
                     picture,
-                    protocolVersion == ProtocolVersion.V0 ? "cluster" : "cluster-" + JsonFields.word(protocolVersion));
+                    protocolVersion == ProtocolVersion.V0
+                            ? "cluster"
+                            : "cluster-" + JsonFields.enumName(protocolVersion));
         }
     }
 
@@ -101,17 +103,17 @@ public final class MemberResources {
         }
         JsonObject members = new JsonObject();
         for (MemberState state : MemberState.values()) {
-            members.put(JsonFields.word(state), counts.getOrDefault(state, 0));
+            members.put(JsonFields.enumName(state), counts.getOrDefault(state, 0));
         }
         JsonObject json = new JsonObject()
                 .put("sequence", JsonFields.unsigned(picture.sequence()))
                 .put("cluster_id", picture.clusterId())
                 .put("self", JsonFields.identity(picture.self()))
-                .put("protocol_version", JsonFields.word(source.protocolVersion()))
+                .put("protocol_version", JsonFields.enumName(source.protocolVersion()))
                 .put(
                         "protocol_versions",
                         new JsonArray(Arrays.stream(ProtocolVersion.values())
-                                .map(JsonFields::word)
+                                .map(JsonFields::enumName)
                                 .toList()))
                 .put("members", members)
                 .put("keys", keys);

@@ -59,7 +59,7 @@ public final class NodeResource {
     }
 
     private static Buffer vitals(NodeStatus status) {
-        return Buffer.buffer(JsonEncoder.bytes(StatusJson.head(status).put("members", StatusJson.vitals(status))));
+        return Buffer.buffer(JsonEncoder.bytes(StatusJson.header(status).put("members", StatusJson.vitals(status))));
     }
 
     private JsonObject render(NodeStatus status) {
@@ -67,9 +67,9 @@ public final class NodeResource {
         EngineStats.Traffic rejections = stats.received().get(EngineStats.DatagramType.BAD_CLUSTER);
         TransportHealth transport = status.transport();
         StoreHealth store = status.store();
-        return StatusJson.head(status)
+        return StatusJson.header(status)
                 .put("time_ms", wallClockMillis.getAsLong())
-                .put("protocol_version", JsonFields.word(status.protocolVersion()))
+                .put("protocol_version", JsonFields.enumName(status.protocolVersion()))
                 .put(
                         "transport",
                         StatusJson.health(transport.state(), transport.lastError())

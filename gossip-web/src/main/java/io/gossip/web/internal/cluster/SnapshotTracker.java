@@ -8,7 +8,7 @@ import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
-import io.gossip.eventbus.internal.local.LocalMember;
+import io.gossip.eventbus.internal.inprocess.LocalMember;
 import io.gossip.transport.internal.logging.Loggers;
 import io.gossip.web.internal.routing.ProblemException;
 import io.vertx.core.Future;

@@ -10,7 +10,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.MemberSummary;
 import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.eventbus.internal.table.KeyTable;
+import io.gossip.eventbus.internal.snapshot.KeyTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class StateDiff {
 
         JsonObject toJson() {
             return new JsonObject()
-                    .put("state", JsonFields.word(state))
+                    .put("state", JsonFields.enumName(state))
                     .put("max_version", JsonFields.unsigned(maxVersion));
         }
     }

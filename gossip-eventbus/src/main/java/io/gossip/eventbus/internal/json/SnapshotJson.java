@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.json;
+
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.MemberPicture;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+
+/** The JSON form of a whole picture. */
+public final class SnapshotJson {
+    private SnapshotJson() {}
+
+    public static JsonObject write(ClusterPicture picture) {
+        JsonArray members = new JsonArray();
+        picture.members().forEach(member -> members.add(write(member)));
+        return header(picture).put("members", members);
+    }
+
+    /** All but the members. */
+    public static JsonObject header(ClusterPicture picture) {
+        JsonArray seeds = new JsonArray();
+        picture.seedAddresses().forEach(seed -> seeds.add(seed.toString()));
+        return new JsonObject()
+                .put("sequence", JsonFields.unsigned(picture.sequence()))
+                .put("cluster_id", picture.clusterId())
+                .put("self", JsonFields.identity(picture.self()))
+                .put("seed_addrs", seeds)
+                .put("required_keys", new JsonArray(picture.requiredKeys()));
+    }
+
+    private static JsonObject write(MemberPicture member) {
+        JsonArray entries = new JsonArray();
+        member.entries().forEach(entry -> entries.add(JsonFields.entry(entry)));
+        return header(member).put("entries", entries);
+    }
+
+    /** All but the entries. */
+    public static JsonObject header(MemberPicture member) {
+        return new JsonObject()
+                .put("id", JsonFields.identity(member.identity()))
+                .put("state", JsonFields.enumName(member.state()))
+                .put("since_ms", member.since().map(Instant::toEpochMilli).orElse(null))
+                .put("heartbeat", JsonFields.unsigned(member.heartbeat()))
+                .put("max_version", JsonFields.unsigned(member.maxVersion()))
+                .put("last_gc_version", JsonFields.unsigned(member.lastGcVersion()));
+    }
+}

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.service;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.WriteCondition;
+import io.gossip.eventbus.internal.json.JsonFields;
+import io.vertx.core.json.JsonObject;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The body of a request; whatever is missing or malformed in it is refused with code 400. */
+final class JsonRequest {
+    private final JsonObject body;
+
+    JsonRequest(@Nullable Object body) {
+        if (!(body instanceof JsonObject json)) {
+            throw ServiceErrors.badRequest("a request is a JSON object with an \"action\"");
+        }
+        this.body = json;
+    }
+
+    boolean has(String field) {
+        return body.getValue(field) != null;
+    }
+
+    String text(String field) {
+        return checked(() -> JsonFields.text(body, field));
+    }
+
+    @Nullable
+    String textOrNull(String field) {
+        return has(field) ? text(field) : null;
+    }
+
+    boolean boolOr(String field, boolean otherwise) {
+        return has(field) ? checked(() -> JsonFields.bool(body, field)) : otherwise;
+    }
+
+    long integerOr(String field, long otherwise) {
+        Object value = body.getValue(field);
+        if (value == null) {
+            return otherwise;
+        }
+        if (value instanceof Integer || value instanceof Long) {
+            return ((Number) value).longValue();
+        }
+        throw ServiceErrors.badRequest("\"" + field + "\" must be an integer, was " + value);
+    }
+
+    long unsigned(String field) {
+        return checked(() -> JsonFields.unsigned(body, field));
+    }
+
+    /** What must be so for a write to happen. */
+    WriteCondition condition() {
+        return checked(() -> new WriteCondition(
+                has("if_generation") ? JsonFields.unsigned(body, "if_generation") : null,
+                has("if_version_in") ? JsonFields.unsignedSet(body, "if_version_in") : null,
+                has("if_version_not_in") ? JsonFields.unsignedSet(body, "if_version_not_in") : Set.of()));
+    }
+
+    NodeIdentity identity(String field) {
+        return checked(() -> JsonFields.identity(JsonFields.object(body, field)));
+    }
+
+    private static <T> T checked(Supplier<T> reader) {
+        try {
+            return reader.get();
+        } catch (IllegalArgumentException malformed) {
+            throw ServiceErrors.badRequest(ServiceErrors.messageOf(malformed));
+        }
+    }
+}
