@@ -20,49 +20,50 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The clustered event bus of Vert.x, as one node sees it: who is on it, and who listens to which address. There is none unless
- * gossip is the cluster manager of members.
+ * A snapshot of the clustered Vert.x event bus as one node sees it: the members on the bus and their consumers. It is
+ * empty unless members use gossip as their cluster manager.
  *
  * <p><b>Threads:</b> immutable.
  *
  * @param members the live members on the bus, in identity order
- * @param consumers by address, in UTF-8 order: how many consumers each member has there, in identity order, and none with 0.
- *     Consumers that are local to their Vert.x are not among them
- * @param voters who keeps locks, counters and maps that hold in a partition, in identity order; none unless members expect others
+ * @param consumers the number of consumers per address and member. Addresses are in UTF-8 order and members in identity
+ *     order. Local consumers and counts of 0 are omitted
+ * @param voters the Raft voters that replicate locks, counters and consistent maps, in identity order; empty unless
+ *     {@code expectedMembers} is set
  */
 public record BusPicture(
         List<Member> members, SortedMap<String, Map<NodeIdentity, Integer>> consumers, List<Voter> voters) {
     /**
-     * A member on the bus.
+     * A member on the clustered event bus.
      *
-     * @param identity who it is
-     * @param host where the bus reaches it
-     * @param port the TCP port there
+     * @param identity the member's identity
+     * @param host the host of its event bus server
+     * @param port the TCP port of its event bus server
      */
     public record Member(NodeIdentity identity, String host, int port) {}
 
     /**
-     * A member that votes on consistent data.
+     * A voter of the Raft group for consistent data.
      *
-     * @param identity who it is
-     * @param group in which group; there must not be two
-     * @param leads whether it leads there
+     * @param identity the member's identity
+     * @param group the id of its group; all voters of a healthy cluster have the same one
+     * @param leads whether it is the leader
      */
     public record Voter(NodeIdentity identity, String group, boolean leads) {}
 
-    /** Where nobody votes. */
+    /** Creates a snapshot without voters. */
     public BusPicture(List<Member> members, SortedMap<String, Map<NodeIdentity, Integer>> consumers) {
         this(members, consumers, List.of());
     }
 
-    /** Copies lists and map. */
+    /** Makes unmodifiable copies of the lists and the map. */
     public BusPicture {
         members = List.copyOf(members);
         voters = List.copyOf(voters);
         consumers = Collections.unmodifiableSortedMap(new TreeMap<>(consumers));
     }
 
-    /** {@return the bus as a snapshot of a node has it; looks at all keys of all live members} */
+    /** Extracts the state of the bus from a node's snapshot. This scans all keys of all live members. */
     public static BusPicture of(ClusterSnapshot snapshot) {
         List<Member> members = new ArrayList<>();
         SortedMap<String, Map<NodeIdentity, Integer>> consumers = new TreeMap<>(Utf8::compare);
@@ -75,8 +76,8 @@ public record BusPicture(
                         if (entry.key().equals(ReservedKeys.GROUP)) {
                             RaftGroupKey.read(entry.value())
                                     .filter(RaftGroupKey::votes)
-                                    .ifPresent(said ->
-                                            voters.add(new Voter(member.identity(), said.group(), said.leads())));
+                                    .ifPresent(role ->
+                                            voters.add(new Voter(member.identity(), role.group(), role.leads())));
                         }
                     }
                 }
@@ -92,7 +93,7 @@ public record BusPicture(
             Map<String, Map<NodeIdentity, Integer>> consumers) {
         if (entry.key().equals(BusKeys.NODE)) {
             BusKeys.readNode(entry.value())
-                    .ifPresent(place -> members.add(new Member(member, place.host(), place.port())));
+                    .ifPresent(address -> members.add(new Member(member, address.host(), address.port())));
         } else if (entry.key().startsWith(BusKeys.CONSUMERS)) {
             int count = BusKeys.countNumbers(entry.value());
             if (count > 0) {

@@ -24,10 +24,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster as one node saw it after one publication.
+ * An immutable snapshot of the cluster as one node saw it after a {@linkplain ClusterPublication publication}: the
+ * members, their states and their keys. Get the latest one from {@link ClusterView#current()}.
  *
- * <p>Pictures share what did not change: applying a publication copies the parts of the list of members and, of a member
- * whose keys changed, of its key table in which something did.
+ * <p>Successive snapshots share their unchanged parts. Applying a publication copies only the affected chunks of the
+ * member list and of the changed member's key table.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -39,7 +40,7 @@ public final class ClusterPicture {
     private final List<GossipAddress> seedAddresses;
     private final List<String> requiredKeys;
 
-    // Made on demand; two threads may both do so, to the same result.
+    // Computed lazily. Two threads may race, and compute the same result.
     private volatile @Nullable Map<String, List<ServiceProvider>> services;
     private volatile @Nullable Map<String, Rendezvous<ServiceProvider>> ownership;
 
@@ -59,29 +60,28 @@ public final class ClusterPicture {
     }
 
     /**
-     * A picture of a snapshot in which every live member is ready.
+     * Converts an engine snapshot, with no required keys, so that every live member is ready. This allocates one small
+     * object per member and per 256 keys.
      *
-     * @param sequence the publication up to which it is true; 0 before the first
-     * @param snapshot what the node sees
-     * @return the picture; costs one small object for each member and each 256 of its keys
+     * @param sequence the sequence number of the last publication that it includes; 0 if none
+     * @param snapshot the node's state
      */
     public static ClusterPicture of(long sequence, ClusterSnapshot snapshot) {
         return of(sequence, snapshot, List.of());
     }
 
     /**
-     * A picture of a snapshot.
+     * Converts an engine snapshot. This allocates one small object per member and per 256 keys.
      *
-     * @param sequence the publication up to which it is true; 0 before the first
-     * @param snapshot what the node sees
-     * @param requiredKeys keys that a live member must show to be ready
-     * @return the picture; costs one small object for each member and each 256 of its keys
+     * @param sequence the sequence number of the last publication that it includes; 0 if none
+     * @param snapshot the node's state
+     * @param requiredKeys the keys that a live member must have to be ready
      */
     public static ClusterPicture of(long sequence, ClusterSnapshot snapshot, List<String> requiredKeys) {
         return of(sequence, snapshot, requiredKeys, member -> null);
     }
 
-    /** As above, told since when each member is in its state. */
+    /** Converts an engine snapshot, and records the time at which each member entered its state. */
     static ClusterPicture of(
             long sequence,
             ClusterSnapshot snapshot,
@@ -99,9 +99,9 @@ public final class ClusterPicture {
     }
 
     /**
-     * The same picture with fresh heartbeats and seed nodes, which publications do not carry.
+     * Returns this snapshot with current heartbeats and seed addresses, which publications do not carry.
      *
-     * @param snapshot what its node sees, taken before the next publication
+     * @param snapshot the state of the same node, taken before the next publication
      */
     public ClusterPicture refreshed(ClusterSnapshot snapshot) {
         return of(
@@ -112,17 +112,17 @@ public final class ClusterPicture {
     }
 
     /**
-     * The picture after one publication. Members it does not know are ignored. It tells who changed, not when, so those
-     * are in their new state {@linkplain MemberPicture#since() since} this moment.
+     * Applies a publication. Changes to unknown members are ignored. A publication has no timestamp, so
+     * {@link MemberPicture#since()} becomes the current time for each member that changes its state.
      *
-     * @param publication the one that follows {@link #sequence()}
-     * @return the next picture
-     * @throws IllegalArgumentException if the publication is another than the next
+     * @param publication the publication whose sequence number follows {@link #sequence()}
+     * @return the next snapshot
+     * @throws IllegalArgumentException if the publication has any other sequence number
      */
     public ClusterPicture after(ClusterPublication publication) {
         if (publication.sequence() != sequence + 1) {
-            throw new IllegalArgumentException(
-                    "publication " + publication.sequence() + " does not follow picture " + sequence);
+            throw new IllegalArgumentException("cannot apply publication " + publication.sequence() + " to snapshot "
+                    + sequence + ": publications must be applied in order and without gaps");
         }
         if (publication instanceof MembersPublication change) {
             return next(change.sequence(), membersAfter(change));
@@ -133,35 +133,37 @@ public final class ClusterPicture {
         throw new AssertionError("unhandled publication: " + publication);
     }
 
-    /** {@return the sequence of the last publication it contains; 0 before the first} */
+    /** {@return the sequence number of the last publication that this snapshot includes; 0 if none} */
     public long sequence() {
         return sequence;
     }
 
-    /** {@return the cluster} */
+    /** {@return the id of the cluster} */
     public String clusterId() {
         return clusterId;
     }
 
-    /** {@return the node whose picture this is} */
+    /** {@return the identity of the node that took this snapshot} */
     public NodeIdentity self() {
         return self;
     }
 
-    /** {@return all listed members, this node included, in identity order; unmodifiable} */
+    /** {@return all members in any state, including the local one, in identity order; unmodifiable} */
     public List<MemberPicture> members() {
         return members;
     }
 
-    /** {@return addresses of the seed nodes when the snapshot under this picture was taken, in address order} */
+    /**
+     * {@return the seed addresses, sorted, as of the last full snapshot of the node; publications do not carry them}
+     */
     public List<GossipAddress> seedAddresses() {
         return seedAddresses;
     }
 
     /**
-     * Finds a member.
+     * Finds a member by its identity.
      *
-     * @return the member; empty if it is not listed
+     * @return the member, or empty if it is not in the member list
      */
     public Optional<MemberPicture> member(NodeIdentity identity) {
         int at = members.indexOf(identity);
@@ -169,41 +171,45 @@ public final class ClusterPicture {
     }
 
     /**
-     * Finds the member with a node id; of several generations the live one, or the highest.
+     * Finds a member by its node id. If there are several generations, this prefers a live one, and then the highest.
      *
-     * @param nodeId the name
-     * @return the member; empty if none of that name is listed
+     * @return the member, or empty if the member list does not have the node id
      */
     public Optional<MemberPicture> member(String nodeId) {
-        return members.named(nodeId);
+        return members.findByNodeId(nodeId);
     }
 
-    /** {@return the live members, this node included, in identity order; a fresh list, made by one pass over all} */
+    /** {@return the live members, including the local one, in identity order; each call scans all members} */
     public List<MemberPicture> liveMembers() {
         return members.stream().filter(MemberPicture::isLive).toList();
     }
 
-    /** {@return keys that a live member must show to be ready; as configured at the node whose picture this is} */
+    /**
+     * {@return the keys that a live member must have to be ready, as configured on the node that took this snapshot}
+     */
     public List<String> requiredKeys() {
         return requiredKeys;
     }
 
     /**
-     * Tells whether a member is ready: it is live and shows all {@link #requiredKeys()}. Members are listed before
-     * their keys have arrived, so whoever hands work to members asks for the ready ones. Who is live does not depend on
-     * it: nodes that require other keys would disagree on who is alive.
+     * Returns whether a member is live and has all {@link #requiredKeys()}. A member is listed before its keys have
+     * arrived, so send work only to ready members. Liveness is deliberately independent of readiness: otherwise nodes
+     * that require different keys would disagree about which members are live.
      */
     public boolean isReady(MemberPicture member) {
         return member.isLive()
                 && requiredKeys.stream().allMatch(key -> member.value(key).isPresent());
     }
 
-    /** {@return the ready members, in identity order; a fresh list, made by one pass over all} */
+    /** {@return the {@linkplain #isReady ready} members, in identity order; each call scans all members} */
     public List<MemberPicture> readyMembers() {
         return members.stream().filter(this::isReady).toList();
     }
 
-    /** {@return the services that ready members offer: by type, sorted, the providers in identity order; unmodifiable} */
+    /**
+     * {@return the ready providers of each service type, with types sorted and providers in identity order;
+     * unmodifiable}
+     */
     public Map<String, List<ServiceProvider>> services() {
         Map<String, List<ServiceProvider>> known = services;
         if (known == null) {
@@ -214,21 +220,21 @@ public final class ClusterPicture {
     }
 
     /**
-     * Finds the ready members that offer a type of service. The first such question to a picture passes over all members.
+     * Finds the ready members that offer a service type. The first lookup on a snapshot scans all members.
      *
-     * @param type the type, known here or not
-     * @return in identity order; empty if nobody offers it
+     * @param type the service type, which need not be declared on this node
+     * @return the providers in identity order; empty if there are none
      */
     public List<ServiceProvider> providers(String type) {
         return services().getOrDefault(type, List.of());
     }
 
     /**
-     * Finds the ready members that offer one shard of a type of service.
+     * Finds the ready members that offer one shard of a service type.
      *
-     * @param type the type, known here or not
-     * @param shard the shard; 0 for types that are not sharded
-     * @return in identity order; empty if nobody offers it
+     * @param type the service type, which need not be declared on this node
+     * @param shard the shard; 0 for a type that is not sharded
+     * @return the providers in identity order; empty if there are none
      */
     public List<ServiceProvider> providers(String type, long shard) {
         return providers(type).stream()
@@ -279,7 +285,7 @@ public final class ClusterPicture {
         return Rendezvous.of(providers, provider -> provider.member().nodeId());
     }
 
-    /** {@return the live members that offer no service, in identity order; a fresh list, made by one pass over all} */
+    /** {@return the live members that offer no service, in identity order; each call scans all members} */
     public List<MemberPicture> spectators() {
         return members.stream()
                 .filter(member -> member.isLive() && member.service().isEmpty())
@@ -287,17 +293,17 @@ public final class ClusterPicture {
     }
 
     /**
-     * The picture as JSON, whole: {@code {"sequence","cluster_id","self":ID,"members":[{"id":ID,"state","since_ms","heartbeat",
-     * "max_version","last_gc_version","entries":[{"key","value","version","status"}…]}…],"seed_addrs":[…],"required_keys":[…]}}.
-     *
-     * @return the JSON; costs time and memory in proportion to all keys
+     * Returns the whole snapshot as JSON, which takes time and memory in proportion to the number of keys. The format
+     * is {@code {"sequence","cluster_id","self":ID,"members":[{"id":ID,"state","since_ms","heartbeat",
+     * "max_version","last_gc_version","entries":[{"key","value","version","status"}…]}…],"seed_addrs":[…],
+     * "required_keys":[…]}}.
      */
     public JsonObject toJson() {
         return SnapshotJson.write(this);
     }
 
     /**
-     * Reads what {@link #toJson()} wrote.
+     * Parses the format of {@link #toJson()}.
      *
      * @throws IllegalArgumentException if a field is missing or malformed
      */

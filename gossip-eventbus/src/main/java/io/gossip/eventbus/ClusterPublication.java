@@ -3,14 +3,17 @@ package io.gossip.eventbus;
 
 import io.vertx.core.json.JsonObject;
 
-/** One publication: what one step of the node changed. Its sequence is one above that of the publication before. */
+/**
+ * A change notification on the local event bus, which reports changes from one protocol step of the node. Publications
+ * are numbered consecutively, so a subscriber can detect that it has missed one.
+ */
 public sealed interface ClusterPublication permits MembersPublication, KeysPublication {
-    /** {@return its place among the publications of both addresses, from 1} */
+    /** {@return the sequence number, which starts at 1 and counts membership and key publications together} */
     long sequence();
 
-    /** {@return the cluster it is about} */
+    /** {@return the id of the cluster} */
     String clusterId();
 
-    /** {@return the body as JSON, fields in the documented order; 64-bit numbers are unsigned integers} */
+    /** {@return the publication as JSON, with 64-bit numbers as unsigned integers} */
     JsonObject toJson();
 }

@@ -9,96 +9,99 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * The picture of the cluster that one {@link GossipVerticle} has, for readers that must not disturb the node. It shows all
- * listed members, the node's own included. All views of a node share its pictures.
+ * A local, read-only view of the cluster that holds the latest {@linkplain ClusterPicture snapshot} of a
+ * {@link GossipVerticle} and reports changes. Reading it sends no request to the node, and all views of a node share
+ * the same snapshot objects. A snapshot contains all members, including the local one.
  *
- * <p>Any number of handlers may be added. For each new picture they are called kind by kind: publications or resets,
- * members, keys, changes; within a kind in the order in which they were added. {@link #current()} is the new picture by
- * then. What a handler throws goes to the exception handler of the view's context and stops nothing.
+ * <p>A view can have any number of handlers. For each new snapshot, it first updates {@link #current()}. Then it calls
+ * the publication or reset handlers, the member handlers, the key handlers and the change handlers, each kind in the
+ * order of registration. An exception from a handler goes to the exception handler of the view's context, and does not
+ * affect other handlers.
  *
- * <p><b>Threads:</b> every method may be called from any thread. Handlers are called, and futures completed, on the
- * context on which the view was created; who adds handlers there, right when {@link #follow} completes, misses nothing. A
- * handler that blocks or awaits delays its own view and no other: give slow work a view of its own, created by a worker or a
- * virtual thread. When a thousand publications wait for such a handler, the view skips to the latest picture: each key is told with
- * its latest value, though not with each one before.
+ * <p><b>Threads:</b> all methods can be called from any thread. Handlers run, and futures complete, on the context on
+ * which the view was created. Handlers that are registered directly in the callback of {@link #follow} miss no change.
+ * A handler that blocks or awaits delays only its own view, so give slow work its own view in a worker or
+ * virtual-thread verticle. When a thousand publications are waiting for such a handler, the view skips to the latest
+ * snapshot: it reports the latest value of each key, but not the intermediate ones.
  */
 public interface ClusterView {
     /**
-     * Starts to follow, and waits for the node if it is not there yet. The view lives until it is closed, or until the verticle
-     * that made it is undeployed.
+     * Creates a view, and waits for the member if it has not started yet. The view lives until it is closed, or until
+     * the verticle that created it is undeployed.
      *
-     * @param vertx where the verticle is deployed
-     * @param addressPrefix the verticle's prefix, {@value GossipAddresses#DEFAULT_PREFIX} unless configured otherwise
-     * @return the view with its first picture, once a verticle serves the prefix
+     * @param vertx the Vert.x instance in which the {@link GossipVerticle} is deployed
+     * @param addressPrefix the verticle's address prefix, by default {@value GossipAddresses#DEFAULT_PREFIX}
+     * @return a future that completes when the view has its first snapshot
      */
     static Future<ClusterView> follow(Vertx vertx, String addressPrefix) {
         return DefaultClusterView.follow(vertx, new GossipAddresses(addressPrefix));
     }
 
-    /** {@return the latest picture} */
+    /** {@return the latest snapshot} */
     ClusterPicture current();
 
     /**
-     * Has a handler called with each publication in order, after it was applied.
+     * Adds a handler that receives each publication in order, after the view has applied it. Publications that the view
+     * skips are not reported; see {@link #onReset}.
      *
-     * @param handler called on the view's context
-     * @return takes the handler away
+     * @param handler runs on the view's context
+     * @return a registration that removes the handler when it is closed
      */
     Registration onPublication(Handler<? super ClusterPublication> handler);
 
     /**
-     * Has a handler called when a picture does not follow from the one before: publications were missed, and who follows
-     * {@linkplain #onPublication publications} must start over from this picture.
+     * Adds a handler that is called when the view has skipped publications, or has switched to a restarted member. Code
+     * that tracks {@linkplain #onPublication publications} must continue from the snapshot that the handler receives.
      *
-     * @param handler called on the view's context
-     * @return takes the handler away
+     * @param handler runs on the view's context
+     * @return a registration that removes the handler when it is closed
      */
     Registration onReset(Handler<? super ClusterPicture> handler);
 
     /**
-     * Has a handler called with every change of members. Nothing is missed: what changed after a {@linkplain #onReset reset}
-     * is told as one publication that has the sequence of the new picture.
+     * Adds a handler for membership changes. After a {@linkplain #onReset reset}, it receives the difference between
+     * the two snapshots as one publication with the sequence number of the new snapshot.
      *
-     * @param handler called on the view's context
-     * @return takes the handler away
+     * @param handler runs on the view's context
+     * @return a registration that removes the handler when it is closed
      */
     Registration onMembers(Handler<? super MembersPublication> handler);
 
     /**
-     * Has a handler called with every change of keys that begin with a prefix, of all members, this node's own
-     * included. Nothing is missed: what a reset changed is told key by key. The keys of a removed
-     * member go with it, which only {@link #onMembers} tells.
+     * Adds a handler for changes to the keys with a prefix, on all members including the local one. After a
+     * {@linkplain #onReset reset}, it receives one event for each key that differs. The removal of a member produces no
+     * key events; use {@link #onMembers} to detect it.
      *
-     * @param prefix what the keys begin with; empty for all but the reserved ones, which are told only behind a prefix
-     *     that begins with {@code gossip:}
-     * @param handler called on the view's context, with the key behind the prefix
-     * @return takes the handler away
+     * @param prefix the key prefix, which may be empty. Reserved keys match only if it begins with {@code gossip:}
+     * @param handler runs on the view's context, and receives each key without the prefix
+     * @return a registration that removes the handler when it is closed
      */
     Registration onKeys(String prefix, Handler<? super KeyEvent> handler);
 
     /**
-     * Has a handler called with each new picture, after a publication and after a reset alike.
+     * Adds a handler that receives each new snapshot, whether it results from a publication or from a reset.
      *
-     * @param handler called on the view's context
-     * @return takes the handler away
+     * @param handler runs on the view's context
+     * @return a registration that removes the handler when it is closed
      */
     Registration onChange(Handler<? super ClusterPicture> handler);
 
     /**
-     * Waits until a picture meets a condition. The present one is tried first.
+     * Waits until a snapshot meets a condition, starting with the current snapshot.
      *
-     * @param condition tried on the view's context, with each new picture; must not block
-     * @param timeout how long to wait at most; at least 1 ms is waited
-     * @return the first picture that meets it. Fails with a {@link java.util.concurrent.TimeoutException} that says what
-     *     was seen last, with what the condition throws, or with an {@link IllegalStateException} once the view is closed
+     * @param condition evaluated on the view's context for each snapshot; must not block
+     * @param timeout the maximum time to wait; values below 1 ms count as 1 ms
+     * @return the first snapshot that meets the condition. The future fails with a
+     *     {@link java.util.concurrent.TimeoutException} that describes the last snapshot, with the exception that the
+     *     condition throws, or with an {@link IllegalStateException} if the view is closed
      * @throws IllegalArgumentException if the timeout is negative
      */
     Future<ClusterPicture> await(Predicate<? super ClusterPicture> condition, Duration timeout);
 
     /**
-     * Stops following. May be called more than once.
+     * Closes the view. This method is idempotent.
      *
-     * @return completes when nothing is registered any longer
+     * @return a future that completes when the view has unregistered from the event bus
      */
     Future<Void> close();
 }

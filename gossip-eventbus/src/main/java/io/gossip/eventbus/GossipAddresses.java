@@ -2,16 +2,16 @@
 package io.gossip.eventbus;
 
 /**
- * The event bus addresses that one verticle serves.
+ * The local event bus addresses of one {@link GossipVerticle}.
  *
- * @param prefix what they begin with; several clusters in one Vert.x differ in it
+ * @param prefix the common prefix of the addresses, which must be unique among the verticles of a Vert.x instance
  */
 public record GossipAddresses(String prefix) {
-    /** The prefix unless another is configured. */
+    /** The default address prefix. */
     public static final String DEFAULT_PREFIX = "gossip";
 
     /**
-     * Checks the prefix.
+     * Validates the prefix.
      *
      * @throws IllegalArgumentException if the prefix is blank
      */
@@ -21,27 +21,27 @@ public record GossipAddresses(String prefix) {
         }
     }
 
-    /** {@return where {@link MembersPublication} is published: {@code gossip.members}} */
+    /** {@return the address of each {@link MembersPublication}, by default {@code gossip.members}} */
     public String members() {
         return prefix + ".members";
     }
 
-    /** {@return where {@link KeysPublication} is published: {@code gossip.keys}} */
+    /** {@return the address of each {@link KeysPublication}, by default {@code gossip.keys}} */
     public String keys() {
         return prefix + ".keys";
     }
 
-    /** {@return where requests are answered: {@code gossip.service}} */
+    /** {@return the address for requests, by default {@code gossip.service}} */
     public String service() {
         return prefix + ".service";
     }
 
-    /** {@return where {@link MembersPublication} is published as JSON, if that is on: {@code gossip.members.json}} */
+    /** {@return the address of each {@link MembersPublication} as JSON, by default {@code gossip.members.json}} */
     public String membersJson() {
         return members() + ".json";
     }
 
-    /** {@return where {@link KeysPublication} is published as JSON, if that is on: {@code gossip.keys.json}} */
+    /** {@return the address of each {@link KeysPublication} as JSON, by default {@code gossip.keys.json}} */
     public String keysJson() {
         return keys() + ".json";
     }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** The codecs of all records that this module sends over the event bus, under names that stay as they are. */
+/** Registers the event bus codecs for the message types of this module. The codec names are stable across releases. */
 public final class GossipCodecs {
     private static final List<Entry<?>> ENTRIES = List.of(
             new Entry<>(MembersPublication.class, "members", MembersPublication::toJson, MembersPublication::fromJson),
@@ -29,17 +29,17 @@ public final class GossipCodecs {
     private GossipCodecs() {}
 
     /**
-     * Registers them as the default codecs of their types, for good. {@link GossipVerticle} does so by itself for as long
-     * as it is deployed; only who sends these records without one needs to call it. May be called again.
+     * Permanently registers the codecs as the default codecs of their types. A {@link GossipVerticle} registers them
+     * while it is deployed, so call this only to send these types without one. It can be called more than once.
      *
-     * @throws IllegalStateException if a codec of another with one of the types or names {@code gossip.…} is registered;
-     *     then none is
+     * @throws IllegalStateException if another codec is registered for one of the types or under one of the
+     *     {@code gossip.…} names; in that case none is registered
      */
     public static void register(Vertx vertx) {
         acquire(vertx);
     }
 
-    /** Registers them unless someone has; everyone who does must {@link #release} them. */
+    /** Increments the reference count, and registers the codecs for the first user. Pair it with {@link #release}. */
     static void acquire(Vertx vertx) {
         users(vertx).compute(USERS, (name, users) -> {
             if (users == null) {
@@ -50,7 +50,7 @@ public final class GossipCodecs {
         });
     }
 
-    /** The last one takes them away. */
+    /** Decrements the reference count, and unregisters the codecs when it reaches zero. */
     static void release(Vertx vertx) {
         users(vertx).computeIfPresent(USERS, (name, users) -> {
             if (users == 1) {
@@ -61,12 +61,12 @@ public final class GossipCodecs {
         });
     }
 
-    // One entry, whose changes the map makes one after another: several verticles may come and go at once.
+    // The map updates its one entry atomically, because several verticles can start and stop at the same time.
     private static LocalMap<String, Integer> users(Vertx vertx) {
         return vertx.sharedData().getLocalMap(USERS);
     }
 
-    // Another's codec of a type or a name may be in the way.
+    // Registration fails if the application has its own codec with the same type or name.
     private static void addAllOrNone(EventBus bus) {
         List<Class<?>> added = new ArrayList<>();
         try {
@@ -80,7 +80,7 @@ public final class GossipCodecs {
         }
     }
 
-    /** What one type is sent as. */
+    /** The codec name and JSON conversion of one message type. */
     private record Entry<T>(
             Class<T> type, String name, Function<T, JsonObject> toJson, Function<JsonObject, T> fromJson) {
         void addTo(EventBus bus) {
@@ -88,9 +88,10 @@ public final class GossipCodecs {
         }
     }
 
-    // The addresses are local to one Vert.x, so no one ever needs it.
+    // Messages of these types never leave the Vert.x instance, so they are never decoded.
     @SuppressWarnings("TypeParameterUnusedInFormals")
     private static <T> T neverFromJson(JsonObject json) {
-        throw new UnsupportedOperationException("cannot be read back from JSON");
+        throw new UnsupportedOperationException(
+                "this message type is local to one Vert.x instance and cannot be decoded");
     }
 }

@@ -16,20 +16,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a {@link GossipVerticle} is set up. As JSON: {@code {"addressPrefix","node":{…},"initialKeyValues":{…},
- * "service":{"type","shard","host"},"serviceTypes":{NAME:SHARDED…},"requiredKeys":[KEY…],"jsonPublications",
- * "readyTimeoutMillis"}}, every field optional, {@code node} as {@link GossipNodeOptions} reads it.
+ * The options of a {@link GossipVerticle}.
  *
- * <p><b>Threads:</b> confined.
+ * <p>The JSON form is {@code {"addressPrefix","node":{…},"initialKeyValues":{…},"service":{"type","shard","host"},
+ * "serviceTypes":{NAME:SHARDED…},"requiredKeys":[KEY…],"jsonPublications","readyTimeoutMillis"}}. Every field is
+ * optional, and {@code node} has the format of {@link GossipNodeOptions}.
+ *
+ * <p><b>Threads:</b> not thread-safe.
  */
 public class GossipOptions {
-    /** Whether publications go out as JSON, too, unless set otherwise. */
+    /** The default of {@link #setJsonPublications}. */
     public static final boolean DEFAULT_JSON_PUBLICATIONS = false;
 
-    /** What the addresses begin with unless another prefix is set. */
+    /** The default of {@link #setAddressPrefix}. */
     public static final String DEFAULT_ADDRESS_PREFIX = GossipAddresses.DEFAULT_PREFIX;
 
-    /** Default: how long the node waits for a peer before it is ready without one, ms; 0 for ever. */
+    /** The default of {@link #setReadyTimeoutMillis}, which means no limit. */
     public static final long DEFAULT_READY_TIMEOUT_MILLIS = 0;
 
     private static final OptionTable OPTIONS = new OptionTable();
@@ -38,49 +40,52 @@ public class GossipOptions {
             "addressPrefix",
             Form.text((name, value) -> new GossipAddresses(value)),
             DEFAULT_ADDRESS_PREFIX,
-            "what the event bus addresses begin with");
-    private static final Option<Map<String, String>> INITIAL_KEY_VALUES =
-            OPTIONS.live("initialKeyValues", mapOf(Form.text((key, value) -> {})), Map.of(), "the member's first keys");
+            "the prefix of the event bus addresses");
+    private static final Option<Map<String, String>> INITIAL_KEY_VALUES = OPTIONS.live(
+            "initialKeyValues",
+            mapOf(Form.text((key, value) -> {})),
+            Map.of(),
+            "the keys that the member sets at startup");
     private static final Option<Boolean> JSON_PUBLICATIONS = OPTIONS.fixed(
-            "jsonPublications", Form.truth(), DEFAULT_JSON_PUBLICATIONS, "whether publications go out as JSON, too");
+            "jsonPublications", Form.truth(), DEFAULT_JSON_PUBLICATIONS, "whether publications are also sent as JSON");
     private static final Option<GossipNodeOptions> NODE = OPTIONS.fixed(
-            "node", Form.object(GossipNodeOptions::new, GossipNodeOptions::toJson), null, "how the node takes part");
+            "node", Form.object(GossipNodeOptions::new, GossipNodeOptions::toJson), null, "the options of the node");
     private static final Option<Long> READY_TIMEOUT = OPTIONS.live(
             "readyTimeoutMillis",
             Form.millis(0, Long.MAX_VALUE),
             DEFAULT_READY_TIMEOUT_MILLIS,
-            "how long the node waits for a peer before it is ready without one, 0 = for ever");
+            "how long the node waits for a peer before it is ready without one; 0 for no limit");
     private static final Option<List<String>> REQUIRED_KEYS = OPTIONS.fixed(
             "requiredKeys",
             Form.texts((name, key) -> OptionException.unless(!key.isEmpty(), name, "must not contain an empty key")),
             List.of(),
-            "keys that a live member must show to be ready");
+            "the keys that a live member must have to be ready");
     private static final Option<ServiceOffer> SERVICE = OPTIONS.live(
-            "service", Form.object(ServiceOffer::fromJson, ServiceOffer::toJson), null, "the service offered");
+            "service",
+            Form.object(ServiceOffer::fromJson, ServiceOffer::toJson),
+            null,
+            "the service that the member offers");
     private static final Option<Map<String, Boolean>> SERVICE_TYPES = OPTIONS.fixed(
-            "serviceTypes",
-            mapOf(Form.truth()),
-            Map.of(),
-            "service types beside the known ones: whether each is sharded");
+            "serviceTypes", mapOf(Form.truth()), Map.of(), "additional service types, and whether each is sharded");
 
     private final OptionValues values;
 
-    /** The defaults. */
+    /** Creates options with the default values. */
     public GossipOptions() {
         values = new OptionValues(OPTIONS);
         setNode(new GossipNodeOptions());
     }
 
-    /** A copy. */
+    /** Creates an independent copy of other options. */
     public GossipOptions(GossipOptions other) {
         values = new OptionValues(other.values);
         setNode(new GossipNodeOptions(other.getNode()));
     }
 
     /**
-     * Reads what {@link #toJson()} wrote; what is missing or null keeps its default.
+     * Parses the format of {@link #toJson()}. Missing and null fields keep their defaults.
      *
-     * @throws IllegalArgumentException naming the field, for an unknown one or a bad value
+     * @throws IllegalArgumentException if a field is unknown or has an invalid value
      */
     public GossipOptions(JsonObject json) {
         values = new OptionValues(OPTIONS);
@@ -95,14 +100,14 @@ public class GossipOptions {
         return values.toJson();
     }
 
-    /** The options that have another value in others; those of the node tell for themselves. */
+    /** Returns the options whose values differ, except for the node options, which the node compares itself. */
     List<Option<?>> differences(GossipOptions others) {
         return values.differences(others.values).stream()
                 .filter(option -> !option.equals(NODE))
                 .toList();
     }
 
-    /** Values by name, in their order. */
+    /** Returns the type of a JSON object that is read as a map in insertion order. */
     private static <T> Form<Map<String, T>> mapOf(Form<T> form) {
         return new Form<>() {
             @Override
@@ -130,83 +135,88 @@ public class GossipOptions {
         };
     }
 
-    /** {@return what the event bus addresses begin with} */
+    /** {@return the prefix of the verticle's event bus addresses} */
     public String getAddressPrefix() {
         return values.get(ADDRESS_PREFIX);
     }
 
     /**
-     * Sets what the event bus addresses begin with; several verticles in one Vert.x must differ in it.
+     * Sets the prefix of the verticle's event bus addresses. Each verticle in a Vert.x instance needs a different one.
+     * The default is {@value #DEFAULT_ADDRESS_PREFIX}.
      *
-     * @param value not blank
-     * @throws IllegalArgumentException if it is blank
+     * @throws IllegalArgumentException if the prefix is blank
      */
     public GossipOptions setAddressPrefix(String value) {
         values.set(ADDRESS_PREFIX, value);
         return this;
     }
 
-    /** {@return how the node takes part; the object itself, to be changed in place} */
+    /** {@return the node's options; this is not a copy, so they can be changed in place} */
     public GossipNodeOptions getNode() {
         return values.get(NODE);
     }
 
-    /** Sets how the node takes part. */
+    /** Sets the node's options, such as its addresses, seed nodes and intervals. They are not copied. */
     public GossipOptions setNode(GossipNodeOptions value) {
         values.set(NODE, value);
         return this;
     }
 
-    /** {@return the member's first keys, versions 1, 2, 3 … in this order; unmodifiable} */
+    /** {@return the keys that the member sets at startup, in the order of their versions; unmodifiable} */
     public Map<String, String> getInitialKeyValues() {
         return values.get(INITIAL_KEY_VALUES);
     }
 
-    /** Sets the member's first keys (keys and values, versions 1, 2, 3 … in iteration order; copied). */
+    /**
+     * Sets the keys and values that the member sets at startup. The map is copied, and its entries get the versions 1,
+     * 2, 3 and so on in iteration order. The default is no keys.
+     */
     public GossipOptions setInitialKeyValues(Map<String, String> value) {
         values.set(INITIAL_KEY_VALUES, value);
         return this;
     }
 
-    /** {@return the service offered from the start; null for none} */
+    /** {@return the service that the member offers from startup, or null for none} */
     public @Nullable ServiceOffer getService() {
         return values.find(SERVICE);
     }
 
     /**
-     * Sets the service offered from the start (the service; null for none); its key is written after the initial ones.
+     * Sets the service that the member offers from startup, or null (the default) for none. Its key is written after
+     * the initial keys.
      */
     public GossipOptions setService(@Nullable ServiceOffer value) {
         values.set(SERVICE, value);
         return this;
     }
 
-    /** {@return service types beside the six known ones: by name, whether the type is sharded; unmodifiable} */
+    /** {@return the additional service types, each mapped to whether it is sharded; unmodifiable} */
     public Map<String, Boolean> getServiceTypes() {
         return values.get(SERVICE_TYPES);
     }
 
     /**
-     * Adds service types to the six known ones.
+     * Sets the service types that this member may offer in addition to the {@linkplain ServiceTypes#KNOWN built-in
+     * ones}. The default is none.
      *
-     * @param value by name, whether the type is sharded; copied
+     * @param value maps each type name to whether the type is sharded; copied
      */
     public GossipOptions setServiceTypes(Map<String, Boolean> value) {
         values.set(SERVICE_TYPES, new TreeMap<>(value));
         return this;
     }
 
-    /** {@return keys that a live member must show to be ready; unmodifiable} */
+    /** {@return the keys that a live member must have to be ready; unmodifiable} */
     public List<String> getRequiredKeys() {
         return values.get(REQUIRED_KEYS);
     }
 
     /**
-     * Sets what makes a live member ready, {@link ClusterPicture#isReady}: it shows all these keys. Members are listed,
-     * and live, before their keys have arrived; look-ups of services show only those that are ready. Whether a member is
-     * live does not depend on it.
+     * Sets the keys that a live member must have to be {@linkplain ClusterPicture#isReady ready}. A member can be live
+     * before its keys have arrived, and service lookups return only ready members. This option does not affect
+     * liveness.
      *
-     * @param value keys, none of them empty; empty list: every live member is ready; copied
+     * @param value the keys; copied. With an empty list (the default), every live member is ready
      * @throws IllegalArgumentException if a key is empty
      */
     public GossipOptions setRequiredKeys(List<String> value) {
@@ -214,43 +224,42 @@ public class GossipOptions {
         return this;
     }
 
-    /** {@return whether publications go out as JSON, too} */
+    /** {@return whether publications are also sent as JSON} */
     public boolean isJsonPublications() {
         return values.get(JSON_PUBLICATIONS);
     }
 
     /**
-     * Sets whether each publication also goes out as JSON, to its address with {@code .json} behind it, for bridges and
-     * other languages. They are made on a worker thread, in order, and leave a little later than the others.
+     * Sets whether each publication is also sent as JSON to its address with the suffix {@code .json}, for event bus
+     * bridges and other languages. A worker thread encodes them in order, so they arrive slightly later than the
+     * records. The default is false.
      */
     public GossipOptions setJsonPublications(boolean value) {
         values.set(JSON_PUBLICATIONS, value);
         return this;
     }
 
-    /** {@return how long the node waits for a peer before it is ready without one, ms; 0 for ever} */
+    /**
+     * {@return how long the node waits for a peer before it becomes ready without one, in milliseconds; 0 for no limit}
+     */
     public long getReadyTimeoutMillis() {
         return values.get(READY_TIMEOUT);
     }
 
     /**
-     * Sets how long the node waits for a peer before it is ready without one ({@link NodeStatus#readiness()}). It matters
-     * only if seed nodes are configured. Without a limit, the first member of a cluster waits for the second one; where
-     * the second one is started only when the first is ready, neither ever is.
+     * Sets how long the node waits for a peer before it becomes {@linkplain NodeStatus#readiness() ready} without one.
+     * This applies only if seed nodes are configured. Without a limit, the first member of a cluster waits for the
+     * second, which deadlocks a deployment that starts the second only when the first is ready.
      *
-     * @param value milliseconds, 0 or above; 0 to wait for ever
-     * @throws IllegalArgumentException if it is negative
+     * @param value the timeout in milliseconds, or 0 (the default) for no limit
+     * @throws IllegalArgumentException if the value is negative
      */
     public GossipOptions setReadyTimeoutMillis(long value) {
         values.set(READY_TIMEOUT, value);
         return this;
     }
 
-    /**
-     * {@return whether all options are the same, the order of the initial keys too: it decides their versions}
-     *
-     * @param other what to compare with
-     */
+    /** Compares all options, including the order of the initial keys, which determines their versions. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof GossipOptions that

@@ -19,39 +19,57 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the node behind a {@link GossipVerticle}: asks it, and writes its member's keys.
+ * The client of a {@link GossipVerticle}. It reads the cluster state, writes the keys of the local member and controls
+ * that member. Reads use the local replica, which is eventually consistent.
  *
- * <p>Every future fails with a {@link io.vertx.core.eventbus.ReplyException} whose failure code is that of HTTP: 400 bad
- * request (also: empty key), 403 reserved key, 404 no such member or key, 412 the {@linkplain #onlyIf condition} does not hold, 413 too large, 422 refused by profile or
- * state, 503 the node is not there, is closing, or does not answer, 507 the state limit is reached.
+ * <p>A failed future has a {@link io.vertx.core.eventbus.ReplyException} whose failure code is an HTTP status:
  *
- * <p><b>Threads:</b> may be called from any thread; futures complete on the caller's context.
+ * <ul>
+ * <li>400: an argument is invalid, such as an empty key.
+ * <li>403: the key is reserved.
+ * <li>404: the member or key does not exist.
+ * <li>412: the {@linkplain #onlyIf write condition} does not hold.
+ * <li>413: the entry is too large.
+ * <li>422: the profile or the current state forbids the request.
+ * <li>503: the member is not running, is closing or does not respond.
+ * <li>507: the state size limit is reached.
+ * </ul>
+ *
+ * <p><b>Threads:</b> thread-safe. Futures complete on the caller's context.
  */
 public interface GossipService {
-    /** How long {@link #awaitKnown} waits at most. */
-    Duration MOST_PATIENCE = Duration.ofSeconds(60);
+    /** The longest timeout that {@link #awaitKnown} accepts. */
+    Duration MAX_AWAIT_TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * A client of one verticle.
+     * The longest timeout that {@link #awaitKnown} accepts.
      *
-     * @param vertx where the verticle is deployed
-     * @param addressPrefix the verticle's prefix, {@value GossipAddresses#DEFAULT_PREFIX} unless configured otherwise
-     * @return the client; nothing needs to be closed
+     * @deprecated Use {@link #MAX_AWAIT_TIMEOUT}.
+     */
+    @Deprecated(since = "0.3.0")
+    Duration MOST_PATIENCE = MAX_AWAIT_TIMEOUT;
+
+    /**
+     * Creates a client, which holds no resources and does not need to be closed. Each call goes to the verticle that
+     * has the prefix at that time.
+     *
+     * @param vertx the Vert.x instance in which the verticle is deployed
+     * @param addressPrefix the verticle's address prefix, by default {@value GossipAddresses#DEFAULT_PREFIX}
      */
     static GossipService create(Vertx vertx, String addressPrefix) {
         return GossipServiceClient.create(vertx, new GossipAddresses(addressPrefix), WriteCondition.NONE);
     }
 
-    /** {@return the whole picture with fresh heartbeats} */
+    /** {@return a snapshot of the whole cluster, with current heartbeats} */
     Future<ClusterPicture> snapshot();
 
-    /** {@return all listed members without their keys} */
+    /** {@return all members in any state, without their keys} */
     Future<MemberList> members();
 
-    /** {@return how the node fares, vitals included} */
+    /** {@return the status of the local node, including the failure detector's values for each member} */
     Future<NodeStatus> status();
 
-    /** {@return who is on the clustered event bus and listens to what, if gossip is Vert.x's cluster manager; else nobody} */
+    /** {@return the members and consumers of the clustered event bus; empty unless gossip is the cluster manager} */
     default Future<BusPicture> bus() {
         return Future.succeededFuture(new BusPicture(List.of(), new TreeMap<>()));
     }
@@ -71,183 +89,195 @@ public interface GossipService {
         return Future.succeededFuture(List.of());
     }
 
-    /** {@return how the group that keeps consistent data looks to this member; empty if it takes no part} */
+    /** {@return the status of the Raft group as this member sees it, or empty if it does not use consistent data} */
     default Future<Optional<GroupStatus>> group() {
         return Future.succeededFuture(Optional.empty());
     }
 
     /**
-     * Makes a new group of this member: see {@link io.gossip.transport.group.GroupPart#restart} for when, and what is lost.
+     * Bootstraps a new Raft group from this member. See {@link io.gossip.transport.group.GroupPart#restart} for when
+     * this is appropriate and which data is lost.
      *
-     * @param allowEmpty whether a member that has no data may do it
-     * @return whether it had maps or counters to go on from; fails with 422 if it takes no part, or refuses
+     * @param allowEmpty whether to proceed even if this member has no data
+     * @return whether the member had maps or counters to continue from; fails with 422 if the member does not use
+     *     consistent data or rejects the restart
      */
     default Future<Boolean> restartGroup(boolean allowEmpty) {
         return Future.failedFuture(new ReplyException(
-                ReplyFailure.RECIPIENT_FAILURE, 422, "this member takes no part in consistent data"));
+                ReplyFailure.RECIPIENT_FAILURE,
+                422,
+                "this member does not use consistent data; send the request to a member that has expectedMembers set"));
     }
 
     /**
-     * Reads a visible key of any listed member.
+     * Reads a key of any member.
      *
-     * @param nodeId the member; of several generations the live one, or the highest
-     * @param key not empty
-     * @return the entry; fails with 404 if member or key is unknown or the key is deleted
+     * @param nodeId the member's node id; of several generations, this selects a live one, or else the highest
+     * @param key a non-empty key
+     * @return the entry; fails with 404 if the member is unknown, or the key is absent or deleted
      */
     Future<KeyMutation> get(String nodeId, String key);
 
     /**
-     * Reads one of this member's own visible keys.
+     * Reads a key of the local member.
      *
-     * @param key not empty
+     * @param key a non-empty key
      * @return the entry; fails with 404 if the key is absent or deleted
      */
     Future<KeyMutation> get(String key);
 
     /**
-     * Reads the visible keys of a listed member, reserved ones left out.
+     * Lists the keys of any member, without deleted and reserved keys.
      *
-     * @param nodeId the member; of several generations the live one, or the highest
-     * @param prefix what the keys begin with; may be empty
-     * @return in UTF-8 order of the keys; fails with 404 if the member is unknown
+     * @param nodeId the member's node id; of several generations, this selects a live one, or else the highest
+     * @param prefix the key prefix, which may be empty
+     * @return the entries in UTF-8 order of their keys; fails with 404 if the member is unknown
      */
     Future<List<KeyMutation>> keys(String nodeId, String prefix);
 
     /**
-     * Reads this member's own visible keys, reserved ones left out.
+     * Lists the keys of the local member, without deleted and reserved keys.
      *
-     * @param prefix what the keys begin with; may be empty
-     * @return in UTF-8 order of the keys
+     * @param prefix the key prefix, which may be empty
+     * @return the entries in UTF-8 order of their keys
      */
     Future<List<KeyMutation>> keys(String prefix);
 
     /**
-     * Sets one of this member's own keys.
+     * Sets a key of the local member. The future does not wait for replication; see {@link #awaitKnown}.
      *
-     * @param key not empty
-     * @param value may be empty
-     * @return what it did
+     * @param key a non-empty key
+     * @param value the value, which may be empty
+     * @return the key's version and the outcome
      */
     Future<WriteReply> set(String key, String value);
 
     /**
-     * Sets one of this member's own keys to be collected when the tombstone grace period is over.
+     * Sets a key of the local member that expires after the tombstone grace period.
      *
-     * @param key not empty
-     * @param value may be empty
-     * @return what it did
+     * @param key a non-empty key
+     * @param value the value, which may be empty
+     * @return the key's version and the outcome
      */
     Future<WriteReply> setWithTtl(String key, String value);
 
     /**
-     * The same service, whose writes of keys and of the offered service happen only if a condition holds; otherwise they fail
-     * with 412 and change nothing. To count without losing a count: {@code
-     * service.onlyIf(WriteCondition.version(read.version())).set(read.key(), next)}, and from the start if that fails with 412.
+     * Returns a client whose writes of keys and of the offered service are conditional. If the condition does not hold,
+     * a write fails with 412 and changes nothing. For compare-and-set, call
+     * {@code service.onlyIf(WriteCondition.version(read.version())).set(read.key(), next)}, and read again after a 412.
      *
-     * @param condition which version the written key must have; takes the place of an earlier one
-     * @return a service that can be kept; this one writes as before
+     * @param condition the version that the written key must have; replaces any condition of this client
+     * @return a reusable client; this client is unchanged
      */
     default GossipService onlyIf(WriteCondition condition) {
-        throw new UnsupportedOperationException("this service knows no conditions");
+        throw new UnsupportedOperationException("this GossipService does not support conditional writes");
     }
 
     /**
-     * Deletes one of this member's own keys.
+     * Deletes a key of the local member.
      *
-     * @param key not empty
-     * @return what it did; fails with 404 if there is no such key
+     * @param key a non-empty key
+     * @return the key's version and the outcome; fails with 404 if the key does not exist
      */
     Future<WriteReply> delete(String key);
 
     /**
-     * Marks one of this member's own keys to be collected when the tombstone grace period is over.
+     * Makes a key of the local member expire after the tombstone grace period.
      *
-     * @param key not empty
-     * @return what it did; fails with 404 if there is no such key
+     * @param key a non-empty key
+     * @return the key's version and the outcome; fails with 404 if the key does not exist
      */
     Future<WriteReply> deleteAfterTtl(String key);
 
     /**
-     * Gives one of this member's own keys a new version without changing its value.
+     * Gives a key of the local member a new version without changing its value.
      *
-     * @param key not empty
-     * @return what it did; fails with 404 if there is no such key
+     * @param key a non-empty key
+     * @return the key's version and the outcome; fails with 404 if the key does not exist
      */
     Future<WriteReply> touch(String key);
 
     /**
-     * Offers a service. Whether it is sharded is decided by its type, not by the argument.
+     * Offers a service in place of the current one. {@link ServiceInfo#sharded()} is ignored, because the service type
+     * determines it.
      *
-     * @param service what is offered from now on
-     * @return what it did; fails with 400 for an unknown type, a bad host or a bad shard
+     * @return the result of the write; fails with 400 if the type is unknown, or the host or shard is invalid
      */
     default Future<WriteReply> setService(ServiceInfo service) {
         return setService(service.type(), service.shard(), service.host());
     }
 
     /**
-     * Offers a service.
+     * Offers a service in place of the current one.
      *
      * @param type one of the node's {@link ServiceTypes}
-     * @param shard 0 or above; 0 for a type that is not sharded
-     * @param host {@code host:port}; null to keep that of the present service; without one, as {@link ServiceOffer#host()}
-     * @return what it did; fails with 400 for an unknown type, a bad host or a bad shard
+     * @param shard 0 or greater; 0 for a type that is not sharded
+     * @param host the address as {@code host:port}. Null keeps the address of the current service or, if there is none,
+     *     selects the default of {@link ServiceOffer#host()}
+     * @return the result of the write; fails with 400 if the type is unknown, or the host or shard is invalid
      */
     Future<WriteReply> setService(String type, long shard, @Nullable String host);
 
     /**
-     * Waits until all live members know what this one has written up to a version, so that whoever is told of a write finds it
-     * wherever they look: {@code service.set(key, value).compose(written -> service.awaitKnown(written.version(), patience))}.
+     * Waits until all live members have received the local member's writes up to a version. After that, a read on any
+     * of them sees the write: {@code service.set(key, value).compose(written -> service.awaitKnown(written.version(),
+     * timeout))}.
      *
-     * @param version of one of this member's own writes, unsigned
-     * @param patience how long to wait at most, 1 ms to {@link #MOST_PATIENCE}
-     * @return the live members that have not confirmed it by then; empty as soon as all have. Fails with 400 for a version that
-     *     has not been written yet, or a patience out of bounds
+     * @param version the version of a write of the local member, unsigned
+     * @param timeout the maximum time to wait, from 1 ms to {@link #MAX_AWAIT_TIMEOUT}
+     * @return an empty set as soon as all live members have acknowledged the version, or those that have not when the
+     *     timeout expires; fails with 400 if the version has not been written yet or the timeout is out of range
      */
-    default Future<Set<NodeIdentity>> awaitKnown(long version, Duration patience) {
-        throw new UnsupportedOperationException("this service cannot tell who knows what");
+    default Future<Set<NodeIdentity>> awaitKnown(long version, Duration timeout) {
+        throw new UnsupportedOperationException("this GossipService does not support awaitKnown");
     }
 
-    /** {@return what it did to stop offering a service; {@code ABSENT} if none was offered} */
+    /**
+     * Stops offering a service.
+     *
+     * @return the result of the write, whose outcome is {@code ABSENT} if no service was offered
+     */
     Future<WriteReply> withdrawService();
 
     /**
-     * Gossips with an address now.
+     * Starts a gossip handshake with an address immediately.
      *
-     * @param address {@code ip:port}; neither a wildcard nor port 0
-     * @return completes when it was sent; fails with 400 for a bad address
+     * @param address the address as {@code ip:port}; neither a wildcard address nor port 0
+     * @return a future that completes when the SYN has been sent; fails with 400 if the address is invalid
      */
     Future<Void> gossip(String address);
 
     /**
-     * Takes a dead or left member off the list now.
+     * Removes a member that is dead or has left from the local member list, without waiting for the grace period.
      *
-     * @return completes when it is done; fails with 404 if it is unknown, 422 if it is live
+     * @return a future that fails with 404 if the member is unknown, or with 422 if it is live
      */
     Future<Void> remove(NodeIdentity member);
 
     /**
-     * Tells the cluster where this member answers HTTP, in the reserved key {@code gossip:http}. The web interface does
-     * this by itself; it is of use to who serves HTTP in another way.
+     * Advertises this member's HTTP address in the reserved key {@code gossip:http}. The web module does this
+     * automatically, so call it only if you serve HTTP in another way.
      *
-     * @param address host, port and whether to speak TLS, as others reach it; null to take it back
-     * @return completes when it is stored; fails with 400 for an address that nobody can connect to
+     * @param address the address at which other members reach the server, or null to withdraw it
+     * @return a future that completes when the key is written; fails with 400 for a wildcard address or port 0
      */
     Future<Void> serveHttp(@Nullable HttpAddress address);
 
     /**
-     * Tells the cluster how this member takes messages, in the reserved key {@code gossip:messages}. The messaging module
-     * does this by itself; it is not for users.
+     * Advertises this member's endpoint for direct messages in the reserved key {@code gossip:messages}.
      *
-     * @param advertisement what that module of other members understands; null to take it back
-     * @return completes when it is stored; fails with 413 if it is too large
+     * @param advertisement the endpoint in the format of the messaging module, or null to withdraw it
+     * @return a future that completes when the key is written; fails with 413 if the value is too large
+     * @deprecated This method is internal to the messaging module, which calls it automatically.
      */
+    @Deprecated(since = "0.3.0")
     Future<Void> serveMessages(@Nullable String advertisement);
 
     /**
-     * Says goodbye and stops gossiping. The verticle stays deployed and answers 503 from then on.
+     * Leaves the cluster gracefully and stops gossiping. The verticle stays deployed, and later calls fail with 503.
      *
-     * @return completes when the goodbye was sent
+     * @return a future that completes when the leave has been announced; fails with 422 if the verticle did not start
+     *     the node itself
      */
     Future<Void> leave();
 }

@@ -47,70 +47,74 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one member: the node, its publications at {@code gossip.members} and {@code gossip.keys}, and the answers to
- * {@link GossipService}. The one verticle to deploy, by class name with the JSON of {@link GossipOptions} as its
- * configuration, or as an object with options.
+ * A verticle that runs one cluster member. It starts the node, publishes changes to {@code gossip.members} and
+ * {@code gossip.keys}, and serves {@link GossipService} and {@link ClusterView}. Deploy an instance with
+ * {@link GossipOptions}, or deploy it by class name with their JSON form as the configuration.
  *
- * <p>Several may run in one Vert.x if their address prefixes differ. Undeploying says goodbye to the cluster, unless the node
- * was {@linkplain #GossipVerticle(GossipOptions, GossipNode) given}. Everything on the bus is local to the Vert.x instance.
+ * <p>A Vert.x instance can run several of these verticles if their address prefixes differ. All their event bus
+ * messages are local to that instance. Undeploying the verticle leaves the cluster gracefully, unless the node was
+ * {@linkplain #GossipVerticle(GossipOptions, GossipNode) started elsewhere}.
  */
 public class GossipVerticle extends VerticleBase {
+    private static final String NOT_RUNNING = "the member is not running: deploy the verticle first";
+
     private final @Nullable GossipOptions givenOptions;
     private final @Nullable Transport givenTransport;
     private final @Nullable GossipNode givenNode;
-    private final Deque<Supplier<Future<Void>>> undo =
-            new ArrayDeque<>(); // of what the start has done, the latest first
+    private final Deque<Supplier<Future<Void>>> cleanup = new ArrayDeque<>(); // undoes the startup steps, latest first
     private @Nullable MeterRegistry registry;
     private @Nullable MemberStore store;
     private @Nullable Future<?> httpStarted;
     private volatile @Nullable ReconfigurableMember running;
 
     /**
-     * A verticle that takes its options from the deployment's configuration. If that has no {@code node}, the node has the {@linkplain
-     * GossipNodeOptions#ofProcess settings of the process}, such as {@code GOSSIP_SEED}. In a Vert.x that is clustered by {@code
-     * GossipClusterManager}, those settings belong to the cluster manager, and the node has the defaults.
+     * Creates a verticle that reads its options from the deployment configuration. If that has no {@code node} field,
+     * the node uses the {@linkplain GossipNodeOptions#ofProcess settings of the process}, such as {@code GOSSIP_SEED}.
+     * In a Vert.x instance that is clustered by {@code GossipClusterManager}, those settings belong to the cluster
+     * manager, and the node uses the defaults.
      */
     public GossipVerticle() {
         this(null, null, null);
     }
 
     /**
-     * A verticle over UDP.
+     * Creates a verticle that gossips over UDP.
      *
-     * @param options how it is set up; copied
+     * @param options the options, which are copied
      */
     public GossipVerticle(GossipOptions options) {
         this(new GossipOptions(options), null, null);
     }
 
     /**
-     * A verticle over another transport.
+     * Creates a verticle that gossips over a custom transport.
      *
-     * @param options how it is set up; copied
-     * @param transport carries the datagrams
+     * @param options the options, which are copied
+     * @param transport sends and receives the datagrams
      */
     public GossipVerticle(GossipOptions options, Transport transport) {
         this(new GossipOptions(options), transport, null);
     }
 
     /**
-     * A verticle for a node that somebody else has started, so that one process is one member. Beside a cluster manager:
-     * {@code vertx.deployVerticle(new GossipVerticle(new GossipOptions(), manager.node()))}.
+     * Creates a verticle for a node that is already running, so that one process is one member. With a cluster manager,
+     * call {@code vertx.deployVerticle(new GossipVerticle(new GossipOptions(), manager.node()))}.
      *
-     * <p>The node stays with whoever started it: what the options say of the node does not count, neither here nor in
-     * {@link #reconfigure}, it can have no {@link #memberStore} of this verticle, and {@link GossipService#leave} is refused.
-     * When the verticle stops, the member goes on without the service and the initial keys that it had from here.
+     * <p>The verticle does not own the node. It ignores the node options, both here and in {@link #reconfigure}, cannot
+     * have a {@link #memberStore}, and rejects {@link GossipService#leave}. When the verticle stops, it withdraws the
+     * service and deletes its initial keys, and the node keeps running.
      *
-     * @param options how it is set up; copied
-     * @param node runs already; null, as a cluster manager gives before Vert.x is clustered, is refused
-     * @throws NullPointerException if there is no node yet
+     * @param options the options, which are copied
+     * @param node the running node
+     * @throws NullPointerException if the node is null, which a cluster manager returns before Vert.x is clustered
      */
     public GossipVerticle(GossipOptions options, @Nullable GossipNode node) {
         this(
                 new GossipOptions(options),
                 null,
                 Objects.requireNonNull(
-                        node, "the node has not started; a cluster manager has one once Vert.x is clustered"));
+                        node,
+                        "the node has not started: wait until Vert.x is clustered before you get the node of its cluster manager"));
     }
 
     private GossipVerticle(@Nullable GossipOptions options, @Nullable Transport transport, @Nullable GossipNode node) {
@@ -120,22 +124,23 @@ public class GossipVerticle extends VerticleBase {
     }
 
     /**
-     * Has the meters {@code gossip.*} registered when the verticle starts, and removed when it stops. To be called before
-     * the verticle is deployed; without it, Micrometer need not be on the class path.
+     * Sets the registry for the {@code gossip.*} meters, which are registered when the verticle starts and removed when
+     * it stops. Call this before deployment. If it is not called, Micrometer need not be on the class path.
      *
-     * @param value where to register them; a registry takes one member of each cluster
+     * @param value the registry, which can hold the meters of only one member per cluster
      */
     public GossipVerticle meterRegistry(MeterRegistry value) {
-        // No argument of a constructor: Vert.x looks at all of them when it is given the name of a class.
+        // This is not a constructor parameter, because Vert.x loads the parameter types of all constructors when it
+        // deploys a class by name, and Micrometer is optional.
         registry = value;
         return this;
     }
 
     /**
-     * Has the node remember its keys, its peers and which generations it used, across restarts. To be called before the
-     * verticle is deployed. What {@link GossipService} writes is then acknowledged when it is stored.
+     * Sets the store that persists the node's keys, peers and used generations across restarts. Call this before
+     * deployment. Writes through {@link GossipService} then complete only when they have been stored.
      *
-     * @param value opened when the verticle starts and closed when it stops; serves one verticle
+     * @param value the store, which is opened when the verticle starts and closed when it stops; it must not be shared
      */
     public GossipVerticle memberStore(MemberStore value) {
         store = value;
@@ -143,9 +148,9 @@ public class GossipVerticle extends VerticleBase {
     }
 
     /**
-     * Declares that this member serves HTTP for as long as it runs, so that a configured service without a host is never announced
-     * at the gossip address. The member shares that service only once {@code started} has completed, and keeps its address when
-     * HTTP stops. To be called before the verticle is deployed. {@code GossipServer} calls it by itself.
+     * Declares that this member serves HTTP for as long as it runs, so that a configured service without a host is
+     * never announced at the gossip address. The member shares that service only once {@code started} has completed,
+     * and keeps its address when HTTP stops. Call this before deployment. {@code GossipServer} calls it automatically.
      *
      * @param started completes when the web verticle has been deployed, or {@link GossipService#serveHttp} has
      *     completed. A member that has such a service and starts its own node does not join the cluster until then
@@ -155,16 +160,16 @@ public class GossipVerticle extends VerticleBase {
         return this;
     }
 
-    /** Returns what the configured service waits for, or null if it can be announced at once. */
-    private @Nullable Future<?> serviceAwaits(GossipOptions options) {
+    /** Returns the future that the configured service must wait for, or null if it can be announced immediately. */
+    private @Nullable Future<?> serviceGate(GossipOptions options) {
         ServiceOffer offer = options.getService();
         return offer != null && offer.host() == null ? httpStarted : null;
     }
 
     /**
-     * Starts the node and serves its prefix.
+     * Starts the node, and registers it under the address prefix.
      *
-     * @return completes when the member runs; fails with one line that says what to change, and leaves nothing behind
+     * @return a future that completes when the member is running. If it fails, all resources have been released
      */
     @Override
     public Future<?> start() {
@@ -173,7 +178,7 @@ public class GossipVerticle extends VerticleBase {
         }
         GossipOptions configured = new GossipOptions(config());
         return readsProcessSettings(vertx, config())
-                ? vertx.executeBlocking(GossipNodeOptions::ofProcess, false) // which may read a file
+                ? vertx.executeBlocking(GossipNodeOptions::ofProcess, false) // may read a file
                         .compose(node -> startWith(configured.setNode(node)))
                 : startWith(configured);
     }
@@ -186,14 +191,15 @@ public class GossipVerticle extends VerticleBase {
     private Future<?> startWith(GossipOptions options) {
         GossipAddresses addresses = new GossipAddresses(options.getAddressPrefix());
         ServiceTypes types = ServiceTypes.KNOWN.with(options.getServiceTypes());
-        check(options.getService(), types);
+        validateOffer(options.getService(), types);
         if (givenNode != null && store != null) {
-            throw new IllegalStateException("a store belongs to whoever starts the node, and this one runs already");
+            throw new IllegalStateException(
+                    "cannot use memberStore with a node that is already running: pass the store when you start the node");
         }
         Transport transport = givenTransport != null ? givenTransport : UdpTransport.of(options.getNode());
-        Future<?> awaited = serviceAwaits(options);
-        LocalMember member = claim(addresses); // last of what may throw: from here on a failure releases it
-        transport.streams().ifPresent(member::carryMessagesBy);
+        Future<?> awaited = serviceGate(options);
+        LocalMember member = claim(addresses); // must come last: only later failures release the claim
+        transport.streams().ifPresent(member::setStreamTransport);
         return Future.<Void>succeededFuture()
                 .compose(nothing -> givenNode != null
                         ? Future.succeededFuture(givenNode)
@@ -208,49 +214,52 @@ public class GossipVerticle extends VerticleBase {
     }
 
     /**
-     * Says goodbye, stops the node, and takes everything off the bus.
+     * Leaves the cluster gracefully, stops the node and unregisters from the event bus. A node that was started
+     * elsewhere keeps running.
      *
-     * @return completes when prefix and address may be used again
+     * @return a future that completes when the address prefix and the listen address can be reused
      */
     @Override
     public Future<?> stop() {
         running = null;
         Future<Void> undone = Future.succeededFuture();
-        while (!undo.isEmpty()) {
-            undone = undone.eventually(undo.pop());
+        while (!cleanup.isEmpty()) {
+            undone = undone.eventually(cleanup.pop());
         }
         return undone;
     }
 
     /**
-     * Has the member take part in another way, without stopping it. Everything is checked before anything is changed. What
-     * changes live is changed; what does not is named in the result and left as it was.
+     * Applies new options to the running member. All options are validated before anything changes. An option that
+     * needs a restart keeps its current value, and is listed in the result.
      *
-     * <p>Initial keys that are new or have another value are set; one that is no longer among them stays, as the
-     * application may have written it since. A changed service is offered, or withdrawn. May be called from any thread;
-     * changes follow one another. The future completes on the context of the caller, if it has one.
+     * <p>New and changed initial keys are set. A key that is no longer among the initial keys is kept, because the
+     * application may have written it since. A changed service is offered or withdrawn. If keys are set but cannot be
+     * {@linkplain #memberStore persisted}, the change still succeeds, and a warning is logged that a restart may undo
+     * it. If keys cannot be set, the node's options are rolled back. A failed rollback is logged as an error, and is
+     * added to the failure as a {@linkplain Throwable#getSuppressed() suppressed} exception.
      *
-     * @param wanted all options, also those that stay as they are; copied
-     * @return what was changed and what needs a restart, named as in {@link GossipOptions#toJson()}, with {@code node.}
-     *     before the options of the node. Fails, and changes nothing, for options that can never work or keys that must not
-     *     be set, and if the member does not run. Keys that are set but could not be stored ({@link #memberStore}) do not
-     *     make it fail: the change is in effect, and the log warns that a restart might undo it. Should the node
-     *     not get back what it had when the keys cannot be written, the log has that as an error and the failure has why
-     *     among what it {@linkplain Throwable#getSuppressed() suppressed}
+     * <p>This method can be called from any thread. Changes are applied one at a time, and the future completes on the
+     * caller's context, if there is one.
+     *
+     * @param newOptions the complete options, including the unchanged ones; copied
+     * @return the options that were applied and those that need a restart, named as in {@link GossipOptions#toJson()},
+     *     with the prefix {@code node.} for node options. The future fails without changing anything if the options or
+     *     keys are invalid, or if the member is not running
      */
-    public Future<Reconfiguration> reconfigure(GossipOptions wanted) {
-        GossipOptions copy = new GossipOptions(wanted);
+    public Future<Reconfiguration> reconfigure(GossipOptions newOptions) {
+        GossipOptions copy = new GossipOptions(newOptions);
         ReconfigurableMember options = running;
         if (options == null) {
-            return Future.failedFuture(new IllegalStateException("the member is not running"));
+            return Future.failedFuture(new IllegalStateException(NOT_RUNNING));
         }
         Context caller = Vertx.currentContext();
         Promise<Reconfiguration> changed = Promise.promise();
-        context.runOnContext(ignored -> options.change(copy).onComplete(change -> tell(changed, change, caller)));
+        context.runOnContext(ignored -> options.change(copy).onComplete(change -> completeOn(changed, change, caller)));
         return changed.future();
     }
 
-    private static <T> void tell(Promise<T> promise, AsyncResult<T> result, @Nullable Context where) {
+    private static <T> void completeOn(Promise<T> promise, AsyncResult<T> result, @Nullable Context where) {
         if (where == null) {
             promise.handle(result);
         } else {
@@ -259,33 +268,32 @@ public class GossipVerticle extends VerticleBase {
     }
 
     /**
-     * Tells what {@link #reconfigure} would do, and does nothing. May be called from any thread.
+     * Returns what {@link #reconfigure} would do, without changing anything. It can be called from any thread.
      *
-     * @return what would be changed and what needs a restart
-     * @throws IllegalArgumentException for options that can never work
-     * @throws io.gossip.core.engine.RefusedWriteException if one of the keys must not be set
-     * @throws IllegalStateException if the member does not run
+     * @return the options that would be applied and those that need a restart
+     * @throws IllegalArgumentException if the options are invalid
+     * @throws io.gossip.core.engine.RefusedWriteException if one of the keys would be rejected
+     * @throws IllegalStateException if the member is not running
      */
-    public Reconfiguration preview(GossipOptions wanted) {
-        return requireRunning().preview(wanted);
+    public Reconfiguration preview(GossipOptions newOptions) {
+        return requireRunning().preview(newOptions);
     }
 
     /**
-     * The options in force. May be called from any thread.
+     * Returns the current options. It can be called from any thread.
      *
-     * @return a copy, with node id and generation filled in
-     * @throws IllegalStateException if the member does not run
+     * @return a copy that includes the actual node id and generation
+     * @throws IllegalStateException if the member is not running
      */
     public GossipOptions options() {
-        return requireRunning().inForce();
+        return requireRunning().currentOptions();
     }
 
     /**
-     * The node behind this verticle, for exclusive access to its state ({@link GossipNode#withState}). Closing it is the
-     * business of who started it. May be called from any thread.
+     * Returns the underlying node, for example for exclusive access to its state with {@link GossipNode#withState}. Do
+     * not close a node that the verticle started. This method can be called from any thread.
      *
-     * @return the node, until the verticle is undeployed
-     * @throws IllegalStateException if the member does not run
+     * @throws IllegalStateException if the member is not running
      */
     public GossipNode node() {
         return requireRunning().node();
@@ -294,7 +302,7 @@ public class GossipVerticle extends VerticleBase {
     private ReconfigurableMember requireRunning() {
         ReconfigurableMember options = running;
         if (options == null) {
-            throw new IllegalStateException("the member is not running");
+            throw new IllegalStateException(NOT_RUNNING);
         }
         return options;
     }
@@ -308,40 +316,40 @@ public class GossipVerticle extends VerticleBase {
         LocalGossipService service = new LocalGossipService(vertx, serving, member);
         JsonRequestHandler requests = new JsonRequestHandler(vertx, service);
         MessageConsumer<Object> consumer = vertx.eventBus().localConsumer(addresses.service(), requests::handle);
-        undo.push(consumer::unregister);
-        undo.push(() -> {
+        cleanup.push(consumer::unregister);
+        cleanup.push(() -> {
             requests.close();
             member.leave();
             return givenNode == null ? node.close() : serving.withdraw();
         });
-        node.termination().onComplete(ended -> member.leave()); // whoever ends it
-        member.protect(node.connectionSecurity());
+        node.termination().onComplete(ended -> member.leave()); // also if the node is closed from outside
+        member.setSecurity(node.connectionSecurity());
         member.setService(service);
         // Publishing runs the application's interceptors, which must stay off the event loop of a cluster manager's
         // node.
         Executor publishing = NodeInternals.of(node).callbacks().executor();
-        member.notifyOn(publishing);
+        member.setNotificationExecutor(publishing);
         ChangePublisher publisher = new ChangePublisher(
-                node.clusterId(), told(member, addresses, publishing, options.isJsonPublications()));
+                node.clusterId(), publicationSink(member, addresses, publishing, options.isJsonPublications()));
         return consumer.completion()
-                .compose(registered -> node.configure(host.noted(Optional.empty()), access -> {
+                .compose(registered -> node.configure(host.toPersist(Optional.empty()), access -> {
                     if (givenNode != null) {
                         Map<String, String> keys = configuredKeys(node.self(), options, types);
-                        node.preview(node.options(), keys); // refuses before the first of them is written
-                        Future<?> awaited = serviceAwaits(options);
-                        if (awaited != null) { // the node gossips already, so the key has to wait
+                        node.preview(node.options(), keys); // validates all keys before the first write
+                        Future<?> awaited = serviceGate(options);
+                        if (awaited != null) { // the node is already gossiping, so the key must wait
                             String key = Objects.requireNonNull(keys.remove(ServiceInfo.KEY));
-                            awaited.onSuccess(started -> offerLate(serving, key, options));
+                            awaited.onSuccess(started -> offerDeferredService(serving, key, options));
                         }
                         keys.forEach(access::set);
                     }
-                    host.configured(access, options.getService());
+                    host.onOfferWritten(access, options.getService());
                     return true;
                 }))
-                .compose(told -> observeOnNode(
+                .compose(configured -> observeOnNode(
                         node,
                         snapshot -> {
-                            publisher.announce(snapshot);
+                            publisher.publishInitialState(snapshot);
                             Instant now = Instant.now();
                             member.reset(ClusterPicture.of(
                                     publisher.sequence(), snapshot, options.getRequiredKeys(), identity -> now));
@@ -349,44 +357,44 @@ public class GossipVerticle extends VerticleBase {
                         publisher::publish))
                 .compose(observing -> {
                     if (givenNode != null) {
-                        undo.push(observing::cancel);
+                        cleanup.push(observing::cancel);
                     }
-                    return measure(node, service);
+                    return startMeters(node, service);
                 })
                 .onSuccess(measured -> running = serving);
     }
 
-    private static void offerLate(ReconfigurableMember serving, String value, GossipOptions options) {
+    private static void offerDeferredService(ReconfigurableMember serving, String value, GossipOptions options) {
         serving.node().withState(access -> {
-            if (access.get(ServiceInfo.KEY).isEmpty()) { // else the application has offered another meanwhile
+            if (access.get(ServiceInfo.KEY).isEmpty()) { // unless the application has offered a service meanwhile
                 access.set(ServiceInfo.KEY, value);
-                serving.host().configured(access, options.getService());
+                serving.host().onOfferWritten(access, options.getService());
             }
             return true;
         });
     }
 
-    /** The service reads the picture together with the state, so the picture changes within the node's step. */
+    /** Observes within the node's protocol step, because the service expects the snapshot to match the node's state. */
     private static Future<Subscription> observeOnNode(
             GossipNode node, Handler<ClusterSnapshot> first, Handler<List<ClusterEvent>> changes) {
         return node.withState(access -> node.observe(first, changes)).compose(observing -> observing);
     }
 
-    /** Who hears of each publication, in this order: whoever hears a record may look for the picture. */
-    private Consumer<ClusterPublication> told(
-            LocalMember member, GossipAddresses addresses, Executor publishing, boolean inJson) {
+    /** Returns the consumers of each publication. The snapshot is updated first, because subscribers may read it. */
+    private Consumer<ClusterPublication> publicationSink(
+            LocalMember member, GossipAddresses addresses, Executor publishing, boolean asJson) {
         Consumer<ClusterPublication> all = member::apply;
         all = all.andThen(publication -> publishing.execute(
-                () -> vertx.eventBus().publish(address(addresses, publication), publication, LocalDelivery.once())));
-        return inJson ? all.andThen(new JsonPublisher(vertx, addresses)) : all;
+                () -> vertx.eventBus().publish(address(addresses, publication), publication, LocalDelivery.options())));
+        return asJson ? all.andThen(new JsonPublisher(vertx, addresses)) : all;
     }
 
-    private Future<?> measure(GossipNode node, LocalGossipService service) {
+    private Future<?> startMeters(GossipNode node, LocalGossipService service) {
         MeterRegistry meters = registry;
         return meters == null
                 ? Future.succeededFuture()
                 : NodeMeters.start(vertx, node, service::sample, meters)
-                        .onSuccess(stop -> undo.push(() -> {
+                        .onSuccess(stop -> cleanup.push(() -> {
                             stop.run();
                             return Future.succeededFuture();
                         }));
@@ -396,7 +404,7 @@ public class GossipVerticle extends VerticleBase {
         Map<String, String> keys = new LinkedHashMap<>(options.getInitialKeyValues());
         ServiceOffer offer = options.getService();
         if (offer != null) {
-            keys.remove(ServiceInfo.KEY); // the service comes last
+            keys.remove(ServiceInfo.KEY); // the service gets the highest version
             keys.put(
                     ServiceInfo.KEY,
                     ReconfigurableMember.serviceKey(offer, self.gossipAddress().toString(), types));
@@ -404,7 +412,7 @@ public class GossipVerticle extends VerticleBase {
         return keys;
     }
 
-    private static void check(@Nullable ServiceOffer offer, ServiceTypes types) {
+    private static void validateOffer(@Nullable ServiceOffer offer, ServiceTypes types) {
         if (offer != null) {
             ReconfigurableMember.serviceKey(offer, "127.0.0.1:0", types);
         }
@@ -418,11 +426,11 @@ public class GossipVerticle extends VerticleBase {
         LocalMember member = LocalMember.claim(vertx, addresses);
         try {
             GossipCodecs.acquire(vertx);
-        } catch (RuntimeException refused) {
+        } catch (RuntimeException failure) {
             member.release();
-            throw refused;
+            throw failure;
         }
-        undo.push(() -> {
+        cleanup.push(() -> {
             GossipCodecs.release(vertx);
             member.release();
             return Future.succeededFuture();

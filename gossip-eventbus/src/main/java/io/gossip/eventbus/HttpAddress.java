@@ -5,17 +5,19 @@ import io.gossip.transport.HostPort;
 import java.util.Optional;
 
 /**
- * Where a member answers HTTP, as the reserved key {@code gossip:http} has it: {@code host:port}, and with {@code
- * https://} before it if the member speaks TLS.
+ * The HTTP address that a member advertises in the reserved key {@code gossip:http}. The text form is
+ * {@code host:port}, with the prefix {@code https://} for TLS.
+ *
+ * @param address the host and port
+ * @param secure whether the server uses TLS
  */
 public record HttpAddress(HostPort address, boolean secure) {
     private static final String SECURE = "https://";
 
     /**
-     * Reads what a member wrote; members may write anything.
+     * Parses the value of the key. Other members can write any value, so this never throws.
      *
-     * @param text the value of the key
-     * @return the address; empty if it is none that can be connected to
+     * @return the address, or empty if it is malformed, is a wildcard address or has port 0
      */
     public static Optional<HttpAddress> parse(String text) {
         boolean secure = text.startsWith(SECURE);
@@ -29,7 +31,7 @@ public record HttpAddress(HostPort address, boolean secure) {
         }
     }
 
-    /** {@return the value of the key} */
+    /** {@return the text form, which {@link #parse} reads} */
     @Override
     public String toString() {
         return (secure ? SECURE : "") + address;

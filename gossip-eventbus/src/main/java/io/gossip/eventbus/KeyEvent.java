@@ -5,16 +5,16 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 
 /**
- * One key of one member changed, as {@link ClusterView#onKeys} tells it.
+ * A change to one key of one member, as {@link ClusterView#onKeys} reports it.
  *
- * @param member whose key
- * @param key what follows the prefix that was asked for; empty if the key equals it
- * @param value its value; empty once it is deleted
- * @param version its version, unsigned
- * @param kind what happened to it
+ * @param member the owner of the key
+ * @param key the key without the watched prefix; empty if the key equals the prefix
+ * @param value the value; empty if the key was deleted
+ * @param version the key's version, unsigned
+ * @param kind the kind of change
  */
 public record KeyEvent(NodeIdentity member, String key, String value, long version, KeyChange.Kind kind) {
-    /** {@return whether the key can be read now; false once it is deleted or collected} */
+    /** {@return whether the key exists after the change; false if it was deleted or has expired} */
     public boolean isSet() {
         return switch (kind) {
             case SET, DELETE_AFTER_TTL -> true;

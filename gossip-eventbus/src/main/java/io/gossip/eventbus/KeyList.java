@@ -9,11 +9,11 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * Visible keys of one member, the answer to {@code get} (one key) and {@code keys}. As JSON
+ * The reply to the requests {@code get} (one key) and {@code keys}. Its JSON form is
  * {@code {"node":ID,"keys":[{"key","value","version","status"}…]}}.
  *
- * @param node whose keys
- * @param keys in UTF-8 order of the keys
+ * @param node the owner of the keys
+ * @param keys the entries that are not deleted, in UTF-8 order of their keys
  */
 public record KeyList(NodeIdentity node, List<KeyMutation> keys) {
     public KeyList {
@@ -28,10 +28,8 @@ public record KeyList(NodeIdentity node, List<KeyMutation> keys) {
     }
 
     /**
-     * Reads what {@link #toJson()} wrote.
+     * Parses the format of {@link #toJson()}.
      *
-     * @param json the reply
-     * @return the reply
      * @throws IllegalArgumentException if a field is missing or malformed
      */
     public static KeyList fromJson(JsonObject json) {

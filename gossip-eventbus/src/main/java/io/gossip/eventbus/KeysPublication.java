@@ -9,15 +9,15 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * All that one step changed in the keys of one member.
+ * A publication of all changes that one protocol step made to the keys of one member.
  *
- * @param sequence place among the publications of both addresses
- * @param clusterId the cluster
- * @param node whose keys
- * @param reset whether the member's keys are to be forgotten before the changes are applied
- * @param maxVersion max version after the step, unsigned
- * @param lastGcVersion last GC version after the step, unsigned
- * @param changes in version order; empty when only the versions moved
+ * @param sequence the sequence number, which counts membership and key publications together
+ * @param clusterId the id of the cluster
+ * @param node the owner of the keys
+ * @param reset whether to discard all keys of the member before applying the changes
+ * @param maxVersion the member's max version after the step, unsigned
+ * @param lastGcVersion the member's last GC version after the step, unsigned
+ * @param changes the changes in version order; empty if only the versions changed
  */
 public record KeysPublication(
         long sequence,
@@ -47,9 +47,8 @@ public record KeysPublication(
     }
 
     /**
-     * Reads what {@link #toJson()} wrote.
+     * Parses the format of {@link #toJson()}.
      *
-     * @param json the body
      * @throws IllegalArgumentException if a field is missing or malformed
      */
     public static KeysPublication fromJson(JsonObject json) {

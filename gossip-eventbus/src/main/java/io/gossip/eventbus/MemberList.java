@@ -7,11 +7,11 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * All listed members, the answer to {@code members}. As JSON {@code {"sequence","cluster_id","members":[…]}}.
+ * The reply to the request {@code members}. Its JSON form is {@code {"sequence","cluster_id","members":[…]}}.
  *
- * @param sequence the publication up to which the list is true
- * @param clusterId the cluster
- * @param members in identity order, dead and left ones included
+ * @param sequence the sequence number of the last publication that the list includes
+ * @param clusterId the id of the cluster
+ * @param members all members in identity order, including those that are dead or have left
  */
 public record MemberList(long sequence, String clusterId, List<MemberSummary> members) {
     public MemberList {
@@ -29,10 +29,8 @@ public record MemberList(long sequence, String clusterId, List<MemberSummary> me
     }
 
     /**
-     * Reads what {@link #toJson()} wrote.
+     * Parses the format of {@link #toJson()}.
      *
-     * @param json the reply
-     * @return the reply
      * @throws IllegalArgumentException if a field is missing or malformed
      */
     public static MemberList fromJson(JsonObject json) {

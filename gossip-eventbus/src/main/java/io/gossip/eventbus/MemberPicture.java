@@ -19,10 +19,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One listed member in a {@link ClusterPicture}.
+ * An immutable snapshot of one member, as part of a {@link ClusterPicture}.
  *
- * <p>An unchanged member is the same object in the next picture, so whatever is derived from it (bytes of JSON, say) may
- * be kept by reference.
+ * <p>Applying a publication keeps the same object for each unchanged member. Derived data, such as encoded JSON, can
+ * therefore be cached by object identity.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -35,7 +35,7 @@ public final class MemberPicture {
     private final long lastGcVersion;
     private final KeyTable keys;
 
-    // Parsed on demand; two threads may both do so, to the same result.
+    // Parsed lazily. Two threads may race, and compute the same result.
     private @Nullable Parsed parsed;
 
     private record Parsed(Optional<ServiceInfo> service) {}
@@ -69,7 +69,7 @@ public final class MemberPicture {
                 KeyTable.of(node.entries()));
     }
 
-    /** A member as it is listed for the first time: dead and without keys, until later events tell more. */
+    /** Returns a newly listed member, which is dead and has no keys until later publications update it. */
     static MemberPicture joined(NodeIdentity identity) {
         return new MemberPicture(identity, MemberState.DEAD, Instant.now(), 0, 0, 0, KeyTable.EMPTY);
     }
@@ -95,77 +95,82 @@ public final class MemberPicture {
         return next;
     }
 
-    /** {@return who it is} */
+    /** {@return the member's identity} */
     public NodeIdentity identity() {
         return identity;
     }
 
-    /** {@return what the publishing node thinks of it} */
+    /** {@return the member's state as the local node sees it} */
     public MemberState state() {
         return state;
     }
 
     /**
-     * {@return when the publishing node saw it take this state, by that node's clock; nothing older than the node's own
-     * start. Empty if the picture was made of a snapshot alone}
+     * Returns when the local node saw the member enter its state. The time is from the local clock, and is never before
+     * the local node started.
+     *
+     * @return the time, or empty if this snapshot was converted directly from an engine snapshot
      */
     public Optional<Instant> since() {
         return Optional.ofNullable(since);
     }
 
-    /** {@return whether it is live} */
+    /** {@return whether the member is live} */
     public boolean isLive() {
         return state == MemberState.LIVE;
     }
 
-    /** {@return its heartbeat when the snapshot under this picture was taken, unsigned; publications do not carry it} */
+    /**
+     * {@return the member's heartbeat, unsigned, as of the last full snapshot of the node; publications do not carry
+     * it}
+     */
     public long heartbeat() {
         return heartbeat;
     }
 
-    /** {@return version of its latest change, unsigned} */
+    /** {@return the version of the member's latest known change, unsigned} */
     public long maxVersion() {
         return maxVersion;
     }
 
-    /** {@return greatest version among its collected entries, unsigned} */
+    /** {@return the highest version among the member's garbage-collected entries, unsigned} */
     public long lastGcVersion() {
         return lastGcVersion;
     }
 
-    /** {@return all its entries, tombstones and reserved keys included, in UTF-8 order of the keys; unmodifiable} */
+    /** {@return all entries, including tombstones and reserved keys, in UTF-8 order of their keys; unmodifiable} */
     public List<KeyMutation> entries() {
         return keys.entries();
     }
 
     /**
-     * Its entries whose keys begin with a prefix, tombstones and reserved keys included.
+     * Finds the entries with a key prefix by binary search, including tombstones and reserved keys.
      *
-     * @param prefix what the keys begin with; may be empty
-     * @return in UTF-8 order of the keys; an unmodifiable view, found by binary search
+     * @param prefix the key prefix, which may be empty
+     * @return an unmodifiable view in UTF-8 order of the keys
      */
     public List<KeyMutation> entries(String prefix) {
         return keys.entries(prefix);
     }
 
-    /** {@return how many keys it shows, tombstones and reserved keys not counted} */
+    /** {@return the number of keys, without tombstones and reserved keys} */
     public int keyCount() {
-        return keys.shown();
+        return keys.visibleCount();
     }
 
     /**
-     * Finds one entry, tombstones included.
+     * Finds the entry of a key, which may be a tombstone.
      *
-     * @return its entry; empty if there is none
+     * @return the entry, or empty if there is none
      */
     public Optional<KeyMutation> entry(String key) {
         return keys.find(key);
     }
 
     /**
-     * Reads one key.
+     * Reads the value of a key.
      *
-     * @return its value; empty if absent or deleted
+     * @return the value, or empty if the key is absent or deleted
      */
     public Optional<String> value(String key) {
         return entry(key)
@@ -178,7 +183,7 @@ public final class MemberPicture {
         return value(Zones.KEY).filter(Zones::isValid);
     }
 
-    /** {@return the service it offers; empty if none, or if its key {@code service} holds something else} */
+    /** {@return the member's service, or empty if its key {@code service} is absent or does not describe a service} */
     public Optional<ServiceInfo> service() {
         Parsed known = parsed;
         if (known == null) {
@@ -188,7 +193,7 @@ public final class MemberPicture {
         return known.service();
     }
 
-    /** {@return the member without its keys} */
+    /** {@return a summary of the member without its keys} */
     public MemberSummary summary() {
         return new MemberSummary(identity, state, service().orElse(null), keyCount(), maxVersion, lastGcVersion);
     }

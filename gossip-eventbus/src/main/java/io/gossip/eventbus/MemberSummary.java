@@ -9,15 +9,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One listed member without its keys. As JSON {@code {"id":ID,"state","service","keys","max_version","last_gc_version"}}
- * with the state in lower case.
+ * A summary of one member without its keys. Its JSON form is
+ * {@code {"id":ID,"state","service","keys","max_version","last_gc_version"}}, with the state in lower case.
  *
- * @param identity who it is
- * @param state what the answering node thinks of it
- * @param service the service it offers; null if none, or if its key holds something else
- * @param keys how many keys it shows, reserved ones not counted
- * @param maxVersion unsigned
- * @param lastGcVersion unsigned
+ * @param identity the member's identity
+ * @param state the member's state as the local node sees it
+ * @param service the member's service, or null if its key {@code service} is absent or does not describe a service
+ * @param keys the number of keys, without tombstones and reserved keys
+ * @param maxVersion the version of the member's latest known change, unsigned
+ * @param lastGcVersion the highest version among its garbage-collected entries, unsigned
  */
 public record MemberSummary(
         NodeIdentity identity,
@@ -38,7 +38,7 @@ public record MemberSummary(
     }
 
     /**
-     * Reads what {@link #toJson()} wrote.
+     * Parses the format of {@link #toJson()}.
      *
      * @throws IllegalArgumentException if a field is missing or malformed
      */

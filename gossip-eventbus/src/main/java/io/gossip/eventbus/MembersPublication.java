@@ -7,17 +7,18 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * Members came, went or changed their state. Within one publication no member's later list contradicts an earlier one:
- * a member may have joined and become alive, but not have died and become alive.
+ * A publication of membership changes. Apply the lists in the order in which they are declared. A member is in several
+ * lists only if its changes happened in that order: it can join and become live in one publication, but it cannot die
+ * and become live again.
  *
- * @param sequence place among the publications of both addresses
- * @param clusterId the cluster
- * @param joined listed for the first time
- * @param alive became live, for the first time or again
- * @param dead silent or retired
- * @param left said goodbye
- * @param removed no longer listed
- * @param liveNodes all live members after the change, the publishing node included, in identity order
+ * @param sequence the sequence number, which counts membership and key publications together
+ * @param clusterId the id of the cluster
+ * @param joined the members that are listed for the first time, initially as dead and without keys
+ * @param alive the members that became live, for the first time or again
+ * @param dead the members that are considered failed, or have a newer live generation
+ * @param left the members that left gracefully
+ * @param removed the members that are no longer listed
+ * @param liveNodes all live members after the change, including the local one, in identity order
  */
 public record MembersPublication(
         long sequence,
@@ -52,9 +53,8 @@ public record MembersPublication(
     }
 
     /**
-     * Reads what {@link #toJson()} wrote.
+     * Parses the format of {@link #toJson()}.
      *
-     * @param json the body
      * @throws IllegalArgumentException if a field is missing or malformed
      */
     public static MembersPublication fromJson(JsonObject json) {

@@ -13,18 +13,18 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * How the node itself fares, the answer to a question about it: what no publication tells, because it changes all the time.
+ * The status of the local node. It contains the values that change too often to be published.
  *
- * @param sequence the last publication
- * @param clusterId the cluster
- * @param self this node
- * @param protocolVersion version in which it opens handshakes
- * @param transport how its socket does
- * @param store how what it remembers is stored
- * @param stats counters and gauges of the engine
- * @param vitals what the failure detector thinks of each listed member but this node, in identity order
- * @param readiness whether it may be relied on
- * @param seedAddresses addresses of the seed nodes, in address order; not in the JSON
+ * @param sequence the sequence number of the last publication
+ * @param clusterId the id of the cluster
+ * @param self the identity of the node
+ * @param protocolVersion the protocol version in which the node starts handshakes
+ * @param transport the health of its socket
+ * @param store the health of its persistent store
+ * @param stats the counters and gauges of the engine
+ * @param vitals the failure detector's values for every other member, in identity order
+ * @param readiness whether the node is ready to receive traffic
+ * @param seedAddresses the seed addresses, sorted; not part of the JSON form
  */
 public record NodeStatus(
         long sequence,
@@ -42,17 +42,7 @@ public record NodeStatus(
         seedAddresses = List.copyOf(seedAddresses);
     }
 
-    /**
-     * The status of a node without seed nodes.
-     *
-     * @param sequence the last publication
-     * @param protocolVersion version in which it opens handshakes
-     * @param transport how its socket does
-     * @param store how what it remembers is stored
-     * @param stats counters and gauges of the engine
-     * @param vitals what the failure detector thinks of each listed member but this node, in identity order
-     * @param readiness whether it may be relied on
-     */
+    /** Creates a status without seed addresses. */
     public NodeStatus(
             long sequence,
             String clusterId,
@@ -67,10 +57,11 @@ public record NodeStatus(
     }
 
     /**
-     * The status as JSON: {@code
-     * {"sequence","cluster_id","self":ID,"protocol_version","transport":{"state","last_error"},"store":{"state","last_error"},"members":{"live","dead","left"},
-     * "readiness":{"ready","reason"},"rounds","answered","superseded","vitals":[{"id":ID,"state","phi","silence_ms","detection_timeout_ms",
-     * "removed_in_ms","heartbeat"}…]}}; what is not known yet is null. Most counters are left to the metrics.
+     * Returns the status as JSON. Unknown values are null, and most counters are available only as metrics. The format
+     * is {@code {"sequence","cluster_id","self":ID,"protocol_version","transport":{"state","last_error"},
+     * "store":{"state","last_error"},"members":{"live","dead","left"},"readiness":{"ready","reason"},
+     * "rounds","answered","superseded","vitals":[{"id":ID,"state","phi","silence_ms","detection_timeout_ms",
+     * "removed_in_ms","heartbeat"}…]}}.
      */
     public JsonObject toJson() {
         return StatusJson.write(this);

@@ -2,12 +2,14 @@
 package io.gossip.eventbus;
 
 /**
- * Whether a node may be relied on: its picture of the cluster is more than itself, or nobody said that there is more.
+ * The result of a node's readiness check. A node becomes ready when a peer has responded, when it has no other seed
+ * nodes, or when its {@linkplain GossipOptions#setReadyTimeoutMillis ready timeout} expires. It is not ready while its
+ * socket is broken, a newer generation of it is live, or its cluster manager is down.
  *
- * <p>Once a peer has answered, losing all peers does not undo it: taking every member out of service because of a
- * partition would only add to the trouble.
+ * <p>A node stays ready if it later loses all its peers. Otherwise a network partition would take every member out of
+ * service.
  *
- * @param ready whether others may be sent here
- * @param reason why, or why not: one line for people
+ * @param ready whether the node is ready to receive traffic
+ * @param reason a one-line, human-readable explanation
  */
 public record Readiness(boolean ready, String reason) {}

@@ -2,15 +2,15 @@
 package io.gossip.eventbus;
 
 /**
- * A handler that was added somewhere, until it is closed.
+ * The registration of a handler, which lasts until it is closed.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 @FunctionalInterface
 public interface Registration extends AutoCloseable {
     /**
-     * Takes the handler away. Closed on the context that calls it, it is not called again; closed from elsewhere, a call
-     * that is under way still finishes. A second time does nothing.
+     * Removes the handler. If this is called on the handler's context, the handler is not called again. From another
+     * thread, a call that is in progress still finishes. This method is idempotent.
      */
     @Override
     void close();

@@ -7,12 +7,13 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /**
- * The service that a member offers, as it stands under its key {@value #KEY}: {@code {"type","sharded","shard","host"}}.
+ * The service that a member offers. It is stored in the member's key {@value #KEY} as
+ * {@code {"type","sharded","shard","host"}}.
  *
- * @param type name of the service, see {@link ServiceTypes}
+ * @param type the service type; see {@link ServiceTypes}
  * @param sharded whether services of this type are split into shards
- * @param shard which shard, 0 or above; 0 for types that are not sharded
- * @param host where the service answers, {@code host:port}; the host by name or address, an IPv6 address in brackets
+ * @param shard 0 or greater; 0 for a type that is not sharded
+ * @param host the address of the service as {@code host:port}, with a host name or an IP address (IPv6 in brackets)
  */
 public record ServiceInfo(String type, boolean sharded, long shard, String host) {
     /** The key under which a member publishes its service. */
@@ -28,10 +29,9 @@ public record ServiceInfo(String type, boolean sharded, long shard, String host)
     }
 
     /**
-     * Reads the value of the key {@value #KEY}. Members may write there what they like, so this never fails.
+     * Parses the value of the key {@value #KEY}. Other members can write any value, so this never throws.
      *
-     * @param value the key's value
-     * @return the service; empty if the value is not one
+     * @return the service, or empty if the value does not describe one
      */
     public static Optional<ServiceInfo> parse(String value) {
         try {
@@ -42,7 +42,7 @@ public record ServiceInfo(String type, boolean sharded, long shard, String host)
     }
 
     /**
-     * Reads what {@link #toJson()} wrote.
+     * Parses the format of {@link #toJson()}.
      *
      * @throws IllegalArgumentException if a field is missing or malformed
      */

@@ -6,22 +6,23 @@ import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The service that a member is configured to offer from its start. As JSON {@code {"type","shard","host"}}.
+ * The service that a member is configured to offer from startup. Its JSON form is {@code {"type","shard","host"}}.
  *
  * @param type one of the node's {@link ServiceTypes}
- * @param shard 0 or above; 0 for a type that is not sharded
- * @param host where it answers, {@code host:port}; null for where the member serves HTTP, or gossips while it does not
+ * @param shard 0 or greater; 0 for a type that is not sharded
+ * @param host the address of the service as {@code host:port}. Null selects the member's HTTP address, or its gossip
+ *     address while it does not serve HTTP
  */
 public record ServiceOffer(
         String type, long shard, @Nullable String host) {
-    /** {@return the offer as JSON, without a host if it has none} */
+    /** {@return the offer as JSON, which omits a null host} */
     public JsonObject toJson() {
         JsonObject json = new JsonObject().put("type", type).put("shard", shard);
         return host == null ? json : json.put("host", host);
     }
 
     /**
-     * Reads what {@link #toJson()} wrote; the shard may be left out.
+     * Parses the format of {@link #toJson()}. The shard defaults to 0.
      *
      * @throws IllegalArgumentException if a field is missing or malformed
      */

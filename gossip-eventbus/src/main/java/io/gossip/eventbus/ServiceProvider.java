@@ -3,9 +3,9 @@ package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
 
-/** A ready member and the service it offers. */
+/** A {@linkplain ClusterPicture#isReady ready} member and the service that it offers. */
 public record ServiceProvider(NodeIdentity member, ServiceInfo service) {
-    /** {@return where the service answers, {@code host:port}} */
+    /** {@return the address of the service as {@code host:port}} */
     public String host() {
         return service.host();
     }

@@ -14,21 +14,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Services by type and shard: offers this member's own, finds those of ready members. A member offers at most one, under
- * its key {@value ServiceInfo#KEY}; one that offers none is a spectator. Services die with their members: whoever falls
- * silent or leaves is not found any more.
+ * Service discovery: registers the local member's service, and finds the providers of a service by type and shard. A
+ * member offers at most one service, in its key {@value ServiceInfo#KEY}. A member that offers none is called a
+ * <i>spectator</i>. A provider disappears when its member fails or leaves, so there is no registration to renew.
  *
- * <p>Look-ups read the view's latest picture and cost the node nothing. What may be offered is checked against the
- * node's {@link ServiceTypes}; what others offer is found whatever its type.
+ * <p>Lookups read the view's latest snapshot and send no request. They are eventually consistent, and return only
+ * {@linkplain ClusterPicture#isReady ready} members. The local service must have one of the node's
+ * {@link ServiceTypes}, but lookups find services of any type.
  *
- * <p><b>Threads:</b> thread-safe. Futures of look-ups complete, and handlers are called, on the view's context.
+ * <p><b>Threads:</b> thread-safe. Handlers run, and the futures of lookups complete, on the view's context.
  */
 public final class ServiceRegistry {
     private record Slot(String type, @Nullable Long shard) {}
 
     private final ClusterView view;
     private final GossipService service;
-    private final Map<Slot, AtomicInteger> turns = new ConcurrentHashMap<>();
+    private final Map<Slot, AtomicInteger> roundRobinCounters = new ConcurrentHashMap<>();
 
     private ServiceRegistry(ClusterView view, GossipService service) {
         this.view = view;
@@ -36,64 +37,69 @@ public final class ServiceRegistry {
     }
 
     /**
-     * A registry that reads a view and writes through a service, both of the same address prefix.
+     * Creates a registry, which holds no resources and does not need to be closed. The view and the client must have
+     * the same address prefix.
      *
-     * @param view shows who offers what; remains the caller's to close
-     * @param service writes this member's own service
-     * @return the registry; nothing of it needs to be closed
+     * @param view the view for lookups, which the caller must close
+     * @param service the client that writes the local member's service
      */
     public static ServiceRegistry create(ClusterView view, GossipService service) {
         return new ServiceRegistry(view, service);
     }
 
     /**
-     * Offers a service from now on, in place of the former one if there is one.
+     * Offers a service in place of the current one.
      *
      * @param type one of the node's {@link ServiceTypes}
-     * @param shard 0 or above; 0 for a type that is not sharded
-     * @param host {@code host:port}; null to keep that of the former service; without one, as {@link ServiceOffer#host()}
-     * @return what it did; fails with code 400 for an unknown type, a bad host or a bad shard
+     * @param shard 0 or greater; 0 for a type that is not sharded
+     * @param host the address as {@code host:port}. Null keeps the address of the current service or, if there is none,
+     *     selects the default of {@link ServiceOffer#host()}
+     * @return the result of the write; fails with code 400 if the type is unknown, or the host or shard is invalid
      */
     public Future<WriteReply> register(String type, long shard, @Nullable String host) {
         return service.setService(type, shard, host);
     }
 
-    /** {@return what it did to become a spectator; {@code ABSENT} if no service was offered} */
+    /**
+     * Stops offering a service.
+     *
+     * @return the result of the write, whose outcome is {@code ABSENT} if no service was offered
+     */
     public Future<WriteReply> withdraw() {
         return service.withdrawService();
     }
 
     /**
-     * Finds who offers a type of service.
+     * Finds the providers of a service type.
      *
-     * @return ready members in identity order; empty if nobody offers it
+     * @return the providers in identity order; empty if there are none
      */
     public List<ServiceProvider> providers(String type) {
         return view.current().providers(type);
     }
 
     /**
-     * Finds who offers one shard of a type of service.
+     * Finds the providers of one shard of a service type.
      *
-     * @return ready members in identity order; empty if nobody offers it
+     * @return the providers in identity order; empty if there are none
      */
     public List<ServiceProvider> providers(String type, long shard) {
         return view.current().providers(type, shard);
     }
 
     /**
-     * Picks the providers of a type in turn, beginning anywhere.
+     * Selects a provider of a service type by round-robin, starting at a random one.
      *
-     * @return the next one; empty if nobody offers it
+     * @return the next provider, or empty if there are none
      */
     public Optional<ServiceProvider> next(String type) {
         return next(new Slot(type, null), providers(type));
     }
 
     /**
-     * Picks the providers of one shard of a type in turn, beginning anywhere.
+     * Selects a provider of one shard by round-robin, starting at a random one.
      *
-     * @return the next one; empty if nobody offers it
+     * @return the next provider, or empty if there are none
      */
     public Optional<ServiceProvider> next(String type, long shard) {
         return next(new Slot(type, shard), providers(type, shard));
@@ -128,34 +134,34 @@ public final class ServiceRegistry {
     }
 
     /**
-     * Has a handler called with the providers of a type: now, and whenever they change.
+     * Adds a handler that receives the current providers of a service type, and then every change to them.
      *
-     * @param handler called on the view's context with all providers, in identity order
-     * @return takes the handler away
+     * @param handler runs on the view's context, and receives all providers in identity order
+     * @return a registration that removes the handler when it is closed
      */
     public Registration onProviders(String type, Handler<? super List<ServiceProvider>> handler) {
-        return ProviderWatcher.begin(view, type, handler);
+        return ProviderWatcher.start(view, type, handler);
     }
 
     /**
-     * Waits until a type has enough providers.
+     * Waits until a service type has a minimum number of providers.
      *
-     * @param least how many there must be
-     * @param timeout how long to wait at most
-     * @return all providers then; fails like {@link ClusterView#await}
+     * @param minCount the minimum number of providers
+     * @param timeout the maximum time to wait
+     * @return all providers at that time; fails like {@link ClusterView#await}
      */
-    public Future<List<ServiceProvider>> awaitProviders(String type, int least, Duration timeout) {
-        return view.await(picture -> picture.providers(type).size() >= least, timeout)
+    public Future<List<ServiceProvider>> awaitProviders(String type, int minCount, Duration timeout) {
+        return view.await(picture -> picture.providers(type).size() >= minCount, timeout)
                 .map(picture -> picture.providers(type));
     }
 
     private Optional<ServiceProvider> next(Slot slot, List<ServiceProvider> providers) {
         if (providers.isEmpty()) {
-            turns.remove(slot); // what nobody offers must not be remembered for ever
+            roundRobinCounters.remove(slot); // keeps the map from growing with services that are gone
             return Optional.empty();
         }
-        AtomicInteger turn = turns.computeIfAbsent(
+        AtomicInteger counter = roundRobinCounters.computeIfAbsent(
                 slot, first -> new AtomicInteger(ThreadLocalRandom.current().nextInt()));
-        return Optional.of(providers.get(Math.floorMod(turn.getAndIncrement(), providers.size())));
+        return Optional.of(providers.get(Math.floorMod(counter.getAndIncrement(), providers.size())));
     }
 }

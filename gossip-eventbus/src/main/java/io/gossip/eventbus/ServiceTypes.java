@@ -8,12 +8,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The service types that a node lets its own member offer. Other members' services are shown whatever their type.
+ * The service types that the local member may offer. Lookups find other members' services whatever their type.
  *
  * <p><b>Threads:</b> immutable.
  */
 public final class ServiceTypes {
-    /** The six that every node knows. */
+    /**
+     * The built-in types: {@code searcher}, {@code data_processor}, {@code storage} and {@code analytics}, which are
+     * sharded, and {@code api_gateway} and {@code load_balancer}, which are not.
+     */
     public static final ServiceTypes KNOWN = new ServiceTypes(Map.of(
             "searcher", true,
             "data_processor", true,
@@ -29,15 +32,14 @@ public final class ServiceTypes {
     }
 
     /**
-     * These types and some more; a name that is known already gets the new meaning.
+     * Returns these types together with additional ones, which replace existing types of the same name.
      *
-     * @param more by name, whether the type is sharded
-     * @return the larger set
+     * @param additional maps each type name to whether the type is sharded
      * @throws IllegalArgumentException if a name is blank
      */
-    public ServiceTypes with(Map<String, Boolean> more) {
+    public ServiceTypes with(Map<String, Boolean> additional) {
         Map<String, Boolean> all = new TreeMap<>(shardedByName);
-        more.forEach((name, sharded) -> {
+        additional.forEach((name, sharded) -> {
             if (name.isBlank()) {
                 throw new IllegalArgumentException("name of a service type must not be blank");
             }
@@ -46,29 +48,23 @@ public final class ServiceTypes {
         return new ServiceTypes(all);
     }
 
-    /** {@return the names, sorted} */
+    /** {@return the type names, sorted} */
     public Set<String> names() {
         return shardedByName.keySet();
     }
 
-    /**
-     * Tells whether this node may offer a type.
-     *
-     * @param type its name
-     * @return whether it is one of {@link #names()}
-     */
+    /** {@return whether the type is one of {@link #names()}} */
     public boolean isKnown(String type) {
         return shardedByName.containsKey(type);
     }
 
     /**
-     * A service of one of these types, checked.
+     * Validates and creates a service of one of these types.
      *
      * @param type one of {@link #names()}
-     * @param shard 0 or above; must be 0 for a type that is not sharded
-     * @param host {@code host:port}, the host by name or address
-     * @throws IllegalArgumentException saying what is wrong and what is allowed: "Unknown service type …",
-     *     "Invalid host format …", "Invalid shard …"
+     * @param shard 0 or greater; must be 0 for a type that is not sharded
+     * @param host the address as {@code host:port}, with a host name or an IP address
+     * @throws IllegalArgumentException if the type is unknown, or the shard or host is invalid
      */
     public ServiceInfo service(String type, long shard, String host) {
         Boolean sharded = shardedByName.get(type);

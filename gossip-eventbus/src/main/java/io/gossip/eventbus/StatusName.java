@@ -4,12 +4,12 @@ package io.gossip.eventbus;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 
-/** What JSON calls the status of a key and of a change of one. */
+/** The JSON names of entry statuses and of kinds of key changes. */
 public final class StatusName {
     private StatusName() {}
 
     /**
-     * The name of a key's status.
+     * Returns the JSON name of an entry status.
      *
      * @return {@code Set}, {@code Delete} or {@code DeleteAfterTtl}
      */
@@ -22,9 +22,9 @@ public final class StatusName {
     }
 
     /**
-     * The name of the status that a change left a key with.
+     * Returns the JSON name of a kind of change.
      *
-     * @return that of the status, or {@code Expired} for an entry that was collected
+     * @return the name of the resulting entry status, or {@code Expired} if the entry was garbage-collected
      */
     public static String of(KeyChange.Kind kind) {
         return switch (kind) {

@@ -5,25 +5,24 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which version one of this member's keys must have for a write to happen. It is looked at in the same step as the write: of
- * two who both replace the version that they read, one is refused.
+ * A condition on the current version of a key, for compare-and-set. It is checked atomically with the write, so if two
+ * writers try to replace the same version, one of them fails. An absent or deleted key has version 0.
  *
- * <p>A key that cannot be read, because it was never set or is deleted, has version 0.
- *
- * <p>In the JSON of a request: {@code "if_generation"}, {@code "if_version_in":[…]} and {@code "if_version_not_in":[…]}, each
- * optional.
+ * <p>A JSON request expresses it with the optional fields {@code "if_generation"}, {@code "if_version_in":[…]} and
+ * {@code "if_version_not_in":[…]}.
  *
  * <p><b>Threads:</b> immutable.
  *
- * @param generation in which the versions were read, unsigned: a later run of the member counts anew; null for the present one
- * @param versions one of which the key must have, unsigned; null for any
- * @param otherVersions none of which the key may have, unsigned
+ * @param generation the member's generation in which the versions were read, unsigned, or null for the current one.
+ *     Versions start again in each generation
+ * @param versions the versions that the key may have, unsigned, or null for any
+ * @param otherVersions the versions that the key must not have, unsigned
  * @see GossipService#onlyIf
  */
 public record WriteCondition(
         @Nullable Long generation, @Nullable Set<Long> versions, Set<Long> otherVersions) {
 
-    /** Always holds. */
+    /** The condition that always holds. */
     public static final WriteCondition NONE = new WriteCondition(null, null, Set.of());
 
     public WriteCondition {
@@ -32,28 +31,31 @@ public record WriteCondition(
     }
 
     /**
-     * Only if the key still has the version that was read.
+     * Returns the condition that the key has the given version.
      *
-     * @param version as in {@link WriteReply} or {@link io.gossip.core.state.KeyMutation}, unsigned
+     * @param version a version from {@link WriteReply} or {@link io.gossip.core.state.KeyMutation}, unsigned
      */
     public static WriteCondition version(long version) {
         return new WriteCondition(null, Set.of(version), Set.of());
     }
 
-    /** {@return only if the key cannot be read} */
+    /** {@return the condition that the key is absent or deleted} */
     public static WriteCondition absent() {
         return version(0);
     }
 
-    /** {@return only if the key can be read} */
+    /** {@return the condition that the key exists} */
     public static WriteCondition present() {
         return new WriteCondition(null, null, Set.of(0L));
     }
 
-    /** {@return whether a key of this version may be written by a member of this generation, both unsigned} */
-    public boolean holds(long presentGeneration, long presentVersion) {
-        boolean comparable = generation == null || generation == presentGeneration || presentVersion == 0;
-        return (versions == null || (comparable && versions.contains(presentVersion)))
-                && !(comparable && otherVersions.contains(presentVersion));
+    /**
+     * {@return whether the condition holds for the member's current generation and the key's current version, both
+     * unsigned}
+     */
+    public boolean holds(long currentGeneration, long currentVersion) {
+        boolean comparable = generation == null || generation == currentGeneration || currentVersion == 0;
+        return (versions == null || (comparable && versions.contains(currentVersion)))
+                && !(comparable && otherVersions.contains(currentVersion));
     }
 }

@@ -7,10 +7,11 @@ import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 
 /**
- * What a write of this member's own state did. As JSON {@code {"version","outcome"}} with the outcome in lower case.
+ * The result of a write to the local member's keys. Its JSON form is {@code {"version","outcome"}}, with the outcome in
+ * lower case.
  *
- * @param version the key's version after it, unsigned; 0 if the key is absent
- * @param outcome what happened
+ * @param version the key's version after the write, unsigned; 0 if the key is absent
+ * @param outcome the effect of the write
  */
 public record WriteReply(long version, WriteResult.Outcome outcome) {
     /** {@return the reply as JSON} */
@@ -21,7 +22,7 @@ public record WriteReply(long version, WriteResult.Outcome outcome) {
     }
 
     /**
-     * Reads what {@link #toJson()} wrote.
+     * Parses the format of {@link #toJson()}.
      *
      * @throws IllegalArgumentException if a field is missing or malformed
      */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Tells the application about the cluster over the event bus: {@link io.gossip.eventbus.GossipVerticle} runs one member
- * and publishes what changes, {@link io.gossip.eventbus.GossipService} asks and writes, {@link io.gossip.eventbus.ClusterView} follows. It knows
- * neither HTTP nor sockets.
+ * The API for embedding a cluster member in a Vert.x application. {@link io.gossip.eventbus.GossipVerticle} runs the
+ * member, {@link io.gossip.eventbus.GossipService} reads and writes keys, {@link io.gossip.eventbus.ClusterView}
+ * reports changes, and {@link io.gossip.eventbus.ServiceRegistry} provides service discovery.
  */
 @NullMarked
 package io.gossip.eventbus;

@@ -101,7 +101,8 @@ class ChangePublisherTest {
     private void announce() {
         NodeSnapshot node =
                 new NodeSnapshot(A, 1, List.of(Samples.entry("a", "2", 2), Samples.entry("z", "1", 1)), 2, 0);
-        publisher.announce(new ClusterSnapshot("c", A, List.of(new MemberSnapshot(node, MemberState.LIVE)), List.of()));
+        publisher.publishInitialState(
+                new ClusterSnapshot("c", A, List.of(new MemberSnapshot(node, MemberState.LIVE)), List.of()));
     }
 
     private static MembersPublication members(

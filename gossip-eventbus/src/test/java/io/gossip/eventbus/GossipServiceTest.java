@@ -88,7 +88,7 @@ class GossipServiceTest {
         neighbourhood.acquaint("a", "b");
 
         long version = Waiting.result(service.set("k", "v")).version();
-        assertThat(Waiting.result(service.awaitKnown(version, GossipService.MOST_PATIENCE)))
+        assertThat(Waiting.result(service.awaitKnown(version, GossipService.MAX_AWAIT_TIMEOUT)))
                 .isEmpty();
         assertThat(Waiting.result(neighbourhood.service("b").get("a", "k")).value())
                 .isEqualTo("v");
@@ -120,7 +120,7 @@ class GossipServiceTest {
                 service.awaitKnown(9_999, second));
         assertFails(400, "version 18446744073709551615", service.awaitKnown(-1, second));
         assertFails(
-                400, "the patience must be between 1 ms and 60 s, was PT0S", service.awaitKnown(latest, Duration.ZERO));
+                400, "the timeout must be between 1 ms and 60 s, was PT0S", service.awaitKnown(latest, Duration.ZERO));
         assertFails(400, "was PT1M1S", service.awaitKnown(latest, Duration.ofSeconds(61)));
     }
 
@@ -202,7 +202,10 @@ class GossipServiceTest {
         assertFails(400, "surrogate", service.set("\uD800", "v"));
         assertFails(400, "\"value\" must be a string, was null", service.set("k", nothing()));
         assertFails(400, "got 'nowhere'", service.gossip("nowhere"));
-        assertFails(400, "\"address\" must be one to send to, was 0.0.0.0:7009", service.gossip("0.0.0.0:7009"));
+        assertFails(
+                400,
+                "\"address\" must not be a wildcard address or have port 0, was 0.0.0.0:7009",
+                service.gossip("0.0.0.0:7009"));
         assertFails(400, "was [::]:7009", service.gossip("[::]:7009"));
         assertFails(400, "was 127.0.0.1:0", service.gossip("127.0.0.1:0"));
         assertFails(400, "Unknown service type 'cook'", service.setService("cook", 0, null));

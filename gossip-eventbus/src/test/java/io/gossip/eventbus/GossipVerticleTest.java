@@ -148,7 +148,7 @@ class GossipVerticleTest {
         String first = neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
         Throwable failure = Waiting.failure(
                 neighbourhood.tryDeploy(InMemoryCluster.options("b", 7_002).setAddressPrefix("a")));
-        assertThat(failure).hasMessageContaining("address prefix 'a' is served by another gossip verticle");
+        assertThat(failure).hasMessageContaining("address prefix 'a' is already used by another GossipVerticle");
 
         Waiting.result(neighbourhood.vertx.undeploy(first));
         neighbourhood.deploy(InMemoryCluster.options("b", 7_002).setAddressPrefix("a"));

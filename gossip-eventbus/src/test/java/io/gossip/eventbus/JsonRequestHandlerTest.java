@@ -119,7 +119,7 @@ class JsonRequestHandlerTest {
         JsonObject request = action("snapshot").put("page_bytes", 1_024);
         String first = ask(request).getString("next");
         ask(request); // the same picture once more
-        for (int i = 1; i < PinnedSnapshots.MAX_HELD; i++) {
+        for (int i = 1; i < PinnedSnapshots.MAX_SNAPSHOTS; i++) {
             Waiting.result(service.set("x", "" + i));
             assertThat(ask(request).getString("next")).isNotEqualTo(first);
         }

@@ -36,7 +36,7 @@ class KeyTableTest {
             assertThat(table.entries())
                     .as("random seed %d, step %d", randomSeed, step)
                     .isEqualTo(List.copyOf(model.values()));
-            assertThat(table.shown()).as("random seed %d", randomSeed).isEqualTo(shown(model));
+            assertThat(table.visibleCount()).as("random seed %d", randomSeed).isEqualTo(visibleCount(model));
             String key = randomKey(random);
             assertThat(table.find(key).orElse(null)).isEqualTo(model.get(key));
             String prefix = key.substring(0, key.offsetByCodePoints(0, 1));
@@ -66,7 +66,7 @@ class KeyTableTest {
                 .extracting(KeyMutation::key)
                 .containsExactly("color", "gossip:http", "gossip:state", "z");
         assertThat(table.find("gossip:map/1/m/k")).isEmpty();
-        assertThat(table.shown()).isEqualTo(2);
+        assertThat(table.visibleCount()).isEqualTo(2);
     }
 
     @Test
@@ -78,7 +78,7 @@ class KeyTableTest {
             }
             KeyTable table = KeyTable.of(List.copyOf(entries));
             assertThat(table.entries()).isEqualTo(entries);
-            assertThat(table.shown()).isEqualTo(size);
+            assertThat(table.visibleCount()).isEqualTo(size);
             assertThat(table.with(List.of(Samples.set("00000x", "new", 9_999))).size())
                     .isEqualTo(size + 1);
         }
@@ -91,7 +91,7 @@ class KeyTableTest {
                 Samples.set("a", "", 2),
                 new KeyChange("b", "", 3, KeyChange.Kind.DELETED)));
         assertThat(table.size()).isEqualTo(3);
-        assertThat(table.shown()).isEqualTo(1);
+        assertThat(table.visibleCount()).isEqualTo(1);
     }
 
     private static KeyChange randomChange(Random random, long version) {
@@ -129,7 +129,7 @@ class KeyTableTest {
         }
     }
 
-    private static int shown(Map<String, KeyMutation> model) {
+    private static int visibleCount(Map<String, KeyMutation> model) {
         return (int) model.values().stream()
                 .filter(entry -> entry.status() != EntryStatus.TOMBSTONE)
                 .filter(entry -> !entry.key().startsWith("gossip:"))

@@ -30,7 +30,7 @@ class MemberTableTest {
 
         assertThat(table).containsExactlyElementsOf(members);
         assertThat(table.indexOf(identity(size))).isNegative();
-        assertThat(table.named("no such name")).isEmpty();
+        assertThat(table.findByNodeId("no such name")).isEmpty();
         assertThatThrownBy(() -> table.get(size)).isInstanceOf(IndexOutOfBoundsException.class);
         for (int i = 0; i < size; i++) {
             assertThat(table.indexOf(identity(i))).isEqualTo(i);
@@ -38,7 +38,7 @@ class MemberTableTest {
             MemberTable changed = table.with(i, other);
             assertThat(changed.get(i)).isSameAs(other);
             assertThat(table.get(i)).isSameAs(members.get(i));
-            assertThat(changed.named(other.identity().nodeId())).isPresent();
+            assertThat(changed.findByNodeId(other.identity().nodeId())).isPresent();
             assertThat(changed).hasSize(size);
         }
     }

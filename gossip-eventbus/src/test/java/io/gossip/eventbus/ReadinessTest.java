@@ -52,7 +52,7 @@ class ReadinessTest {
     void isReadyAtOnceWithoutASeedNodeButItself(String seedNode) {
         neighbourhood.deploy(seedNode.isEmpty() ? options("a", 7_001) : options("a", 7_001, seedNode));
 
-        assertThat(readiness("a")).isEqualTo(new Readiness(true, "no seed node but this one is configured"));
+        assertThat(readiness("a")).isEqualTo(new Readiness(true, "no other seed node is configured"));
     }
 
     @Test
@@ -102,7 +102,7 @@ class ReadinessTest {
         assertThat(network.breakSocket(InMemoryCluster.address(7_001), new IOException("cable cut")))
                 .isTrue();
 
-        assertThat(until("a", verdict -> !verdict.ready()).reason()).contains("re-opened", "cable cut");
+        assertThat(until("a", verdict -> !verdict.ready()).reason()).contains("reopened", "cable cut");
         cut.set(false);
         until("a", Readiness::ready);
     }

@@ -136,7 +136,7 @@ class SharedNodeTest {
 
         assertThat(Waiting.failure(neighbourhood.vertx.deployVerticle(
                         new GossipVerticle(options(), node).memberStore(new UnusedStore()))))
-                .hasMessageContaining("a store belongs to whoever starts the node");
+                .hasMessageContaining("cannot use memberStore with a node that is already running");
         assertThatThrownBy(() -> new GossipVerticle(options(), (GossipNode) null))
                 .hasMessageContaining("the node has not started");
     }

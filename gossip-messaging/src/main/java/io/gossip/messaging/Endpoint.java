@@ -161,6 +161,7 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
         return close("the " + role() + " was closed");
     }
 
+    @SuppressWarnings("deprecation") // serveMessages is meant for this module
     private Future<Void> close(String reason) {
         closed = true;
         if (meters != null) {
@@ -238,6 +239,7 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
         return proxies.stream().map(proxy -> HostPort.parse("a proxy", proxy)).toList();
     }
 
+    @SuppressWarnings("deprecation") // serveMessages is meant for this module
     private Future<Void> advertise(Advertisement advertisement) {
         advertised = true;
         return service.serveMessages(advertisement.toText());

@@ -35,6 +35,7 @@ class ProxyIT {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // serveMessages is meant for this module
     void aConnectionThatIsNeverReadIsCutAndHoldsUpNobody() throws IOException {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         MessageProxy proxy = talkers.startProxy("p", Talkers.options().setMaxUnconfirmedBytes(LIMIT_BYTES), registry);

@@ -15,32 +15,33 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes servers in turn and passes over those that failed lately. What it knows of them outlives the lists of servers: a crash
- * is often followed by changes of members, and each of them makes a new list. <b>Threads:</b> thread-safe.
+ * A round-robin load balancer that skips recently failed servers. Failures are stored by address and outlive each
+ * server list, because a crash often causes membership changes, and each change creates a new list.
+ *
+ * <p><b>Threads:</b> thread-safe.
  */
 final class FailureAwareLoadBalancer implements LoadBalancer {
-    private final long passOverNanos;
-    private final Map<SocketAddress, Long> failures = new ConcurrentHashMap<>(); // when, by System.nanoTime()
+    private final long skipNanos;
+    private final Map<SocketAddress, Long> failures = new ConcurrentHashMap<>(); // times from System.nanoTime()
 
-    /** Passes over a server for some time after each of its failures. */
+    /** Creates a load balancer that skips a server for the given time after each failure, but for at most one day. */
     FailureAwareLoadBalancer(Duration time) {
         if (time.isNegative()) {
-            throw new IllegalArgumentException("the time to pass over a server must not be negative, was " + time);
+            throw new IllegalArgumentException("the time to skip a failed server must not be negative, was " + time);
         }
-        passOverNanos =
-                time.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1).toNanos() : time.toNanos();
+        skipNanos = time.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1).toNanos() : time.toNanos();
     }
 
     @Override
     public InteractionMetrics<?> newMetrics() {
-        return new Experience();
+        return new OutcomeListener();
     }
 
     @Override
     public ServerSelector selector(List<? extends ServerEndpoint> servers) {
         for (ServerEndpoint server : servers) {
-            if (server.metrics() instanceof Experience experience) {
-                experience.server = server.address();
+            if (server.metrics() instanceof OutcomeListener listener) {
+                listener.server = server.address();
             }
         }
         AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt());
@@ -49,31 +50,31 @@ final class FailureAwareLoadBalancer implements LoadBalancer {
 
     private int select(List<? extends ServerEndpoint> servers, int turn) {
         long now = System.nanoTime();
-        int[] good = new int[servers.size()];
+        int[] healthy = new int[servers.size()];
         int count = 0;
         int oldest = -1;
         long longest = -1;
-        for (int i = 0; i < good.length; i++) {
+        for (int i = 0; i < healthy.length; i++) {
             Long failed = failures.get(servers.get(i).address());
             long age = failed == null ? Long.MAX_VALUE : now - failed;
-            if (age >= passOverNanos) {
-                good[count++] = i;
+            if (age >= skipNanos) {
+                healthy[count++] = i;
             } else if (age > longest) {
                 longest = age;
                 oldest = i;
             }
         }
-        return count == 0 ? oldest : good[Math.floorMod(turn, count)];
+        return count == 0 ? oldest : healthy[Math.floorMod(turn, count)];
     }
 
     private void failed(SocketAddress server) {
         long now = System.nanoTime();
-        failures.values().removeIf(before -> now - before >= passOverNanos); // of servers that never come back
+        failures.values().removeIf(before -> now - before >= skipNanos); // drops servers that never return
         failures.put(server, now);
     }
 
-    /** What Vert.x tells of the requests to one server. */
-    private final class Experience implements InteractionMetrics<Object> {
+    /** Receives the outcomes of the requests to one server from Vert.x. */
+    private final class OutcomeListener implements InteractionMetrics<Object> {
         private volatile @Nullable SocketAddress server;
 
         @Override

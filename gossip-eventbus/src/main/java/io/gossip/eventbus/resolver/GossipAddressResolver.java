@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets an {@code HttpClient} find its servers in the cluster: a request to a {@link ServiceAddress} goes to one of the
- * ready members that offer the service at that moment.
+ * An address resolver for client-side load balancing. It sends each {@code HttpClient} request for a
+ * {@link ServiceAddress} to one of the ready members that currently offer the service.
  *
  * <pre>{@code
  * HttpClient client = vertx.httpClientBuilder()
@@ -28,30 +28,34 @@ import org.jspecify.annotations.Nullable;
  * client.request(new RequestOptions().setServer(new ServiceAddress("storage")).setURI("/"));
  * }</pre>
  *
- * <p>A request fails with an {@link IllegalStateException} while nobody offers the service. One that was sent and fails is not
- * repeated: only the caller knows whether it may be.
+ * <p>A request fails with an {@link IllegalStateException} if the service has no provider. A failed request is not
+ * retried, because only the caller knows whether a retry is safe.
  *
- * <p><b>Threads:</b> thread-safe. Vert.x calls this part of its API unstable.
+ * <p>Vert.x marks its resolver API as unstable.
+ *
+ * <p><b>Threads:</b> thread-safe.
  */
 public final class GossipAddressResolver implements AddressResolver<ServiceAddress> {
     private final ServiceRegistry services;
 
     /**
-     * A resolver that reads a registry.
+     * Creates a resolver.
      *
-     * @param services shows who offers what, as long as its view is open
+     * @param services the registry for lookups, which stays up to date while its view is open
      */
     public GossipAddressResolver(ServiceRegistry services) {
         this.services = services;
     }
 
     /**
-     * Takes servers in turn, but passes over those that failed lately: that refused a connection, or closed it before they
-     * had answered. So a crash costs the requests that were under way and one more, not a share of all until gossip has
-     * found it out. When all have failed lately, the one is asked whose failure is the oldest.
+     * Returns a round-robin load balancer with passive health checking. It skips a server that recently refused a
+     * connection or closed it before responding. A crash therefore fails only the requests in flight and one or two
+     * more, instead of a share of all requests until gossip detects the failure. If all servers have failed recently,
+     * it selects the one whose failure is the oldest.
      *
-     * @param time how long to pass over a server after a failure; an answer ends it earlier
-     * @return a load balancer for one client, or several that are to share what they learn
+     * @param time how long to skip a server after a failure, capped at one day; a response from the server ends it
+     *     early
+     * @return a load balancer, which several clients can use to share their knowledge of failures
      * @throws IllegalArgumentException if the time is negative
      */
     public static LoadBalancer passingOverFailed(Duration time) {
@@ -63,30 +67,32 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
         return new Resolver<>(services);
     }
 
-    /** What the load balancer made of the providers that there were. */
-    private record Choice<E>(List<ServiceProvider> providers, E endpoint) {}
+    /** An endpoint and the providers from which it was built. */
+    private record CachedEndpoint<E>(List<ServiceProvider> providers, E endpoint) {}
 
-    /** One service that requests were sent to. */
-    private static final class Service<E> {
+    /** The resolver's state for one service address. */
+    private static final class ServiceState<E> {
         private final ServiceRegistry services;
         private final ServiceAddress address;
         private final EndpointBuilder<E, SocketAddress> builder;
-        private volatile @Nullable Choice<E> last;
+        private volatile @Nullable CachedEndpoint<E> last;
 
-        Service(ServiceRegistry services, ServiceAddress address, EndpointBuilder<E, SocketAddress> builder) {
+        ServiceState(ServiceRegistry services, ServiceAddress address, EndpointBuilder<E, SocketAddress> builder) {
             this.services = services;
             this.address = address;
             this.builder = builder;
         }
 
-        /** Made anew only when the providers have changed, for the load balancer begins anew with it. */
+        /**
+         * Returns the endpoint. It is rebuilt only when the providers change, because that resets the load balancer.
+         */
         E endpoint() {
             Long shard = address.shard();
             List<ServiceProvider> providers =
                     shard == null ? services.providers(address.type()) : services.providers(address.type(), shard);
-            Choice<E> known = last;
+            CachedEndpoint<E> known = last;
             if (known == null || !known.providers.equals(providers)) {
-                known = new Choice<>(providers, build(providers));
+                known = new CachedEndpoint<>(providers, build(providers));
                 last = known;
             }
             return known.endpoint;
@@ -95,7 +101,7 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
         private E build(List<ServiceProvider> providers) {
             EndpointBuilder<E, SocketAddress> building = builder;
             for (ServiceProvider provider : providers) {
-                HttpAddress host = HttpAddress.parse(provider.host()).orElse(null); // members may write anything
+                HttpAddress host = HttpAddress.parse(provider.host()).orElse(null); // other members can write any value
                 if (host != null) {
                     SocketAddress server = SocketAddress.inetSocketAddress(
                             host.address().port(), host.address().host());
@@ -107,7 +113,7 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
     }
 
     private record Resolver<E>(ServiceRegistry services)
-            implements EndpointResolver<ServiceAddress, SocketAddress, Service<E>, E> {
+            implements EndpointResolver<ServiceAddress, SocketAddress, ServiceState<E>, E> {
         @Override
         public @Nullable ServiceAddress tryCast(Address address) {
             return address instanceof ServiceAddress service ? service : null;
@@ -119,22 +125,22 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
         }
 
         @Override
-        public Future<Service<E>> resolve(ServiceAddress address, EndpointBuilder<E, SocketAddress> builder) {
-            return Future.succeededFuture(new Service<>(services, address, builder));
+        public Future<ServiceState<E>> resolve(ServiceAddress address, EndpointBuilder<E, SocketAddress> builder) {
+            return Future.succeededFuture(new ServiceState<>(services, address, builder));
         }
 
         @Override
-        public E endpoint(Service<E> service) {
+        public E endpoint(ServiceState<E> service) {
             return service.endpoint();
         }
 
         @Override
-        public boolean isValid(Service<E> service) {
-            return true; // it is never older than the picture of the cluster
+        public boolean isValid(ServiceState<E> service) {
+            return true; // every lookup reads the latest snapshot
         }
 
         @Override
-        public void dispose(Service<E> service) {}
+        public void dispose(ServiceState<E> service) {}
 
         @Override
         public void close() {}

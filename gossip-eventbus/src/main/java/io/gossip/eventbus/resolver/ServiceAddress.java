@@ -7,28 +7,24 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service as the server of an HTTP request: whoever offers it at that moment. Give it to
- * {@link io.vertx.core.http.RequestOptions#setServer}, with a client that has a {@link GossipAddressResolver}.
+ * The address of a service, which resolves to one of its current providers. Pass it to
+ * {@link io.vertx.core.http.RequestOptions#setServer} of a client that has a {@link GossipAddressResolver}.
  *
- * @param type the type of service, see {@link ServiceRegistry}
- * @param shard which shard, 0 or above; null for any
+ * @param type the service type; see {@link ServiceRegistry}
+ * @param shard the shard, 0 or greater, or null for any shard
  */
 public record ServiceAddress(String type, @Nullable Long shard) implements Address {
-    /** Checks that a type is named. */
+    /** Checks that the type is not null. */
     public ServiceAddress {
         Objects.requireNonNull(type, "type");
     }
 
-    /**
-     * All who offer a type of service.
-     *
-     * @param type the type
-     */
+    /** Creates the address of any shard of a service type. */
     public ServiceAddress(String type) {
         this(type, null);
     }
 
-    /** {@return the type, and the shard if one is meant} */
+    /** {@return the type, and the shard if there is one} */
     @Override
     public String toString() {
         return shard == null ? "service " + type : "service " + type + " shard " + Long.toUnsignedString(shard);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Lets the HTTP client of Vert.x find its servers among the services of the cluster. */
+/** Client-side load balancing of Vert.x HTTP requests over the service providers in the cluster. */
 @NullMarked
 package io.gossip.eventbus.resolver;
 

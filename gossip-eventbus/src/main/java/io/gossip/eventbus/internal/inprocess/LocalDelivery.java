@@ -4,14 +4,15 @@ package io.gossip.eventbus.internal.inprocess;
 import io.vertx.core.eventbus.DeliveryOptions;
 
 /**
- * How everything of this module travels: within one Vert.x.
+ * Creates the delivery options that keep this module's messages within one Vert.x instance.
  *
- * <p>Options serve one message each. Their headers become those of the message, to which interceptors and tracers add.
+ * <p>Each message needs new options, because their headers become the message's headers, which interceptors and tracers
+ * modify.
  */
 public final class LocalDelivery {
     private LocalDelivery() {}
 
-    public static DeliveryOptions once() {
+    public static DeliveryOptions options() {
         return new DeliveryOptions().setLocalOnly(true);
     }
 }

@@ -17,10 +17,10 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that runs in this Vert.x, as its readers find it: by its prefix. It has one picture of the cluster, which all of
- * them read, and tells them on their own contexts when there is another.
+ * A member that runs in this Vert.x instance, registered under its address prefix. It holds the one snapshot that all
+ * readers share, and notifies each reader of updates on the reader's own context.
  *
- * <p><b>Threads:</b> the picture may be read from any; all else is confined to the context of the node.
+ * <p><b>Threads:</b> it can be read from any thread. Snapshot updates are confined to the node's context.
  */
 public final class LocalMember implements Shareable {
     private static final String MEMBERS = "io.gossip.eventbus.members";
@@ -40,112 +40,118 @@ public final class LocalMember implements Shareable {
     }
 
     /**
-     * Takes a prefix for a member that is about to start. Nobody finds it before it {@linkplain #setService answers} and {@linkplain #reset shows} a picture.
+     * Reserves a prefix for a member that is about to start. Clients can use the member once it has a
+     * {@linkplain #setService service} and a {@linkplain #reset snapshot}.
      *
      * @throws IllegalStateException if another member has the prefix
      */
     public static LocalMember claim(Vertx vertx, GossipAddresses addresses) {
         LocalMember member = new LocalMember(vertx, addresses);
         if (members(vertx).putIfAbsent(addresses.prefix(), member) != null) {
-            throw new IllegalStateException("address prefix '" + addresses.prefix()
-                    + "' is served by another gossip verticle of this Vert.x, set another addressPrefix");
+            throw new IllegalStateException(
+                    "address prefix '" + addresses.prefix()
+                            + "' is already used by another GossipVerticle in this Vert.x instance: set a different addressPrefix");
         }
         return member;
     }
 
-    /** What whoever has a prefix answers, also one that has left; empty if nobody has it. */
+    /** Returns the service of the member with a prefix, even if it has left, or empty if there is none. */
     public static Optional<GossipService> service(Vertx vertx, GossipAddresses addresses) {
         return Optional.ofNullable(members(vertx).get(addresses.prefix())).map(member -> member.service);
     }
 
-    /** Whether somebody has a prefix, and perhaps starts or has left. */
-    public static boolean isHere(Vertx vertx, GossipAddresses addresses) {
+    /** Returns whether a member has the prefix, even if it is starting or has left. */
+    public static boolean isClaimed(Vertx vertx, GossipAddresses addresses) {
         return members(vertx).containsKey(addresses.prefix());
     }
 
-    /** The latest picture of the member that serves a prefix; empty if none does, or if it is starting or has left. */
+    /**
+     * Returns the latest snapshot of the member with a prefix, or empty if there is none, it is starting or it has
+     * left.
+     */
     public static Optional<SnapshotUpdate> latest(Vertx vertx, GossipAddresses addresses) {
         return Optional.ofNullable(members(vertx).get(addresses.prefix()))
                 .filter(member -> !member.hasLeft)
-                .flatMap(LocalMember::shown);
+                .flatMap(LocalMember::currentUpdate);
     }
 
-    /** Calls a handler on the present context with each later picture of whoever serves the prefix. */
+    /** Subscribes a handler on the current context to later snapshots of any member that has the prefix. */
     public static MessageConsumer<SnapshotUpdate> follow(
             Vertx vertx, GossipAddresses addresses, Handler<SnapshotUpdate> handler) {
         return vertx.eventBus().localConsumer(address(addresses), message -> handler.handle(message.body()));
     }
 
-    /** The latest picture, as one that readers start from; empty before the first. */
-    public Optional<SnapshotUpdate> shown() {
+    /** Returns the latest snapshot as a starting point for a reader, or empty if there is none yet. */
+    public Optional<SnapshotUpdate> currentUpdate() {
         return Optional.ofNullable(picture).map(latest -> new SnapshotUpdate(this, latest, null));
     }
 
-    /** Sets what protects connections to other members; before the first picture is shown. */
-    public void protect(ConnectionSecurity value) {
+    /** Sets the security of connections to other members. Call this before the first snapshot. */
+    public void setSecurity(ConnectionSecurity value) {
         security = value;
     }
 
-    /** What protects the connections of whoever has a prefix; a program that answers there by hand has no secret. */
+    /** Returns the connection security of the member with a prefix, or none if no local member has the prefix. */
     public static ConnectionSecurity security(Vertx vertx, GossipAddresses addresses) {
         LocalMember member = members(vertx).get(addresses.prefix());
         return member == null ? ConnectionSecurity.NONE : member.security;
     }
 
-    /** Sets what carries direct messages instead of TCP; before the first picture is shown. */
-    public void carryMessagesBy(StreamTransport value) {
+    /** Sets the transport that carries direct messages instead of TCP. Call this before the first snapshot. */
+    public void setStreamTransport(StreamTransport value) {
         streams = value;
     }
 
-    /** Returns what carries the direct messages of the member with a prefix, or null for TCP. */
+    /** Returns the transport for direct messages of the member with a prefix, or null for TCP. */
     public static @Nullable StreamTransport streams(Vertx vertx, GossipAddresses addresses) {
         LocalMember member = members(vertx).get(addresses.prefix());
         return member == null ? null : member.streams;
     }
 
-    /** Sets the executor that notifies readers of new pictures, in order; before the first picture is shown. */
-    public void notifyOn(Executor executor) {
+    /** Sets the executor that notifies readers, which must preserve order. Call this before the first snapshot. */
+    public void setNotificationExecutor(Executor executor) {
         notifications = executor;
     }
 
-    /** Has calls answered from now on. */
-    public void setService(GossipService answers) {
-        service = answers;
+    /** Sets the service that handles calls to this member. */
+    public void setService(GossipService value) {
+        service = value;
     }
 
-    /** Shows a picture that does not follow from the one before. */
+    /** Replaces the snapshot with one that does not follow from the previous one, and notifies readers. */
     public void reset(ClusterPicture first) {
-        tell(first, null);
+        notifyReaders(first, null);
     }
 
-    /** Shows what a publication makes of the picture, if there is one. */
+    /** Applies a publication to the snapshot and notifies readers. Does nothing before the first snapshot. */
     public void apply(ClusterPublication publication) {
         ClusterPicture before = picture;
         if (before != null) {
-            tell(before.after(publication), publication);
+            notifyReaders(before.after(publication), publication);
         }
     }
 
-    /** Shows its picture to nobody new: the node leaves. */
+    /** Marks the member as leaving, so that new readers no longer get its snapshot. */
     public void leave() {
         hasLeft = true;
     }
 
-    /** Whether the node has left, or is about to. */
+    /** Returns whether the member has left or is leaving. */
     public boolean hasLeft() {
         return hasLeft;
     }
 
-    /** Gives the prefix back. */
+    /** Releases the prefix. */
     public void release() {
         leave();
         members(vertx).removeIfPresent(addresses.prefix(), this);
     }
 
-    private void tell(ClusterPicture next, @Nullable ClusterPublication publication) {
+    private void notifyReaders(ClusterPicture next, @Nullable ClusterPublication publication) {
         picture = next;
-        SnapshotUpdate shown = new SnapshotUpdate(this, next, publication);
-        notifications.execute(() -> vertx.eventBus().publish(address(addresses), shown, LocalDelivery.once()));
+        SnapshotUpdate currentUpdate = new SnapshotUpdate(this, next, publication);
+        notifications.execute(
+                () -> vertx.eventBus().publish(address(addresses), currentUpdate, LocalDelivery.options()));
     }
 
     private static String address(GossipAddresses addresses) {

@@ -6,20 +6,20 @@ import io.gossip.eventbus.ClusterPublication;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One picture, the very object that its member has.
+ * A notification of a new snapshot, which is passed to readers by reference.
  *
- * @param member whose: a {@link LocalMember}, or what stands in for one
- * @param picture the picture
- * @param publication what made it of the one before; null if it does not follow from that
+ * @param member the source, compared by identity: a {@link LocalMember} or the follower of an external member
+ * @param picture the new snapshot
+ * @param publication the publication that led to it, or null if it does not follow from the previous snapshot
  */
 public record SnapshotUpdate(
         Object member, ClusterPicture picture, @Nullable ClusterPublication publication) {
-    /** Whether somebody who has seen another is told nothing new by this one. */
-    public boolean isKnownTo(SnapshotUpdate seen) {
+    /** Returns whether a reader that has seen the given update already has this state or a later one. */
+    public boolean isCoveredBy(SnapshotUpdate seen) {
         return member == seen.member && picture.sequence() <= seen.picture.sequence();
     }
 
-    /** Whether nothing happened between another and this one but its publication. */
+    /** Returns whether this update directly follows the given one, with no publication missed. */
     public boolean follows(SnapshotUpdate seen) {
         return publication != null && member == seen.member && picture.sequence() == seen.picture.sequence() + 1;
     }

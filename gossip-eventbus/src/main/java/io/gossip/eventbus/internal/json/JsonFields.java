@@ -20,13 +20,15 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of which all our JSON is made: unsigned numbers, identities, entries; and reading them with clear errors. */
+/**
+ * Writes and reads common JSON values, such as unsigned numbers, identities and entries. Read errors name the field.
+ */
 public final class JsonFields {
     public static final String UNCONFIRMED = "unconfirmed";
 
     private JsonFields() {}
 
-    /** A number that JSON shows as an unsigned integer. */
+    /** Returns a number that is encoded as an unsigned integer. */
     public static Number unsigned(long value) {
         return UnsignedLongType.number(value);
     }
@@ -141,12 +143,12 @@ public final class JsonFields {
                 text(json, "key"), text(json, "value"), unsigned(json, "version"), status(text(json, "status")));
     }
 
-    /** The status of a key that {@link StatusName#of(EntryStatus)} has a name for. */
+    /** Parses a name that {@link StatusName#of(EntryStatus)} returns. */
     public static EntryStatus status(String name) {
         return named(EntryStatus.values(), StatusName::of, name, "key");
     }
 
-    /** The change of a key that {@link StatusName#of(KeyChange.Kind)} has a name for. */
+    /** Parses a name that {@link StatusName#of(KeyChange.Kind)} returns. */
     public static KeyChange.Kind kind(String name) {
         return named(KeyChange.Kind.values(), StatusName::of, name, "key change");
     }
@@ -158,12 +160,12 @@ public final class JsonFields {
                 .orElseThrow(() -> new IllegalArgumentException("unknown status of a " + what + ": " + name));
     }
 
-    /** A constant as JSON names it: in lower case. */
+    /** Returns the JSON name of an enum constant, which is in lower case. */
     public static String enumName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The members that did not confirm a write in time. */
+    /** Writes the members that did not acknowledge a write in time. */
     public static JsonObject unconfirmed(Set<NodeIdentity> members) {
         return new JsonObject()
                 .put(UNCONFIRMED, identities(members.stream().sorted().toList()));

@@ -6,7 +6,7 @@ import io.vertx.core.eventbus.MessageCodec;
 import io.vertx.core.json.JsonObject;
 import java.util.function.Function;
 
-/** Carries an immutable value: by reference inside the JVM, as JSON text behind its length in bytes across a wire. */
+/** An event bus codec for immutable values: by reference within the JVM, and as length-prefixed JSON on the wire. */
 public final class JsonTextCodec<T> implements MessageCodec<T, T> {
     private final String name;
     private final Function<T, JsonObject> toJson;

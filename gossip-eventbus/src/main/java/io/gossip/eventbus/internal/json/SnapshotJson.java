@@ -7,7 +7,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 
-/** The JSON form of a whole picture. */
+/** Writes a cluster snapshot as JSON. */
 public final class SnapshotJson {
     private SnapshotJson() {}
 
@@ -17,7 +17,7 @@ public final class SnapshotJson {
         return header(picture).put("members", members);
     }
 
-    /** All but the members. */
+    /** Writes all fields except the members. */
     public static JsonObject header(ClusterPicture picture) {
         JsonArray seeds = new JsonArray();
         picture.seedAddresses().forEach(seed -> seeds.add(seed.toString()));
@@ -35,7 +35,7 @@ public final class SnapshotJson {
         return header(member).put("entries", entries);
     }
 
-    /** All but the entries. */
+    /** Writes all fields except the entries. */
     public static JsonObject header(MemberPicture member) {
         return new JsonObject()
                 .put("id", JsonFields.identity(member.identity()))

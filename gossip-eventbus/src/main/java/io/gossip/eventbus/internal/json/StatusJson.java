@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON form of a status. */
+/** Writes a node's status as JSON. */
 public final class StatusJson {
     private StatusJson() {}
 
@@ -34,7 +34,7 @@ public final class StatusJson {
                 .put("vitals", vitals(status));
     }
 
-    /** Whose status it is, and of when. */
+    /** Writes the fields that identify the node and the sequence number. */
     public static JsonObject header(NodeStatus status) {
         return new JsonObject()
                 .put("sequence", JsonFields.unsigned(status.sequence()))
@@ -74,7 +74,7 @@ public final class StatusJson {
         return json;
     }
 
-    // JSON has no word for infinity.
+    // JSON cannot represent infinity.
     private static @Nullable Double finite(OptionalDouble value) {
         return value.isPresent() && Double.isFinite(value.getAsDouble()) ? value.getAsDouble() : null;
     }

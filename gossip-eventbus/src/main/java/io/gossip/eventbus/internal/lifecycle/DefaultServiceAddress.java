@@ -13,77 +13,81 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where this member's service answers as long as nobody says otherwise: where the member serves HTTP, or, while it does not,
- * where it gossips. Confined.
+ * The address of a service that has no explicit host: the member's HTTP address, or its gossip address while it does
+ * not serve HTTP. When that address changes, this class rewrites the service key.
+ *
+ * <p><b>Threads:</b> confined to the node's context.
  */
 public final class DefaultServiceAddress {
-    /** A name that no configured key has, for what the next start finds. */
-    private static final String NOTE = ReservedKeys.PREFIX + "service-host";
+    /** The name under which the address is persisted for the next start. No configured key can have it. */
+    private static final String PERSISTED_KEY = ReservedKeys.PREFIX + "service-host";
 
-    private final String gossip;
-    private final String former;
+    private final String gossipAddress;
+    private final String persistedAddress;
     private final boolean staysAtHttp;
-    private String usual;
-    private boolean isTold;
+    private String current;
+    private boolean isExplicit;
 
     /**
-     * Where the service of a member answers that has just started.
+     * Creates the address for a member that has just started.
      *
-     * @param formerly what its node remembers from before, see {@link GossipNode#formerConfiguration}: a member that was
-     *     killed while it served HTTP elsewhere has a service that still says so
+     * @param persisted the node's {@link GossipNode#formerConfiguration}. If the member crashed while it served HTTP,
+     *     its persisted service still has the old HTTP address
      * @param staysAtHttp whether the service keeps its HTTP address when HTTP stops, because the member stops next
      */
-    public DefaultServiceAddress(GossipAddress gossip, Map<String, String> formerly, boolean staysAtHttp) {
+    public DefaultServiceAddress(GossipAddress gossipAddress, Map<String, String> persisted, boolean staysAtHttp) {
         this.staysAtHttp = staysAtHttp;
-        this.gossip = gossip.toString();
-        former = formerly.getOrDefault(NOTE, this.gossip);
-        usual = this.gossip;
+        this.gossipAddress = gossipAddress.toString();
+        persistedAddress = persisted.getOrDefault(PERSISTED_KEY, this.gossipAddress);
+        current = this.gossipAddress;
     }
 
-    /** {@return what the node is to remember when the member serves HTTP at an address, or nowhere} */
-    public Map<String, @Nullable String> noted(Optional<HttpAddress> address) {
-        return staysAtHttp && address.isEmpty() ? Map.of() : Map.of(NOTE, hostOf(address));
+    /** {@return the configuration to persist when the member serves HTTP at an address, or stops serving it} */
+    public Map<String, @Nullable String> toPersist(Optional<HttpAddress> address) {
+        return staysAtHttp && address.isEmpty() ? Map.of() : Map.of(PERSISTED_KEY, hostOf(address));
     }
 
     private String hostOf(Optional<HttpAddress> address) {
-        return address.map(http -> http.address().toString()).orElse(gossip);
+        return address.map(http -> http.address().toString()).orElse(gossipAddress);
     }
 
-    /** {@return the host of a service of which none is told} */
-    public String usual() {
-        return usual;
+    /** {@return the current address for a service without an explicit host} */
+    public String current() {
+        return current;
     }
 
-    /** Takes note of whether the host of the service was told, so that it stays. */
-    public void told(boolean value) {
-        isTold = value;
+    /** Records whether the service has an explicit host, which is never rewritten. */
+    public void setExplicit(boolean value) {
+        isExplicit = value;
     }
 
-    /** What is configured was written, with the gossip address if its host is not told. */
-    public void configured(ClusterAccess access, @Nullable ServiceOffer offer) {
-        isTold = offer != null && offer.host() != null;
-        move(access, former);
-        move(access, gossip);
+    /**
+     * Updates the service key after the configured offer was written, which has the gossip address if it has no host.
+     */
+    public void onOfferWritten(ClusterAccess access, @Nullable ServiceOffer offer) {
+        isExplicit = offer != null && offer.host() != null;
+        replaceHost(access, persistedAddress);
+        replaceHost(access, gossipAddress);
     }
 
-    /** The member serves HTTP at an address from now on, or nowhere. */
-    public void servesHttp(ClusterAccess access, Optional<HttpAddress> address) {
+    /** Updates the service key when the member starts or stops serving HTTP. */
+    public void onHttpAddressChanged(ClusterAccess access, Optional<HttpAddress> address) {
         if (staysAtHttp && address.isEmpty()) {
             return;
         }
-        String before = usual;
-        usual = hostOf(address);
-        move(access, before);
+        String before = current;
+        current = hostOf(address);
+        replaceHost(access, before);
     }
 
-    private void move(ClusterAccess access, String before) {
-        if (isTold || before.equals(usual)) {
+    private void replaceHost(ClusterAccess access, String before) {
+        if (isExplicit || before.equals(current)) {
             return;
         }
         access.get(ServiceInfo.KEY)
                 .flatMap(ServiceInfo::parse)
                 .filter(service -> service.host().equals(before))
-                .map(service -> new ServiceInfo(service.type(), service.sharded(), service.shard(), usual))
+                .map(service -> new ServiceInfo(service.type(), service.sharded(), service.shard(), current))
                 .ifPresent(
                         service -> access.set(ServiceInfo.KEY, service.toJson().encode()));
     }

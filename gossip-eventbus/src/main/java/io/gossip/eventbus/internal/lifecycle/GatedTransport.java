@@ -17,7 +17,7 @@ import java.util.List;
  * or to members that it has heard from, so until then nobody learns its keys.
  */
 public final class GatedTransport implements Transport {
-    /** Further datagrams are dropped, and gossip repeats them. */
+    /** The buffer's capacity. Further datagrams are dropped, and gossip repeats them. */
     private static final int MAX_HELD = 16;
 
     private final Transport transport;
@@ -37,7 +37,7 @@ public final class GatedTransport implements Transport {
     }
 
     private GossipSocket hold(GossipSocket socket, Context context) {
-        HeldSocket held = new HeldSocket(socket);
+        GatedSocket held = new GatedSocket(socket);
         release.onComplete(done -> context.runOnContext(ignored -> held.release()));
         return held;
     }
@@ -52,12 +52,12 @@ public final class GatedTransport implements Transport {
         return transport.hasTcp();
     }
 
-    private static final class HeldSocket extends GossipSocket.Forwarding {
+    private static final class GatedSocket extends GossipSocket.Forwarding {
         private final List<Datagram> held = new ArrayList<>();
         private Handler<Datagram> handler = dropped -> {};
         private boolean isReleased;
 
-        HeldSocket(GossipSocket socket) {
+        GatedSocket(GossipSocket socket) {
             super(socket);
         }
 

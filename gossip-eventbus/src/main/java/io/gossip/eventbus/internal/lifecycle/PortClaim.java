@@ -7,11 +7,11 @@ import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 
 /**
- * Keeps two members, or a member's HTTP and its messages, from answering at one TCP port in turn: Vert.x lets all servers of
- * one instance share a port, which is right only for several instances of one verticle. The claim lasts until the last of its
- * holders gives it back.
+ * An exclusive claim on a TCP port within one Vert.x instance. Vert.x lets all servers of an instance share a port and
+ * distributes connections among them. That is right for several instances of one verticle, but not for two members, or
+ * for a member's HTTP and messaging servers. The claim lasts until its last holder releases it.
  *
- * <p><b>Threads:</b> may be made on any; each is confined to the context of its verticle.
+ * <p><b>Threads:</b> a claim can be created on any thread, and is then confined to the context of its verticle.
  */
 public final class PortClaim {
     private static final String CLAIMS = "io.gossip.eventbus.ports";
@@ -27,12 +27,12 @@ public final class PortClaim {
     }
 
     /**
-     * Claims a port, or joins those that claimed it by the same name.
+     * Claims a port, or shares an existing claim that has the same name.
      *
-     * @param vertx whose servers would share it
-     * @param address where to listen; port 0 gives each a port of its own
-     * @param name what answers there, as people call it
-     * @throws IllegalStateException if something else answers there; names both
+     * @param vertx the instance whose servers would share the port
+     * @param address the listen address; port 0 needs no claim
+     * @param name the name of the server in error messages
+     * @throws IllegalStateException if a server with another name has claimed the address
      */
     public static PortClaim of(Vertx vertx, HostPort address, String name) {
         LocalMap<String, Holders> claims = vertx.sharedData().getLocalMap(CLAIMS);
@@ -41,7 +41,7 @@ public final class PortClaim {
             return new PortClaim(claims, key, false);
         }
         Holders now = claims.merge(
-                key, new Holders(name, 1), (there, one) -> there.name.equals(name) ? there.plus(1) : there);
+                key, new Holders(name, 1), (existing, one) -> existing.name.equals(name) ? existing.plus(1) : existing);
         if (!now.name.equals(name)) {
             throw new IllegalStateException(
                     name + " cannot listen at " + key + ": " + now.name + " is there already, set another port");
@@ -49,19 +49,19 @@ public final class PortClaim {
         return new PortClaim(claims, key, true);
     }
 
-    /** Gives the claim back; once is enough. */
+    /** Releases the claim. This method is idempotent. */
     public void release() {
         if (held) {
             held = false;
-            claims.computeIfPresent(address, (key, there) -> there.count == 1 ? null : there.plus(-1));
+            claims.computeIfPresent(address, (key, existing) -> existing.count == 1 ? null : existing.plus(-1));
         }
     }
 
     /**
-     * Who answers at an address.
+     * The holders of the claim on one address.
      *
-     * @param name what people call it
-     * @param count how many verticles, at least 1
+     * @param name the name of the server
+     * @param count the number of verticles, at least 1
      */
     private record Holders(String name, int count) implements Shareable {
         Holders plus(int more) {

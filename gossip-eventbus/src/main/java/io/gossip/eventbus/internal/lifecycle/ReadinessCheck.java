@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Judges the readiness of one node.
+ * Decides whether a node is ready to receive traffic.
  *
- * <p>A seed node that is this node's own address is no other one. A name that resolves to this node alone is: who
- * configures a name expects more behind it, and after a restart of everything at once the name service may know only
- * this node for a while.
+ * <p>A seed that is the node's own IP address does not make it wait for a peer. A host name does, even if it resolves
+ * only to this node: a name usually stands for several members, and after a full restart DNS may list only this node
+ * for a while.
  */
 public final class ReadinessCheck {
     private final List<String> otherSeedNodes;
@@ -29,11 +29,11 @@ public final class ReadinessCheck {
     private final long startNanos;
 
     /**
-     * A rule for a node that has just started.
+     * Creates the check for a node.
      *
-     * @param otherSeedNodes where a peer is expected to answer; if empty, none is
-     * @param timeoutMillis how long to wait for a peer at most; 0 for ever
-     * @param startNanos when the waiting began
+     * @param otherSeedNodes the seeds at which a peer is expected; empty if the node need not wait
+     * @param timeoutMillis the maximum time to wait for a peer, or 0 for no limit
+     * @param startNanos the time at which the node started, from {@link System#nanoTime()}
      */
     public ReadinessCheck(List<String> otherSeedNodes, long timeoutMillis, long startNanos) {
         this.otherSeedNodes = List.copyOf(otherSeedNodes);
@@ -50,29 +50,29 @@ public final class ReadinessCheck {
                         .isEmpty())
                 .collect(Collectors.toCollection(ArrayList::new));
         if (node.options().getSeedSource() != null) {
-            others.add("those of the seed source");
+            others.add("the addresses from the seed source");
         }
         return new ReadinessCheck(others, timeoutMillis, startNanos);
     }
 
-    public Readiness judge(EngineStats stats, TransportHealth transport, long nowNanos) {
+    public Readiness evaluate(EngineStats stats, TransportHealth transport, long nowNanos) {
         if (stats.superseded()) {
-            return no("a live member has the node id of this one with a greater generation: stop one of the two");
+            return notReady("another live member has the same node id and a greater generation: stop one of them");
         }
         if (transport.state() != TransportHealth.State.OPEN) {
-            return no("the gossip socket is broken and being re-opened: "
-                    + transport.lastError().orElse("no reason known"));
+            return notReady("the gossip socket is broken and being reopened: "
+                    + transport.lastError().orElse("unknown cause"));
         }
         if (stats.answered()) {
-            return yes("a peer has answered");
+            return ready("a peer has answered");
         }
         if (otherSeedNodes.isEmpty()) {
-            return yes("no seed node but this one is configured");
+            return ready("no other seed node is configured");
         }
         if (timeoutMillis > 0 && nowNanos - startNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
-            return yes("no peer has answered within " + timeoutMillis + " ms, which is as long as is to be waited");
+            return ready("no peer has answered within " + timeoutMillis + " ms, so the ready timeout has expired");
         }
-        return no("no peer has answered yet, seed nodes: " + String.join(", ", otherSeedNodes));
+        return notReady("no peer has answered yet, seed nodes: " + String.join(", ", otherSeedNodes));
     }
 
     /** Adds the cluster manager's problems to the reason. The member is ready only if the cluster manager is up, too. */
@@ -88,11 +88,11 @@ public final class ReadinessCheck {
         return new Readiness(ofNode.ready() && manager.isUp(), reason.toString());
     }
 
-    private static Readiness yes(String reason) {
+    private static Readiness ready(String reason) {
         return new Readiness(true, reason);
     }
 
-    private static Readiness no(String reason) {
+    private static Readiness notReady(String reason) {
         return new Readiness(false, reason);
     }
 }

@@ -28,7 +28,11 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The options in force of a member that runs, and how they give way to others. Confined, except {@link #inForce}. */
+/**
+ * A running member with its current options, which applies changes to them without a restart.
+ *
+ * <p><b>Threads:</b> changes are confined to the verticle's context. The options can be read from any thread.
+ */
 public final class ReconfigurableMember {
     private static final System.Logger LOGGER = Loggers.of(ReconfigurableMember.class);
 
@@ -38,10 +42,10 @@ public final class ReconfigurableMember {
     private final DefaultServiceAddress host;
     private final BiFunction<GossipOptions, GossipOptions, List<Option<?>>> differences;
     private final long startNanos = System.nanoTime();
-    private volatile GossipOptions inForce; // never changed once it is here
+    private volatile GossipOptions currentOptions; // replaced, never mutated
     private Future<?> pending = Future.succeededFuture();
 
-    /** {@code ownsNode} is false if somebody else has started the node. */
+    /** Creates the member. {@code ownsNode} is false if the node was started outside the verticle. */
     public ReconfigurableMember(
             GossipNode node,
             boolean ownsNode,
@@ -54,7 +58,7 @@ public final class ReconfigurableMember {
         this.types = types;
         this.host = host;
         this.differences = differences;
-        this.inForce = options;
+        this.currentOptions = options;
     }
 
     public GossipNode node() {
@@ -73,81 +77,82 @@ public final class ReconfigurableMember {
         return host;
     }
 
-    /** Whether the node may be relied on now. */
+    /** Returns the readiness of the node, combined with that of its cluster manager if it has one. */
     public Readiness readiness(EngineStats stats) {
-        Readiness ofNode = ReadinessCheck.of(node, inForce.getReadyTimeoutMillis(), startNanos)
-                .judge(stats, node.health(), System.nanoTime());
+        Readiness ofNode = ReadinessCheck.of(node, currentOptions.getReadyTimeoutMillis(), startNanos)
+                .evaluate(stats, node.health(), System.nanoTime());
         return NodeInternals.of(node)
                 .extension(ClusterManagerMonitor.class)
                 .map(monitor -> ReadinessCheck.combine(ofNode, monitor.status()))
                 .orElse(ofNode);
     }
 
-    public GossipOptions inForce() {
-        return new GossipOptions(inForce).setNode(node.options());
+    public GossipOptions currentOptions() {
+        return new GossipOptions(currentOptions).setNode(node.options());
     }
 
-    /** What a change would do: of our own options, of those of the node, and which keys it would write. */
+    /** The planned changes to the verticle's options, the node's options and the keys. */
     private record Plan(Reconfiguration own, Reconfiguration ofNode, Map<String, String> keys) {
         Reconfiguration outcome() {
             return own.and(ofNode.under("node"));
         }
     }
 
-    /** What a change would do; throws what would make it fail. From any thread. */
-    public Reconfiguration preview(GossipOptions wanted) {
-        return plan(ours(wanted)).outcome();
+    /** Returns what a change would do, or throws the exception that would make it fail. It is thread-safe. */
+    public Reconfiguration preview(GossipOptions newOptions) {
+        return plan(applicable(newOptions)).outcome();
     }
 
-    /** What is wanted, as far as it is for us to change. */
-    private GossipOptions ours(GossipOptions wanted) {
-        return ownsNode ? wanted : new GossipOptions(wanted).setNode(node.options());
+    /** Discards changes to the node's options if the verticle does not own the node. */
+    private GossipOptions applicable(GossipOptions newOptions) {
+        return ownsNode ? newOptions : new GossipOptions(newOptions).setNode(node.options());
     }
 
-    private Plan plan(GossipOptions wanted) {
-        ServiceTypes wantedTypes = ServiceTypes.KNOWN.with(wanted.getServiceTypes());
-        ServiceOffer offer = wanted.getService();
+    private Plan plan(GossipOptions newOptions) {
+        ServiceTypes wantedTypes = ServiceTypes.KNOWN.with(newOptions.getServiceTypes());
+        ServiceOffer offer = newOptions.getService();
         if (offer != null) {
             serviceKey(offer, wantedTypes);
         }
-        Map<String, String> keys = changedKeys(wanted);
-        return new Plan(outcome(wanted), node.preview(wanted.getNode(), keys), keys);
+        Map<String, String> keys = changedKeys(newOptions);
+        return new Plan(outcome(newOptions), node.preview(newOptions.getNode(), keys), keys);
     }
 
     /**
-     * One change after another: each starts from what the one before it left. Should the node not get back what it had when
-     * the keys cannot be written, the log has that as an error and the failure has why among what it suppressed.
+     * Applies new options after all earlier changes have completed. If the keys cannot be written, the node's options
+     * are {@linkplain Rollback rolled back}.
      */
-    public Future<Reconfiguration> change(GossipOptions wanted) {
-        Future<Reconfiguration> changed = pending.transform(before -> changeNow(ours(wanted)));
+    public Future<Reconfiguration> change(GossipOptions newOptions) {
+        Future<Reconfiguration> changed = pending.transform(before -> changeNow(applicable(newOptions)));
         pending = changed;
         return changed;
     }
 
-    private Future<Reconfiguration> changeNow(GossipOptions wanted) {
-        Plan plan = plan(wanted);
+    private Future<Reconfiguration> changeNow(GossipOptions newOptions) {
+        Plan plan = plan(newOptions);
         Map<String, @Nullable String> writes = new LinkedHashMap<>(plan.keys());
         boolean service = plan.own().applied().contains("service");
-        if (service && wanted.getService() == null) {
+        if (service && newOptions.getService() == null) {
             writes.put(ServiceInfo.KEY, null);
         }
-        GossipNodeOptions former = node.options();
-        return node.reconfigure(wanted.getNode())
+        GossipNodeOptions previous = node.options();
+        return node.reconfigure(newOptions.getNode())
                 .compose(ofNode -> Rollback.onFailure(
-                                write(writes, wanted.getService()), () -> node.reconfigure(former), "the node")
+                                write(writes, newOptions.getService()), () -> node.reconfigure(previous), "the node")
                         .map(written -> {
-                            GossipOptions now = new GossipOptions(inForce)
+                            GossipOptions now = new GossipOptions(currentOptions)
                                     .setNode(node.options())
-                                    .setInitialKeyValues(wanted.getInitialKeyValues())
-                                    .setReadyTimeoutMillis(wanted.getReadyTimeoutMillis());
-                            inForce = service ? now.setService(wanted.getService()) : now;
+                                    .setInitialKeyValues(newOptions.getInitialKeyValues())
+                                    .setReadyTimeoutMillis(newOptions.getReadyTimeoutMillis());
+                            currentOptions = service ? now.setService(newOptions.getService()) : now;
                             return plan.own().and(ofNode.under("node"));
                         }));
     }
 
-    /** Has a node that goes on no longer say what it says because of us. */
+    /** Deletes the keys that the verticle wrote to a node that outlives it. */
     public Future<Void> withdraw() {
-        Set<String> keys = new LinkedHashSet<>(inForce.getInitialKeyValues().keySet());
+        Set<String> keys =
+                new LinkedHashSet<>(currentOptions.getInitialKeyValues().keySet());
         keys.add(ServiceInfo.KEY);
         return node.withState(access -> {
                     keys.forEach(access::delete);
@@ -155,10 +160,10 @@ public final class ReconfigurableMember {
                     return access.setReserved(ReservedKeys.HTTP, Optional.empty());
                 })
                 .<Void>mapEmpty()
-                .otherwiseEmpty(); // it may have ended before
+                .otherwiseEmpty(); // the node may already have stopped
     }
 
-    /** Writes all, or fails and has written none. What is written but not stored is in effect all the same. */
+    /** Writes all keys or none. Keys that are written but cannot be persisted still take effect. */
     private Future<Void> write(Map<String, @Nullable String> writes, @Nullable ServiceOffer offer) {
         Future<@Nullable Void> written = node.configure(writes, access -> {
             Map<String, String> values = new LinkedHashMap<>();
@@ -167,16 +172,19 @@ public final class ReconfigurableMember {
                     values.put(key, value);
                 }
             });
-            node.preview(node.options(), values); // refuses before the first of them is written
+            node.preview(node.options(), values); // validates all keys before the first write
             writes.forEach((key, value) -> write(access, key, value));
             if (writes.containsKey(ServiceInfo.KEY)) {
-                host.configured(access, offer);
+                host.onOfferWritten(access, offer);
             }
             return null;
         });
         return written.recover(failure -> {
             if (failure instanceof NotStoredException) {
-                LOGGER.log(System.Logger.Level.WARNING, "the keys of the new configuration: " + failure.getMessage());
+                LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        "Could not persist the keys of the new configuration, so a restart may undo them: "
+                                + failure.getMessage());
                 return Future.succeededFuture();
             }
             return Future.failedFuture(failure);
@@ -191,39 +199,39 @@ public final class ReconfigurableMember {
         }
     }
 
-    private Reconfiguration outcome(GossipOptions wanted) {
+    private Reconfiguration outcome(GossipOptions newOptions) {
         List<String> applied = new ArrayList<>();
         List<String> needRestart = new ArrayList<>();
-        for (Option<?> option : differences.apply(inForce, wanted)) {
-            boolean live = option.isLive() && (!option.name().equals("service") || isKnown(wanted.getService()));
+        for (Option<?> option : differences.apply(currentOptions, newOptions)) {
+            boolean live = option.isLive() && (!option.name().equals("service") || isKnown(newOptions.getService()));
             (live ? applied : needRestart).add(option.name());
         }
         return new Reconfiguration(applied, needRestart);
     }
 
-    /** A service of a type that is new as well has to wait for the restart, too. */
+    /** Returns whether the service can be offered now. A service of a newly declared type needs a restart. */
     private boolean isKnown(@Nullable ServiceOffer offer) {
         try {
             return offer == null || !serviceKey(offer, types).isEmpty();
-        } catch (IllegalArgumentException unknownHere) {
+        } catch (IllegalArgumentException invalid) {
             return false;
         }
     }
 
     /**
-     * What is to be written. A key that is no longer configured stays as it is: whoever reads it may rely on it, and the
+     * Returns the keys to write. A key that is no longer configured is kept, because readers may rely on it and the
      * application may have written it since.
      */
-    private Map<String, String> changedKeys(GossipOptions wanted) {
-        Map<String, String> former = inForce.getInitialKeyValues();
+    private Map<String, String> changedKeys(GossipOptions newOptions) {
+        Map<String, String> previous = currentOptions.getInitialKeyValues();
         Map<String, String> changed = new LinkedHashMap<>();
-        wanted.getInitialKeyValues().forEach((key, value) -> {
-            if (!value.equals(former.get(key))) {
+        newOptions.getInitialKeyValues().forEach((key, value) -> {
+            if (!value.equals(previous.get(key))) {
                 changed.put(key, value);
             }
         });
-        ServiceOffer offer = wanted.getService();
-        if (offer != null && !offer.equals(inForce.getService()) && isKnown(offer)) {
+        ServiceOffer offer = newOptions.getService();
+        if (offer != null && !offer.equals(currentOptions.getService()) && isKnown(offer)) {
             changed.put(ServiceInfo.KEY, serviceKey(offer, types));
         }
         return changed;
@@ -233,7 +241,7 @@ public final class ReconfigurableMember {
         return serviceKey(offer, node.self().gossipAddress().toString(), known);
     }
 
-    /** The value of the key by which a service is offered; throws if there can be no such service. */
+    /** Returns the value of the service key for an offer, or throws if the offer is invalid. */
     public static String serviceKey(ServiceOffer offer, String defaultHost, ServiceTypes known) {
         return known.service(offer.type(), offer.shard(), offer.host() == null ? defaultHost : offer.host())
                 .toJson()

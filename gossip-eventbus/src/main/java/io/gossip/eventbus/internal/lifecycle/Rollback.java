@@ -5,26 +5,29 @@ import io.gossip.transport.internal.logging.Loggers;
 import io.vertx.core.Future;
 import java.util.function.Supplier;
 
-/** Takes changes back when one that belongs to them fails. */
+/** Undoes the first of two configuration changes if the second one fails. */
 public final class Rollback {
     private static final System.Logger LOGGER = Loggers.of(Rollback.class);
 
     private Rollback() {}
 
     /**
-     * The later of two changes that are to be made both or not at all.
+     * Runs the rollback if the second change fails. A failed rollback is logged as an error, and is added to the
+     * failure as a suppressed exception.
      *
-     * @param undo takes the earlier one back; called only if the later one fails
-     * @param whose who changed earlier, as people call it: {@code the web interface}
-     * @return what the later change came to. If it fails and the earlier one cannot be taken back, the log has that as an error,
-     *     and the failure has why among what it suppressed
+     * @param undo reverts the first change
+     * @param component the subject of the first change in the log, such as {@code the web interface}
+     * @return the result of the second change
      */
-    public static <T> Future<T> onFailure(Future<T> later, Supplier<Future<?>> undo, String whose) {
-        return later.recover(failure -> undo.get().transform(undone -> {
+    public static <T> Future<T> onFailure(Future<T> second, Supplier<Future<?>> undo, String component) {
+        return second.recover(failure -> undo.get().transform(undone -> {
             if (undone.failed()) {
                 failure.addSuppressed(undone.cause());
                 LOGGER.log(
-                        System.Logger.Level.ERROR, whose + " could not go back to the options it had", undone.cause());
+                        System.Logger.Level.ERROR,
+                        "Could not roll back the options of " + component
+                                + " after a failed reconfiguration; restart the member to get a consistent configuration",
+                        undone.cause());
             }
             return Future.failedFuture(failure);
         }));

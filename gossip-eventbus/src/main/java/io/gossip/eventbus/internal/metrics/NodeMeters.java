@@ -38,17 +38,17 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of one node. They read a sample that is taken once a second, which costs one pass over the members, however many
- * read the meters, on whatever thread and however often.
+ * The Micrometer meters of one node. They read a sample that is taken once per second, so the cost is one pass over the
+ * members however often the meters are read.
  *
- * <p>Only this class and {@link SingletonMeters} touch Micrometer, apart from the signature by which a registry comes in.
+ * <p>Micrometer is optional. In this module, only this package and {@code GossipVerticle.meterRegistry} refer to it.
  *
- * <p><b>Threads:</b> meters are read on any thread; all else is confined to the verticle's context.
+ * <p><b>Threads:</b> meters can be read on any thread. Everything else is confined to the verticle's context.
  */
 public final class NodeMeters {
     private static final String ROUNDS = "gossip.rounds";
     private static final String BYTES = "bytes";
-    private static final double[] SHARES = {0.5, 0.95, 1};
+    private static final double[] QUANTILES = {0.5, 0.95, 1};
     private static final long PERIOD_MILLIS = 1_000;
 
     private final MeterRegistry registry;
@@ -60,16 +60,16 @@ public final class NodeMeters {
     private final SingletonMeters singletonMeters;
     private volatile Sample sample;
     private volatile long refusedOperations;
-    private volatile boolean groupWorks;
+    private volatile boolean groupAvailable;
 
     /**
-     * What the meters show, as it was at one moment.
+     * The values behind the meters at one point in time.
      *
-     * @param stats counters and gauges of the engine
-     * @param publications number of publications so far
-     * @param phis phi of the live members of which it is known, ascending
+     * @param stats the counters and gauges of the engine
+     * @param publications the number of publications so far
+     * @param phis the known phi values of live members, in ascending order
      * @param ready whether the node is ready
-     * @param group what live members say of their part in consistent data
+     * @param group the Raft roles that live members announce
      */
     public record Sample(EngineStats stats, long publications, double[] phis, boolean ready, List<RaftGroupKey> group) {
         public static Sample of(ClusterAccess access, long publications, boolean ready) {
@@ -80,14 +80,14 @@ public final class NodeMeters {
                     .toArray();
             List<RaftGroupKey> group = access.liveNodes().stream()
                     .flatMap(member -> access.getVersioned(member, ReservedKeys.GROUP).stream())
-                    .flatMap(said -> RaftGroupKey.read(said.value()).stream())
+                    .flatMap(entry -> RaftGroupKey.read(entry.value()).stream())
                     .toList();
             return new Sample(access.stats(), publications, phis, ready, group);
         }
 
-        /** The phi that this share of the live members does not exceed (nearest rank); not a number if there are none. */
-        public double phi(double share) {
-            return phis.length == 0 ? Double.NaN : phis[Math.max(1, (int) Math.ceil(share * phis.length)) - 1];
+        /** Returns a quantile of phi by the nearest-rank method, or NaN if there are no values. */
+        public double phi(double quantile) {
+            return phis.length == 0 ? Double.NaN : phis[Math.max(1, (int) Math.ceil(quantile * phis.length)) - 1];
         }
     }
 
@@ -101,8 +101,10 @@ public final class NodeMeters {
     }
 
     /**
-     * Registers the meters of a node, and keeps them up to date. Returns takes them out of the registry; fails with an
-     * {@link IllegalStateException} if the registry has those of another member of the cluster, which would hide ours.
+     * Registers the meters of a node, and starts sampling.
+     *
+     * @return an action that removes the meters. The future fails with an {@link IllegalStateException} if the registry
+     *     has the meters of another member of the cluster, which would hide these
      */
     public static Future<Runnable> start(
             Vertx vertx, GossipNode node, Function<ClusterAccess, Sample> sampler, MeterRegistry registry) {
@@ -111,7 +113,7 @@ public final class NodeMeters {
             meters.register();
             TimerHandle timer = VertxTimers.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
-                node.group().ifPresent(part -> part.status().onSuccess(meters::note));
+                node.group().ifPresent(part -> part.status().onSuccess(meters::updateGroupStatus));
                 node.withState(SingletonKey::readAll).onSuccess(meters.singletonMeters::update);
                 meters.sampleClusterManager();
             });
@@ -124,13 +126,13 @@ public final class NodeMeters {
 
     private void register() {
         if (registry.find(ROUNDS).tags(tags).meter() != null) {
-            throw new IllegalStateException("the meter registry has the meters of another member of cluster '"
-                    + node.clusterId() + "', give each member a registry of its own");
+            throw new IllegalStateException("the meter registry already has the meters of another member of cluster '"
+                    + node.clusterId() + "': give each member a registry of its own");
         }
         try {
             registerAll();
         } catch (RuntimeException refused) {
-            close(); // what is in by now would be taken for another member's
+            close(); // leftover meters would be mistaken for another member's
             throw refused;
         }
     }
@@ -146,9 +148,9 @@ public final class NodeMeters {
     }
 
     private void registerAll() {
-        counter(ROUNDS, "Gossip rounds begun", stats -> stats.rounds());
+        counter(ROUNDS, "Gossip rounds started", stats -> stats.rounds());
         Timer rounds = keep(Timer.builder("gossip.round.duration")
-                .description("How long a gossip round kept the event loop")
+                .description("Event loop time per gossip round")
                 .tags(tags)
                 .register(registry));
         roundDurations = node.observeRounds(rounds::record);
@@ -156,14 +158,14 @@ public final class NodeMeters {
         for (DecodeError error : DecodeError.values()) {
             counter(
                     "gossip.datagrams.refused",
-                    "Datagrams refused, by error code",
+                    "Datagrams rejected, by error code",
                     stats -> stats.refused().getOrDefault(error, 0L),
                     Tag.of("code", error.name()));
         }
         for (String code : node.health().refused().keySet()) {
-            function(
+            functionCounter(
                     "gossip.datagrams.refused",
-                    "Datagrams refused, by error code",
+                    "Datagrams rejected, by error code",
                     null,
                     it -> it.health().refused().getOrDefault(code, 0L),
                     Tag.of("code", code));
@@ -171,8 +173,11 @@ public final class NodeMeters {
         counter("gossip.bad.cluster", "Handshakes between different clusters", EngineStats::badClusters);
         members();
         state();
-        counter("gossip.replies.limited", "Answers cut or withheld by the reply limit", EngineStats::repliesLimited);
-        function("gossip.publications", "Publications on the event bus", null, it -> it.sample.publications());
+        counter(
+                "gossip.replies.limited",
+                "Replies truncated or withheld by the reply limit",
+                EngineStats::repliesLimited);
+        functionCounter("gossip.publications", "Publications on the event bus", null, it -> it.sample.publications());
         socket();
         if (node.storeHealth().state() != StoreHealth.State.NONE) {
             store();
@@ -190,9 +195,9 @@ public final class NodeMeters {
                 .ifPresent(monitor -> managerMeters.update(monitor.status()));
     }
 
-    private void note(GroupStatus status) {
+    private void updateGroupStatus(GroupStatus status) {
         refusedOperations = status.refused();
-        groupWorks = status.trouble() == null;
+        groupAvailable = status.trouble() == null;
     }
 
     private void group() {
@@ -200,33 +205,33 @@ public final class NodeMeters {
                 "gossip.consistent.available",
                 "1 if operations on consistent data can succeed here, else 0",
                 null,
-                it -> it.groupWorks ? 1 : 0);
-        function(
+                it -> it.groupAvailable ? 1 : 0);
+        functionCounter(
                 "gossip.consistent.refused",
-                "Operations on consistent data that were refused or had no answer",
+                "Operations on consistent data that were rejected or timed out",
                 null,
                 it -> it.refusedOperations);
         gauge(
                 "gossip.consistent.voters",
-                "Live members that vote on consistent data",
+                "Live Raft voters",
                 null,
                 it -> it.sample.group().stream().filter(RaftGroupKey::votes).count());
         gauge(
                 "gossip.consistent.leaders",
-                "Live members that lead there, one as a rule",
+                "Live Raft leaders, normally one",
                 null,
                 it -> it.sample.group().stream().filter(RaftGroupKey::leads).count());
     }
 
     private void store() {
-        function(
+        functionCounter(
                 "gossip.store.failures",
-                "Attempts to store keys that failed",
+                "Failed attempts to persist keys",
                 null,
                 it -> it.node.storeHealth().failures());
-        function(
+        functionCounter(
                 "gossip.store.refused",
-                "Writes that failed at once because too much waited for the store",
+                "Writes rejected because the queue of the store was full",
                 null,
                 it -> it.node.storeHealth().refusedWrites());
         gauge(
@@ -236,7 +241,7 @@ public final class NodeMeters {
                 it -> it.node.storeHealth().state() == StoreHealth.State.FAILING ? 1 : 0);
         gauge(
                 "gossip.store.waiting.bytes",
-                "Memory taken by what waits for the store",
+                "Memory used by writes that wait for the store",
                 "bytes",
                 it -> it.node.storeHealth().waitingBytes());
     }
@@ -248,48 +253,48 @@ public final class NodeMeters {
         }
     }
 
-    private void traffic(String direction, DatagramType type, Direction way) {
+    private void traffic(String direction, DatagramType type, Direction selector) {
         Tag[] both = {Tag.of("direction", direction), Tag.of("type", type.name().toLowerCase(Locale.ROOT))};
-        function(
+        functionCounter(
                 "gossip.datagrams",
                 "Well-formed datagrams",
                 null,
-                it -> way.traffic(it, type).datagrams(),
+                it -> selector.traffic(it, type).datagrams(),
                 both);
-        function(
+        functionCounter(
                 "gossip.bytes",
                 "Bytes of well-formed datagrams",
                 BYTES,
-                it -> way.traffic(it, type).bytes(),
+                it -> selector.traffic(it, type).bytes(),
                 both);
     }
 
     private void members() {
-        String text = "Listed members, this one included";
-        gauge("gossip.members", text, null, it -> it.stats().members().live(), Tag.of("state", "live"));
-        gauge("gossip.members", text, null, it -> it.stats().members().dead(), Tag.of("state", "dead"));
-        gauge("gossip.members", text, null, it -> it.stats().members().left(), Tag.of("state", "left"));
-        counter("gossip.members.capped", "Identities not let in because there was no room", EngineStats::membersCapped);
-        counter("gossip.members.revived", "Times a member was found live again", EngineStats::revivals);
-        // No tag names a member: each restart with a generated node id would leave a series behind.
-        for (double share : SHARES) {
-            String name = share == 1 ? "1" : Double.toString(share);
+        String description = "Members in the member list, including this one";
+        gauge("gossip.members", description, null, it -> it.stats().members().live(), Tag.of("state", "live"));
+        gauge("gossip.members", description, null, it -> it.stats().members().dead(), Tag.of("state", "dead"));
+        gauge("gossip.members", description, null, it -> it.stats().members().left(), Tag.of("state", "left"));
+        counter("gossip.members.capped", "New members rejected at the member limit", EngineStats::membersCapped);
+        counter("gossip.members.revived", "Times a dead member became live again", EngineStats::revivals);
+        // There is no tag per member, because each restart with a generated node id would leave a time series behind.
+        for (double quantile : QUANTILES) {
+            String name = quantile == 1 ? "1" : Double.toString(quantile);
             gauge(
                     "gossip.phi",
-                    "Suspicion of the live members",
+                    "Suspicion level (phi) of the live members",
                     null,
-                    it -> it.sample.phi(share),
+                    it -> it.sample.phi(quantile),
                     Tag.of("share", name),
-                    Tag.of("quantile", name)); // the older name, which Prometheus keeps for summaries
+                    Tag.of("quantile", name)); // the older tag, which Prometheus reserves for summaries
         }
     }
 
     private void state() {
-        String text = "Key-values in deltas";
-        counter("gossip.delta.entries", text, EngineStats::deltaEntriesSent, Tag.of("result", "sent"));
-        counter("gossip.delta.entries", text, EngineStats::deltaEntriesApplied, Tag.of("result", "applied"));
-        counter("gossip.delta.entries", text, EngineStats::deltaEntriesRejected, Tag.of("result", "rejected"));
-        counter("gossip.resets", "Node states dropped and taken over anew", EngineStats::resets);
+        String description = "Key-values in deltas";
+        counter("gossip.delta.entries", description, EngineStats::deltaEntriesSent, Tag.of("result", "sent"));
+        counter("gossip.delta.entries", description, EngineStats::deltaEntriesApplied, Tag.of("result", "applied"));
+        counter("gossip.delta.entries", description, EngineStats::deltaEntriesRejected, Tag.of("result", "rejected"));
+        counter("gossip.resets", "Member states that were reset and replicated again", EngineStats::resets);
         counter(
                 "gossip.state.capped",
                 "Deltas not stored in full because of the state limit",
@@ -305,10 +310,10 @@ public final class NodeMeters {
                 it -> it.stats().incompleteMembers());
         gauge(
                 "gossip.digest.bytes",
-                "Length of our digest when last sent",
+                "Size of the last digest sent",
                 BYTES,
                 it -> it.stats().digestBytes());
-        counter("gossip.digest.partial", "Messages sent with a part of the digest", EngineStats::digestsPartial);
+        counter("gossip.digest.partial", "Messages sent with a partial digest", EngineStats::digestsPartial);
         gauge(
                 "gossip.keys",
                 "Visible keys of all listed members",
@@ -322,19 +327,19 @@ public final class NodeMeters {
     }
 
     private void socket() {
-        function(
+        functionCounter(
                 "gossip.send.failures",
                 "Datagrams that could not be sent",
                 null,
                 it -> it.health().sendFailures());
-        function(
+        functionCounter(
                 "gossip.socket.reopens",
                 "Times a broken socket was replaced",
                 null,
                 it -> it.health().reopens());
-        function(
+        functionCounter(
                 "gossip.engine.failures",
-                "Exceptions of the engine, each a bug",
+                "Exceptions in the protocol engine, which indicate a bug",
                 null,
                 it -> it.health().engineFailures());
     }
@@ -347,25 +352,33 @@ public final class NodeMeters {
         return node.health();
     }
 
-    private void counter(String name, String text, ToDoubleFunction<EngineStats> value, Tag... more) {
-        function(name, text, null, it -> value.applyAsDouble(it.stats()), more);
+    private void counter(String name, String description, ToDoubleFunction<EngineStats> value, Tag... extraTags) {
+        functionCounter(name, description, null, it -> value.applyAsDouble(it.stats()), extraTags);
     }
 
-    private void function(
-            String name, String text, @Nullable String unit, ToDoubleFunction<NodeMeters> value, Tag... more) {
+    private void functionCounter(
+            String name,
+            String description,
+            @Nullable String unit,
+            ToDoubleFunction<NodeMeters> value,
+            Tag... extraTags) {
         keep(FunctionCounter.builder(name, this, value)
-                .description(text)
+                .description(description)
                 .baseUnit(unit)
-                .tags(tags.and(more))
+                .tags(tags.and(extraTags))
                 .register(registry));
     }
 
     private void gauge(
-            String name, String text, @Nullable String unit, ToDoubleFunction<NodeMeters> value, Tag... more) {
+            String name,
+            String description,
+            @Nullable String unit,
+            ToDoubleFunction<NodeMeters> value,
+            Tag... extraTags) {
         keep(Gauge.builder(name, this, value)
-                .description(text)
+                .description(description)
                 .baseUnit(unit)
-                .tags(tags.and(more))
+                .tags(tags.and(extraTags))
                 .register(registry));
     }
 
@@ -374,7 +387,7 @@ public final class NodeMeters {
         return meter;
     }
 
-    /** Which way datagrams went. */
+    /** Selects the counters of sent or of received datagrams. */
     private interface Direction {
         Traffic NONE = new Traffic(0, 0);
 

@@ -27,7 +27,10 @@ final class SingletonMeters {
     private final Map<String, List<Meter>> meters = new HashMap<>();
     private volatile Map<String, SingletonStatus> statuses = Map.of();
 
-    /** From this member's own announcements, so that an overlap with a newer instance shows in the sum over all members. */
+    /**
+     * Taken from this member's own announcements, so that an overlap with a newer instance shows in the sum over all
+     * members.
+     */
     private volatile Set<String> runningHere = Set.of();
 
     private boolean isClosed;

@@ -18,12 +18,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Turns the events of each step into numbered publications, in order: consecutive events about members become one
- * publication as long as the order of its lists tells the same story, each change of keys is one of its own. {@linkplain
- * ReservedKeys#isSecret Secret} keys are left out; that the member's version rose is told.
+ * Turns the events of each protocol step into numbered publications. Consecutive membership events are merged as long
+ * as that preserves their order, and each change of keys is a separate publication. {@linkplain ReservedKeys#isSecret
+ * Secret} keys are omitted, so subscribers see only that the member's version has increased.
  *
- * <p>The first publications tell what the node knows at its start (itself and its initial keys), so that a follower of
- * an earlier node with the same prefix notices the change by the sequence.
+ * <p>The first publications describe the node's state at startup. Their low sequence numbers also tell a subscriber of
+ * an earlier node with the same prefix that the node has been replaced.
  *
  * <p><b>Threads:</b> confined to the node's context.
  */
@@ -39,13 +39,13 @@ public final class ChangePublisher {
         this.bus = bus;
     }
 
-    /** The number of the last publication; 0 before the first. */
+    /** Returns the sequence number of the last publication, or 0 if there has been none. */
     public long sequence() {
         return sequence;
     }
 
-    /** Publishes everything there is; from now on events count. */
-    public void announce(ClusterSnapshot snapshot) {
+    /** Publishes the initial state. Call this once, before any events. */
+    public void publishInitialState(ClusterSnapshot snapshot) {
         for (MemberSnapshot member : snapshot.members()) {
             change(new ClusterEvent.MemberJoined(member.identity()));
             if (member.state() == MemberState.LIVE) {
@@ -55,10 +55,10 @@ public final class ChangePublisher {
             }
         }
         flush();
-        snapshot.members().forEach(member -> publish(everythingOf(member.node())));
+        snapshot.members().forEach(member -> publish(allKeysOf(member.node())));
     }
 
-    /** Publishes the events of one step. */
+    /** Publishes the events of one protocol step. */
     public void publish(List<ClusterEvent> step) {
         for (ClusterEvent event : step) {
             if (event instanceof ClusterEvent.KeysChanged keys) {
@@ -104,7 +104,7 @@ public final class ChangePublisher {
                         .toList()));
     }
 
-    private static ClusterEvent.KeysChanged everythingOf(NodeSnapshot node) {
+    private static ClusterEvent.KeysChanged allKeysOf(NodeSnapshot node) {
         List<KeyChange> changes = new ArrayList<>(node.entries().size());
         node.entries().forEach(entry -> changes.add(KeyChange.of(entry)));
         changes.sort(Comparator.comparing(KeyChange::version, Long::compareUnsigned));

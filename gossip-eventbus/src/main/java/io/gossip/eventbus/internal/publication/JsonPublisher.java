@@ -11,8 +11,8 @@ import io.vertx.core.Vertx;
 import java.util.function.Consumer;
 
 /**
- * Publishes the same as JSON. Publications may be large, and the node must not wait for their JSON: a worker makes it, one
- * after another.
+ * Republishes each publication as JSON. A publication can be large and the node must not wait for its encoding, so a
+ * worker thread encodes them in order.
  */
 public final class JsonPublisher implements Consumer<ClusterPublication> {
     private static final System.Logger LOGGER = Loggers.of(JsonPublisher.class);
@@ -21,7 +21,7 @@ public final class JsonPublisher implements Consumer<ClusterPublication> {
     private final Context context;
     private final GossipAddresses addresses;
 
-    /** To be made on the verticle's context. */
+    /** Creates the publisher. Call this on the verticle's context. */
     public JsonPublisher(Vertx vertx, GossipAddresses addresses) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
@@ -31,12 +31,12 @@ public final class JsonPublisher implements Consumer<ClusterPublication> {
     @Override
     public void accept(ClusterPublication publication) {
         String address = publication instanceof MembersPublication ? addresses.membersJson() : addresses.keysJson();
-        // Published by the worker as well: futures of this context may complete out of order.
+        // The worker also publishes, because the futures of this context can complete out of order.
         context.executeBlocking(
-                        () -> vertx.eventBus().publish(address, publication.toJson(), LocalDelivery.once()), true)
+                        () -> vertx.eventBus().publish(address, publication.toJson(), LocalDelivery.options()), true)
                 .onFailure(failure -> LOGGER.log(
                         System.Logger.Level.ERROR,
-                        "publication " + publication.sequence() + " could not be published as JSON",
+                        "Could not send publication " + publication.sequence() + " as JSON",
                         failure));
     }
 }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Events about members that go into one publication. Its lists have no order among each other but the one in which they
- * are read (joined, alive, dead, left, removed), so one member's events fit only if they happened in that order.
+ * The membership events that form one publication. Subscribers apply its lists in a fixed order (joined, alive, dead,
+ * left, removed), so the batch accepts several events of one member only if they happened in that order.
  */
 public final class MembershipEventBatch {
     private enum Change {

@@ -5,18 +5,18 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.HttpAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Checks what a call to a member was given; what is malformed is refused with code 400. */
+/** Validates the arguments of service calls, and rejects invalid ones with code 400. */
 final class ArgumentChecks {
     private ArgumentChecks() {}
 
-    /** The protocol allows an empty key, but no one who asks for it means it. */
+    /** Rejects an empty key. The protocol allows it, but in a request it is almost certainly a mistake. */
     static void requireKey(String key) {
         if (text("key", key).isEmpty()) {
             throw ServiceErrors.badRequest("\"key\" must not be empty");
         }
     }
 
-    /** Programs may pass null all the same. */
+    /** Rejects null, which callers without null checking can still pass. */
     static String text(String name, @Nullable String value) {
         if (value == null) {
             throw ServiceErrors.badRequest("\"" + name + "\" must be a string, was null");
@@ -32,15 +32,16 @@ final class ArgumentChecks {
             throw ServiceErrors.badRequest(ServiceErrors.messageOf(malformed));
         }
         if (address.isWildcard() || address.port() == 0) {
-            throw ServiceErrors.badRequest("\"address\" must be one to send to, was " + address);
+            throw ServiceErrors.badRequest("\"address\" must not be a wildcard address or have port 0, was " + address);
         }
         return address;
     }
 
-    /** Reads what somebody asks us to tell the others; refuses what is none that can be connected to. */
+    /** Parses an HTTP address to advertise, and rejects one that others cannot connect to. */
     static HttpAddress httpAddress(String text) {
         return HttpAddress.parse(text)
                 .orElseThrow(() -> ServiceErrors.badRequest(
-                        "\"address\" must be HOST:PORT or https://HOST:PORT to connect to, was '" + text + "'"));
+                        "\"address\" must be HOST:PORT or https://HOST:PORT, without a wildcard address or port 0, was '"
+                                + text + "'"));
     }
 }

@@ -1,63 +1,51 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.service;
 
-import static java.util.Map.entry;
-
+import io.gossip.common.internal.status.ClusterManagerStatus;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.eventbus.BusPicture;
+import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.KeyList;
-import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.MemberList;
+import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.WriteCondition;
+import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.inprocess.LocalDelivery;
 import io.gossip.eventbus.internal.inprocess.LocalMember;
 import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.group.SingletonStatus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls whichever member serves a prefix at that moment, and has the answer on the context of the caller: every method of {@link
- * GossipService} is the same method of the member.
+ * The client that {@link GossipService#create} returns. It delegates each call to the member that currently has the
+ * address prefix, applies a timeout, and completes the future on the caller's context.
  *
- * <p>Where no member of this Vert.x has the prefix, a program may answer at its address by itself: there, calls become the
- * requests in JSON that a member takes, and replies come as records.
+ * <p>If no local member has the prefix, other code can still reply at its address. The call is then sent there as a
+ * JSON request, which asks for a record as the reply.
  */
-public final class GossipServiceClient implements InvocationHandler {
-    /** As long as the event bus waits for a reply. */
-    private static final long PATIENCE_SECONDS = 30;
-
-    /** What the arguments of a call are named in a request; a call with fewer has the last ones. */
-    private static final Map<String, List<String>> NAMES = Map.ofEntries(
-            entry("get", List.of("node_id", "key")),
-            entry("keys", List.of("node_id", "prefix")),
-            entry("set", List.of("key", "value")),
-            entry("setWithTtl", List.of("key", "value")),
-            entry("delete", List.of("key")),
-            entry("deleteAfterTtl", List.of("key")),
-            entry("touch", List.of("key")),
-            entry("awaitKnown", List.of("version", "timeout_ms")),
-            entry("setService", List.of("type", "shard", "host")),
-            entry("gossip", List.of("address")),
-            entry("remove", List.of("node")),
-            entry("serveHttp", List.of("address")),
-            entry("serveMessages", List.of("advertisement")));
+public final class GossipServiceClient implements GossipService {
+    /** The same as the default reply timeout of the event bus. */
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final Vertx vertx;
     private final GossipAddresses addresses;
@@ -70,93 +58,217 @@ public final class GossipServiceClient implements InvocationHandler {
     }
 
     public static GossipService create(Vertx vertx, GossipAddresses addresses, WriteCondition condition) {
-        return (GossipService) Proxy.newProxyInstance(
-                GossipService.class.getClassLoader(),
-                new Class<?>[] {GossipService.class},
-                new GossipServiceClient(vertx, addresses, condition));
+        return new GossipServiceClient(vertx, addresses, condition);
     }
 
     @Override
-    public Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] given) throws Throwable {
-        @Nullable Object[] arguments = given == null ? new Object[0] : given;
-        if (method.getDeclaringClass() == Object.class) {
-            return method.getName().equals("equals") ? proxy == arguments[0] : call(this, method, arguments);
-        }
-        if (arguments.length == 1 && arguments[0] instanceof WriteCondition wanted) {
-            return create(vertx, addresses, wanted);
-        }
-        if (arguments.length == 1 && arguments[0] instanceof ServiceInfo) {
-            return InvocationHandler.invokeDefault(proxy, method, arguments);
-        }
+    public GossipService onlyIf(WriteCondition newCondition) {
+        return create(vertx, addresses, newCondition);
+    }
+
+    @Override
+    public Future<ClusterPicture> snapshot() {
+        return call(GossipService::snapshot, "snapshot");
+    }
+
+    @Override
+    public Future<MemberList> members() {
+        return call(GossipService::members, "members");
+    }
+
+    @Override
+    public Future<NodeStatus> status() {
+        return call(GossipService::status, "status");
+    }
+
+    @Override
+    public Future<BusPicture> bus() {
+        return call(GossipService::bus, "bus");
+    }
+
+    @Override
+    public Future<Optional<ClusterManagerStatus>> clusterManagerStatus() {
+        return call(GossipService::clusterManagerStatus, "clusterManagerStatus");
+    }
+
+    @Override
+    public Future<List<SingletonStatus>> singletons() {
+        return call(GossipService::singletons, "singletons");
+    }
+
+    @Override
+    public Future<Optional<GroupStatus>> group() {
+        return call(GossipService::group, "group");
+    }
+
+    @Override
+    public Future<Boolean> restartGroup(boolean allowEmpty) {
+        return call(member -> member.restartGroup(allowEmpty), "restartGroup");
+    }
+
+    @Override
+    public Future<KeyMutation> get(String nodeId, String key) {
+        return call(
+                member -> member.get(nodeId, key),
+                "get",
+                json -> json.put("node_id", nodeId).put("key", key));
+    }
+
+    @Override
+    public Future<KeyMutation> get(String key) {
+        return call(member -> member.get(key), "get", json -> json.put("key", key));
+    }
+
+    @Override
+    public Future<List<KeyMutation>> keys(String nodeId, String prefix) {
+        return call(
+                member -> member.keys(nodeId, prefix),
+                "keys",
+                json -> json.put("node_id", nodeId).put("prefix", prefix));
+    }
+
+    @Override
+    public Future<List<KeyMutation>> keys(String prefix) {
+        return call(member -> member.keys(prefix), "keys", json -> json.put("prefix", prefix));
+    }
+
+    @Override
+    public Future<WriteReply> set(String key, String value) {
+        return call(
+                member -> member.set(key, value),
+                "set",
+                json -> json.put("key", key).put("value", value));
+    }
+
+    @Override
+    public Future<WriteReply> setWithTtl(String key, String value) {
+        return call(
+                member -> member.setWithTtl(key, value),
+                "setWithTtl",
+                json -> json.put("key", key).put("value", value));
+    }
+
+    @Override
+    public Future<WriteReply> delete(String key) {
+        return call(member -> member.delete(key), "delete", json -> json.put("key", key));
+    }
+
+    @Override
+    public Future<WriteReply> deleteAfterTtl(String key) {
+        return call(member -> member.deleteAfterTtl(key), "deleteAfterTtl", json -> json.put("key", key));
+    }
+
+    @Override
+    public Future<WriteReply> touch(String key) {
+        return call(member -> member.touch(key), "touch", json -> json.put("key", key));
+    }
+
+    @Override
+    public Future<WriteReply> setService(String type, long shard, @Nullable String host) {
+        return call(
+                member -> member.setService(type, shard, host),
+                "setService",
+                json -> json.put("type", type)
+                        .put("shard", JsonFields.unsigned(shard))
+                        .put("host", host));
+    }
+
+    @Override
+    public Future<WriteReply> withdrawService() {
+        return call(GossipService::withdrawService, "withdrawService");
+    }
+
+    @Override
+    public Future<Set<NodeIdentity>> awaitKnown(long version, Duration timeout) {
+        return call(
+                member -> member.awaitKnown(version, timeout),
+                "awaitKnown",
+                json -> json.put("version", JsonFields.unsigned(version)).put("timeout_ms", timeout.toMillis()));
+    }
+
+    @Override
+    public Future<Void> gossip(String address) {
+        return call(member -> member.gossip(address), "gossip", json -> json.put("address", address));
+    }
+
+    @Override
+    public Future<Void> remove(NodeIdentity identity) {
+        return call(
+                member -> member.remove(identity), "remove", json -> json.put("node", JsonFields.identity(identity)));
+    }
+
+    @Override
+    public Future<Void> serveHttp(@Nullable HttpAddress address) {
+        return call(
+                member -> member.serveHttp(address),
+                "serveHttp",
+                json -> json.put("address", address == null ? null : address.toString()));
+    }
+
+    @Override
+    @SuppressWarnings("deprecation")
+    public Future<Void> serveMessages(@Nullable String advertisement) {
+        return call(
+                member -> member.serveMessages(advertisement),
+                "serveMessages",
+                json -> json.put("advertisement", advertisement));
+    }
+
+    @Override
+    public Future<Void> leave() {
+        return call(GossipService::leave, "leave");
+    }
+
+    private <T> Future<T> call(Function<GossipService, Future<T>> localCall, String action) {
+        return call(localCall, action, UnaryOperator.identity());
+    }
+
+    /** Calls the local member, or else sends a request with the action and the fields. */
+    private <T> Future<T> call(
+            Function<GossipService, Future<T>> localCall, String action, UnaryOperator<JsonObject> addFields) {
         Context caller = vertx.getOrCreateContext();
         GossipService member = LocalMember.service(vertx, addresses).orElse(null);
-        Future<?> answer = member == null
-                ? request(method, arguments)
-                : (Future<?>) call(member.onlyIf(condition), method, arguments);
-        long seconds = PATIENCE_SECONDS
-                + (method.getName().equals("awaitKnown") ? GossipService.MOST_PATIENCE.toSeconds() : 0);
+        Future<T> result = member == null ? request(action, addFields) : localCall.apply(member.onlyIf(condition));
+        long seconds = TIMEOUT_SECONDS + (action.equals("awaitKnown") ? MAX_AWAIT_TIMEOUT.toSeconds() : 0);
         return Future.fromCompletionStage(
-                answer.timeout(seconds, TimeUnit.SECONDS)
+                result.timeout(seconds, TimeUnit.SECONDS)
                         .recover(failure -> Future.failedFuture(
                                 failure instanceof TimeoutException
-                                        ? ServiceErrors.unavailable("the node has not answered for " + seconds + " s")
+                                        ? ServiceErrors.unavailable("the node did not respond within " + seconds
+                                                + " s: check for a blocked event loop or a stalled disk")
                                         : failure))
                         .toCompletionStage(),
                 caller);
     }
 
-    private static Object call(Object target, Method method, @Nullable Object[] arguments) throws Throwable {
-        try {
-            return method.invoke(target, arguments);
-        } catch (InvocationTargetException thrown) {
-            throw Objects.requireNonNull(thrown.getCause());
-        }
-    }
-
-    private Future<?> request(Method method, @Nullable Object[] arguments) {
-        JsonObject request = new JsonObject().put("action", method.getName());
-        List<String> names = NAMES.getOrDefault(method.getName(), List.of());
-        for (int i = 0; i < Math.min(arguments.length, names.size()); i++) {
-            Object argument = arguments[i];
-            if (argument != null) {
-                request.put(names.get(names.size() - arguments.length + i), json(argument));
-            }
-        }
-        boolean isOne = method.getName().equals("get");
-        return vertx.eventBus()
-                .request(addresses.service(), request, LocalDelivery.once().addHeader("reply", "record"))
-                .map(reply -> result(reply.body(), isOne))
+    @SuppressWarnings("unchecked") // the action determines the type of the reply
+    private <T> Future<T> request(String action, UnaryOperator<JsonObject> addFields) {
+        JsonObject request = addFields.apply(new JsonObject().put("action", action));
+        request.getMap().values().removeIf(Objects::isNull);
+        Future<?> result = vertx.eventBus()
+                .request(addresses.service(), request, LocalDelivery.options().addHeader("reply", "record"))
+                .map(reply -> result(reply.body(), action.equals("get")))
                 .recover(failure -> Future.failedFuture(withCode(failure)));
+        return (Future<T>) result;
     }
 
-    private static Object json(Object argument) {
-        if (argument instanceof NodeIdentity identity) {
-            return JsonFields.identity(identity);
-        }
-        if (argument instanceof Duration time) {
-            return time.toMillis();
-        }
-        return argument instanceof Long version
-                ? JsonFields.unsigned(version)
-                : argument instanceof HttpAddress http ? http.toString() : argument;
-    }
-
-    private static @Nullable Object result(Object reply, boolean isOne) {
+    private static @Nullable Object result(Object reply, boolean isSingleKey) {
         if (reply instanceof KeyList list) {
-            return isOne ? list.keys().get(0) : list.keys();
+            return isSingleKey ? list.keys().get(0) : list.keys();
         }
         if (reply instanceof JsonObject json) {
             return json.containsKey(JsonFields.UNCONFIRMED)
                     ? Set.copyOf(JsonFields.array(json, JsonFields.UNCONFIRMED, JsonFields::identity))
-                    : null; // it says no more than that it is done
+                    : null; // only an acknowledgement
         }
         return reply;
     }
 
-    // No handler and no answer in time both mean that the node is not to be had.
+    /** Maps a missing handler and a reply timeout to 503. */
     private Throwable withCode(Throwable failure) {
         return failure instanceof ReplyException reply && reply.failureType() != ReplyFailure.RECIPIENT_FAILURE
-                ? ServiceErrors.unavailable("no node answers at " + addresses.service())
+                ? ServiceErrors.unavailable("no node answers at " + addresses.service()
+                        + ": deploy a GossipVerticle with the address prefix '" + addresses.prefix() + "'")
                 : failure;
     }
 }

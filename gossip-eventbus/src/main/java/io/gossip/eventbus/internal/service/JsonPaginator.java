@@ -20,25 +20,27 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON replies that may be long, page by page: each costs the event loop little, however large the cluster is, and
- * all pages of one reading are true at one sequence. A page is measured in bytes, for entries have from 2 to 60,000.
- * Confined to the verticle's context.
+ * Splits long JSON replies into pages, so that each reply costs the event loop little however large the cluster is. All
+ * pages of one read come from the same snapshot. Pages are measured in bytes, because an entry can have from 2 to
+ * 60,000 of them.
+ *
+ * <p><b>Threads:</b> confined to the verticle's context.
  */
 final class JsonPaginator {
     static final int DEFAULT_PAGE_BYTES = 128 * 1024;
     private static final int MIN_PAGE_BYTES = 1024;
     private static final int MAX_PAGE_BYTES = 1024 * 1024;
 
-    // What a member or an entry takes beside its own text, roughly. A page may exceed its size by one of them.
+    // The approximate JSON overhead of a member and of an entry. A page can exceed its size by one member or entry.
     private static final int MEMBER_BYTES = 200;
     private static final int ENTRY_BYTES = 60;
 
     private final Supplier<Future<ClusterPicture>> pictures;
-    private final PinnedSnapshots held;
+    private final PinnedSnapshots pinned;
 
     JsonPaginator(Vertx vertx, Supplier<Future<ClusterPicture>> pictures) {
         this.pictures = pictures;
-        held = new PinnedSnapshots(vertx);
+        pinned = new PinnedSnapshots(vertx);
     }
 
     Future<JsonObject> snapshot(JsonRequest request) {
@@ -61,30 +63,31 @@ final class JsonPaginator {
     }
 
     void close() {
-        held.close();
+        pinned.close();
     }
 
-    private Future<JsonObject> page(JsonRequest request, Cutter cutter) {
+    private Future<JsonObject> page(JsonRequest request, PageRenderer renderer) {
         int bytes = pageBytes(request);
         if (!request.has("page")) {
-            return pictures.get().map(picture -> cut(picture, null, new Page(0, 0, bytes), cutter));
+            return pictures.get().map(picture -> render(picture, null, new Page(0, 0, bytes), renderer));
         }
         PageCursor at = PageCursor.parse(request.text("page"));
-        ClusterPicture picture = held.find(at.picture())
-                .orElseThrow(() -> ServiceErrors.notFound("page '" + at + "' is not held any longer, start over"));
-        return Future.succeededFuture(cut(picture, at, new Page(at.member(), at.entry(), bytes), cutter));
+        ClusterPicture picture = pinned.find(at.readerId())
+                .orElseThrow(() -> ServiceErrors.notFound(
+                        "page '" + at + "' has expired or does not exist: start over with the first page"));
+        return Future.succeededFuture(render(picture, at, new Page(at.member(), at.entry(), bytes), renderer));
     }
 
-    private JsonObject cut(ClusterPicture picture, @Nullable PageCursor at, Page page, Cutter cutter) {
-        JsonObject json = cutter.cut(picture, page);
+    private JsonObject render(ClusterPicture picture, @Nullable PageCursor at, Page page, PageRenderer renderer) {
+        JsonObject json = renderer.render(picture, page);
         if (page.isLast) {
             if (at != null) {
-                held.release(at.picture());
+                pinned.release(at.readerId());
             }
             return json.putNull("next");
         }
-        long number = at == null ? held.hold(picture) : at.picture();
-        return json.put("next", new PageCursor(number, page.member, page.entry).toString());
+        long readerId = at == null ? pinned.pin(picture) : at.readerId();
+        return json.put("next", new PageCursor(readerId, page.member, page.entry).toString());
     }
 
     private static int pageBytes(JsonRequest request) {
@@ -130,7 +133,7 @@ final class JsonPaginator {
             if (KeyTable.isVisible(entry, reserved)) {
                 keys.add(entry);
             }
-            page.take(bytes(entry)); // what is left out costs time as well
+            page.take(bytes(entry)); // skipped entries also take time
         }
         page.isLast = page.entry >= entries.size();
         return new KeyList(member.identity(), keys).toJson();
@@ -148,12 +151,12 @@ final class JsonPaginator {
         return entry.key().length() + entry.value().length() + ENTRY_BYTES;
     }
 
-    /** Fills a page of a picture, from where the page begins. */
-    private interface Cutter {
-        JsonObject cut(ClusterPicture picture, Page page);
+    /** Renders one page of a snapshot, and advances the page's position. */
+    private interface PageRenderer {
+        JsonObject render(ClusterPicture picture, Page page);
     }
 
-    /** How far a page has got, and how much still fits. */
+    /** The position and the remaining capacity of the page that is being rendered. */
     private static final class Page {
         private int member;
         private int entry;

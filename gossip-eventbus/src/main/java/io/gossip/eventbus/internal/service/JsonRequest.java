@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a request; whatever is missing or malformed in it is refused with code 400. */
+/** The body of a JSON request. Its accessors reject missing and malformed fields with code 400. */
 final class JsonRequest {
     private final JsonObject body;
 
     JsonRequest(@Nullable Object body) {
         if (!(body instanceof JsonObject json)) {
-            throw ServiceErrors.badRequest("a request is a JSON object with an \"action\"");
+            throw ServiceErrors.badRequest("the request must be a JSON object with the field \"action\"");
         }
         this.body = json;
     }
@@ -52,7 +52,7 @@ final class JsonRequest {
         return checked(() -> JsonFields.unsigned(body, field));
     }
 
-    /** What must be so for a write to happen. */
+    /** Returns the condition of a conditional write. */
     WriteCondition condition() {
         return checked(() -> new WriteCondition(
                 has("if_generation") ? JsonFields.unsigned(body, "if_generation") : null,

@@ -17,8 +17,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests to {@code gossip.service}: makes calls of a member out of JSON objects, for bridges and other languages. Confined
- * to the verticle's context.
+ * Handles JSON requests to {@code gossip.service} from event bus bridges and other languages, by calling the local
+ * service.
+ *
+ * <p><b>Threads:</b> confined to the verticle's context.
  */
 public final class JsonRequestHandler {
 
@@ -42,7 +44,7 @@ public final class JsonRequestHandler {
             "serveMessages",
             "leave");
 
-    private static final long DEFAULT_PATIENCE_MILLIS = 5_000;
+    private static final long DEFAULT_AWAIT_TIMEOUT_MILLIS = 5_000;
 
     private final LocalGossipService member;
     private final JsonPaginator pages;
@@ -52,18 +54,18 @@ public final class JsonRequestHandler {
         pages = new JsonPaginator(vertx, member::snapshot);
     }
 
-    /** Answers in JSON, or with a record, by reference, if the header {@code reply} asks for that. */
+    /** Replies with JSON, or with a record by reference if the request has the header {@code reply: record}. */
     public void handle(Message<Object> message) {
         boolean asRecord = "record".equals(message.headers().get("reply"));
         Future.succeededFuture(message.body())
                 .compose(body -> answer(new JsonRequest(body), asRecord))
                 .onComplete(message::reply, failure -> {
-                    ReplyException refusal = ServiceErrors.of(failure);
-                    message.fail(refusal.failureCode(), refusal.getMessage());
+                    ReplyException error = ServiceErrors.of(failure);
+                    message.fail(error.failureCode(), error.getMessage());
                 });
     }
 
-    /** Holds no pages any longer. */
+    /** Releases the snapshots of all paginated reads. */
     public void close() {
         pages.close();
     }
@@ -97,6 +99,7 @@ public final class JsonRequestHandler {
         throw new AssertionError("no JSON form: " + reply);
     }
 
+    @SuppressWarnings("deprecation") // serveMessages
     private Future<?> perform(String action, JsonRequest request) {
         return switch (action) {
             case "snapshot" -> member.snapshot();
@@ -114,7 +117,7 @@ public final class JsonRequestHandler {
             case "awaitKnown" ->
                 member.awaitKnown(
                                 request.unsigned("version"),
-                                Duration.ofMillis(request.integerOr("timeout_ms", DEFAULT_PATIENCE_MILLIS)))
+                                Duration.ofMillis(request.integerOr("timeout_ms", DEFAULT_AWAIT_TIMEOUT_MILLIS)))
                         .map(JsonFields::unconfirmed);
             case "setService" ->
                 writer(request)
@@ -125,7 +128,7 @@ public final class JsonRequestHandler {
                 done(
                         request.has("node")
                                 ? member.remove(request.identity("node"))
-                                : member.removeNamed(request.textOrNull("node_id")));
+                                : member.removeByNodeId(request.textOrNull("node_id")));
             case "serveHttp" -> done(member.serveHttp(httpAddress(request.textOrNull("address"))));
             case "serveMessages" -> done(member.serveMessages(request.textOrNull("advertisement")));
             case "leave" -> done(member.leave());

@@ -33,6 +33,7 @@ import io.gossip.eventbus.internal.metrics.NodeMeters;
 import io.gossip.eventbus.internal.snapshot.KeyTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
+import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -48,13 +49,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member answers. Each call is one function on the context of its node, between two steps, so what is answered is true at
- * one sequence, and calls happen in the order in which they are made.
+ * The implementation of {@link GossipService} on a local node. Each call runs on the node's context between two
+ * protocol steps, so each result is consistent with one sequence number, and calls run in the order in which they are
+ * made.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 public final class LocalGossipService implements GossipService {
-    private static final Duration LEAST_PATIENCE = Duration.ofMillis(1);
+    private static final Duration MIN_AWAIT_TIMEOUT = Duration.ofMillis(1);
 
     private final Vertx vertx;
     private final ReconfigurableMember running;
@@ -75,8 +77,8 @@ public final class LocalGossipService implements GossipService {
     }
 
     @Override
-    public GossipService onlyIf(WriteCondition wanted) {
-        return new LocalGossipService(vertx, running, local, wanted);
+    public GossipService onlyIf(WriteCondition newCondition) {
+        return new LocalGossipService(vertx, running, local, newCondition);
     }
 
     @Override
@@ -131,15 +133,26 @@ public final class LocalGossipService implements GossipService {
 
     @Override
     public Future<Optional<GroupStatus>> group() {
-        return call(access -> node.group()).compose(GroupCalls::status);
+        return call(access -> node.group())
+                .compose(part -> part.isEmpty()
+                        ? Future.succeededFuture(Optional.<GroupStatus>empty())
+                        : part.get().status().map(Optional::of));
     }
 
     @Override
     public Future<Boolean> restartGroup(boolean allowEmpty) {
-        return call(access -> node.group()).compose(part -> GroupCalls.restart(part, allowEmpty));
+        return call(access -> node.group()).compose(part -> restart(part, allowEmpty));
     }
 
-    /** What the meters show, at this moment; also of a node that has left. */
+    private static Future<Boolean> restart(Optional<GroupPart> part, boolean allowEmpty) {
+        return part.map(own -> own.restart(allowEmpty))
+                .orElseGet(
+                        () -> Future.failedFuture(
+                                "this member does not use consistent data; send the request to a member that has expectedMembers set"))
+                .recover(failure -> Future.failedFuture(ServiceErrors.of(422, ServiceErrors.messageOf(failure))));
+    }
+
+    /** Samples the values for the meters. This also works after the node has left. */
     public NodeMeters.Sample sample(ClusterAccess access) {
         boolean ready = running.readiness(access.stats()).ready() && !local.hasLeft();
         return NodeMeters.Sample.of(access, latest().sequence(), ready);
@@ -155,7 +168,7 @@ public final class LocalGossipService implements GossipService {
         return entry(null, key).map(found -> found.keys().get(0));
     }
 
-    /** One visible key of a member; of this one without a node id. */
+    /** Reads one key of a member, or of the local member if the node id is null. */
     Future<KeyList> entry(@Nullable String nodeId, String key) {
         return call(access -> {
             requireKey(key);
@@ -177,7 +190,7 @@ public final class LocalGossipService implements GossipService {
         return entries(null, prefix, false).map(KeyList::keys);
     }
 
-    /** The visible keys of a member, with the reserved ones or without; of this member without a node id. */
+    /** Lists the keys of a member, or of the local member if the node id is null. */
     Future<KeyList> entries(@Nullable String nodeId, @Nullable String prefix, boolean reserved) {
         return call(access -> {
             MemberPicture member = member(nodeId);
@@ -216,22 +229,22 @@ public final class LocalGossipService implements GossipService {
     @Override
     public Future<WriteReply> setService(String type, long shard, @Nullable String host) {
         return call(access -> {
-            ServiceInfo service = service(text("type", type), shard, host == null ? presentHost(access) : host);
+            ServiceInfo service = service(text("type", type), shard, host == null ? currentHost(access) : host);
             String value = service.toJson().encode();
-            require(access, ServiceInfo.KEY, value);
+            checkCondition(access, ServiceInfo.KEY, value);
             WriteResult written = access.set(ServiceInfo.KEY, value);
             if (host != null) {
-                running.host().told(true);
+                running.host().setExplicit(true);
             }
             return reply(written);
         });
     }
 
     @Override
-    public Future<Set<NodeIdentity>> awaitKnown(long version, Duration patience) {
-        if (patience.compareTo(LEAST_PATIENCE) < 0 || patience.compareTo(MOST_PATIENCE) > 0) {
-            return refused(ServiceErrors.badRequest(
-                    "the patience must be between 1 ms and " + MOST_PATIENCE.toSeconds() + " s, was " + patience));
+    public Future<Set<NodeIdentity>> awaitKnown(long version, Duration timeout) {
+        if (timeout.compareTo(MIN_AWAIT_TIMEOUT) < 0 || timeout.compareTo(MAX_AWAIT_TIMEOUT) > 0) {
+            return failed(ServiceErrors.badRequest(
+                    "the timeout must be between 1 ms and " + MAX_AWAIT_TIMEOUT.toSeconds() + " s, was " + timeout));
         }
         return call(access -> {
                     long latest = member(null).maxVersion();
@@ -241,14 +254,14 @@ public final class LocalGossipService implements GossipService {
                     }
                     return version;
                 })
-                .compose(written -> node.awaitKnown(written, Set.of(), patience))
-                .recover(LocalGossipService::refused);
+                .compose(written -> node.awaitKnown(written, Set.of(), timeout))
+                .recover(LocalGossipService::failed);
     }
 
     @Override
     public Future<WriteReply> withdrawService() {
         return write(ServiceInfo.KEY, "", access -> {
-            running.host().told(false);
+            running.host().setExplicit(false);
             return access.delete(ServiceInfo.KEY);
         });
     }
@@ -257,7 +270,7 @@ public final class LocalGossipService implements GossipService {
     public Future<Void> gossip(String address) {
         return call(access -> target(text("address", address)))
                 .compose(node::gossip)
-                .recover(LocalGossipService::refused);
+                .recover(LocalGossipService::failed);
     }
 
     @Override
@@ -265,23 +278,24 @@ public final class LocalGossipService implements GossipService {
         return call(access -> remove(access, member));
     }
 
-    /** Removes the member that a name means. */
-    Future<Void> removeNamed(@Nullable String nodeId) {
+    /** Removes a member by its node id. */
+    Future<Void> removeByNodeId(@Nullable String nodeId) {
         return call(access -> remove(access, member(nodeId).identity()));
     }
 
     @Override
     public Future<Void> serveHttp(@Nullable HttpAddress address) {
-        Optional<HttpAddress> told = Optional.ofNullable(address);
-        return call(running.host().noted(told), access -> {
-            told.ifPresent(http -> ArgumentChecks.httpAddress(http.toString()));
-            access.setReserved(ReservedKeys.HTTP, told.map(HttpAddress::toString));
-            running.host().servesHttp(access, told);
+        Optional<HttpAddress> advertised = Optional.ofNullable(address);
+        return call(running.host().toPersist(advertised), access -> {
+            advertised.ifPresent(http -> ArgumentChecks.httpAddress(http.toString()));
+            access.setReserved(ReservedKeys.HTTP, advertised.map(HttpAddress::toString));
+            running.host().onHttpAddressChanged(access, advertised);
             return null;
         });
     }
 
     @Override
+    @SuppressWarnings("deprecation")
     public Future<Void> serveMessages(@Nullable String advertisement) {
         return call(access -> {
             access.setReserved(ReservedKeys.MESSAGES, Optional.ofNullable(advertisement));
@@ -289,52 +303,53 @@ public final class LocalGossipService implements GossipService {
         });
     }
 
-    /** From now on every call is refused, for what the node would answer or store, no one else hears. */
+    /** Leaves the cluster. Later calls are rejected, because reads would be stale and writes would not spread. */
     @Override
     public Future<Void> leave() {
         if (local.hasLeft()) {
-            return refused(gone());
+            return failed(leftError());
         }
         if (!running.ownsNode()) {
-            return refused(ServiceErrors.of(
-                    422,
-                    "whoever started the node ends it; one of a cluster manager leaves when its Vert.x is closed"));
+            return failed(
+                    ServiceErrors.of(
+                            422,
+                            "cannot leave, because the verticle did not start this node: close the node, or the Vert.x instance of its cluster manager"));
         }
         local.leave();
-        return node.close().recover(LocalGossipService::refused);
+        return node.close().recover(LocalGossipService::failed);
     }
 
     private <T extends @Nullable Object> Future<T> call(Function<ClusterAccess, T> function) {
         return call(Map.of(), function);
     }
 
-    /** With what the next start is to know of it, see {@link GossipNode#configure}. */
+    /** Runs a function on the node, and persists configuration for the next start; see {@link GossipNode#configure}. */
     private <T extends @Nullable Object> Future<T> call(
             Map<String, @Nullable String> configured, Function<ClusterAccess, T> function) {
         if (local.hasLeft() || node.health().state() == TransportHealth.State.CLOSED) {
-            return refused(gone());
+            return failed(leftError());
         }
-        if (local.shown().isEmpty()) {
-            return refused(ServiceErrors.unavailable("the node is starting"));
+        if (local.currentUpdate().isEmpty()) {
+            return failed(ServiceErrors.unavailable("the node is starting"));
         }
         return (configured.isEmpty() ? node.<T>withState(function) : node.<T>configure(configured, function))
-                .recover(LocalGossipService::refused);
+                .recover(LocalGossipService::failed);
     }
 
-    private static Throwable gone() {
+    private static Throwable leftError() {
         return ServiceErrors.unavailable("the node has left the cluster");
     }
 
-    private static <T extends @Nullable Object> Future<T> refused(Throwable failure) {
+    private static <T extends @Nullable Object> Future<T> failed(Throwable failure) {
         return Future.failedFuture(ServiceErrors.of(failure));
     }
 
-    /** The picture that everybody reads; as true as the state, between two steps. */
+    /** Returns the shared snapshot, which matches the node's state between two protocol steps. */
     private ClusterPicture latest() {
-        return local.shown().map(SnapshotUpdate::picture).orElseThrow();
+        return local.currentUpdate().map(SnapshotUpdate::picture).orElseThrow();
     }
 
-    /** The member that a name means; this one without a name. */
+    /** Finds a member by its node id, or the local member if the node id is null. */
     private MemberPicture member(@Nullable String nodeId) {
         ClusterPicture picture = latest();
         return (nodeId == null ? picture.member(picture.self()) : picture.member(nodeId))
@@ -344,7 +359,7 @@ public final class LocalGossipService implements GossipService {
     private Future<WriteReply> write(String key, String value, Function<ClusterAccess, WriteResult> write) {
         return call(access -> {
             requireKey(key);
-            require(access, key, text("value", value));
+            checkCondition(access, key, text("value", value));
             return reply(write.apply(access));
         });
     }
@@ -352,8 +367,8 @@ public final class LocalGossipService implements GossipService {
     private Future<WriteReply> change(String key, Function<ClusterAccess, WriteResult> change) {
         return call(access -> {
             requireKey(key);
-            if (version(access, key) != 0) { // that there is nothing to change says more than the condition
-                require(access, key, "");
+            if (version(access, key) != 0) { // for a missing key, 404 takes precedence over 412
+                checkCondition(access, key, "");
             }
             WriteResult result = change.apply(access);
             if (result.outcome() == WriteResult.Outcome.ABSENT) {
@@ -368,7 +383,7 @@ public final class LocalGossipService implements GossipService {
     }
 
     /** Checks the condition. An invalid write fails as it would without one (RFC 9110 §13.2.1). */
-    private void require(ClusterAccess access, String key, String value) {
+    private void checkCondition(ClusterAccess access, String key, String value) {
         long generation = access.self().generation();
         long version = version(access, key);
         if (!condition.holds(generation, version)) {
@@ -377,11 +392,12 @@ public final class LocalGossipService implements GossipService {
                     ? "there is no key '" + key + "'"
                     : "key '" + key + "' has version " + Long.toUnsignedString(version) + " of generation "
                             + Long.toUnsignedString(generation);
-            throw ServiceErrors.of(412, present + ", which the condition of the write rules out");
+            throw ServiceErrors.of(
+                    412, present + ", so the write condition does not hold: read the key again and retry");
         }
     }
 
-    /** That of one of this node's own keys; 0 if it cannot be read. */
+    /** Returns the version of a local key, or 0 if it is absent or deleted. */
     private static long version(ClusterAccess access, String key) {
         return access.getVersioned(access.self(), key)
                 .filter(value -> !value.isDeleted())
@@ -397,11 +413,11 @@ public final class LocalGossipService implements GossipService {
         }
     }
 
-    private String presentHost(ClusterAccess access) {
+    private String currentHost(ClusterAccess access) {
         return access.get(ServiceInfo.KEY)
                 .flatMap(ServiceInfo::parse)
                 .map(ServiceInfo::host)
-                .orElseGet(running.host()::usual);
+                .orElseGet(running.host()::current);
     }
 
     private static @Nullable Void remove(ClusterAccess access, NodeIdentity member) {
@@ -409,7 +425,8 @@ public final class LocalGossipService implements GossipService {
             throw ServiceErrors.notFound("no member " + member);
         }
         if (!access.remove(member)) {
-            throw ServiceErrors.of(422, "only dead or left members can be removed, " + member + " is live");
+            throw ServiceErrors.of(
+                    422, "only dead or left members can be removed, " + member + " is live: stop it first");
         }
         return null;
     }

@@ -5,20 +5,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a page begins in a held picture; as text what {@code next} says and {@code page} repeats.
+ * The start of a page in a pinned snapshot. Its text form is the {@code next} of a reply and the {@code page} of a
+ * request.
  *
- * @param picture number by which one reader asks for its held picture
- * @param member index of the member; always 0 where one member is read
- * @param entry index of the entry in it; always 0 where no entries are read
+ * @param readerId the id under which the snapshot is pinned
+ * @param member the index of the member; 0 if only one member is read
+ * @param entry the index of the entry within the member; 0 if no entries are read
  */
-record PageCursor(long picture, int member, int entry) {
+record PageCursor(long readerId, int member, int entry) {
     private static final Pattern TEXT = Pattern.compile("(\\d{1,18})\\.(\\d{1,9})\\.(\\d{1,9})");
 
     static PageCursor parse(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
             throw ServiceErrors.badRequest(
-                    "\"page\" must be what \"next\" of the page before said, was '" + text + "'");
+                    "\"page\" must be the \"next\" value of the previous page, was '" + text + "'");
         }
         return new PageCursor(
                 Long.parseLong(parts.group(1)), Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3)));
@@ -26,6 +27,6 @@ record PageCursor(long picture, int member, int entry) {
 
     @Override
     public String toString() {
-        return picture + "." + member + "." + entry;
+        return readerId + "." + member + "." + entry;
     }
 }

@@ -12,51 +12,55 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pictures that readers page through, so that all their pages are true at one sequence. Readers of one sequence share its
- * picture, but each has a number of its own: who asks for the last page twice lets go of nobody else's. Bounded in number,
- * and each is let go when all its readers have come to the end or asked for nothing for a while. Confined to the
- * verticle's context.
+ * The snapshots that clients are paging through, so that all pages of one read are consistent.
+ *
+ * <p>Readers at the same sequence number share a snapshot, but each has its own id, so a client that repeats the
+ * request for its last page cannot release another client's snapshot. The number of snapshots and readers is bounded. A
+ * snapshot is released when all its readers have finished or have been idle for too long.
+ *
+ * <p><b>Threads:</b> confined to the verticle's context.
  */
 public final class PinnedSnapshots {
-    /** Different pictures. */
-    public static final int MAX_HELD = 16;
+    /** The maximum number of distinct snapshots. */
+    public static final int MAX_SNAPSHOTS = 16;
 
-    /** Readings under way. */
+    /** The maximum number of concurrent paginated reads. */
     public static final int MAX_READERS = 1_024;
 
     static final long IDLE_MILLIS = 10_000;
 
     private final Vertx vertx;
-    private final Map<Long, Reader> readers = new HashMap<>(); // by number
+    private final Map<Long, Reader> readers = new HashMap<>(); // by reader id
     private long last;
 
     PinnedSnapshots(Vertx vertx) {
         this.vertx = vertx;
     }
 
-    /** One more reader wants further pages of a picture; {@return the number to ask for it by} */
-    long hold(ClusterPicture picture) {
-        Map<Long, ClusterPicture> held = new HashMap<>(); // by sequence
-        readers.values().forEach(reader -> held.put(reader.picture.sequence(), reader.picture));
-        ClusterPicture shared = held.getOrDefault(picture.sequence(), picture);
-        if (readers.size() >= MAX_READERS || (shared == picture && held.size() >= MAX_HELD)) {
-            throw ServiceErrors.unavailable("too many snapshots are being paged through, ask again later");
+    /** Pins a snapshot for a new reader, and returns the reader's id. */
+    long pin(ClusterPicture picture) {
+        Map<Long, ClusterPicture> pinned = new HashMap<>(); // by sequence
+        readers.values().forEach(reader -> pinned.put(reader.picture.sequence(), reader.picture));
+        ClusterPicture shared = pinned.getOrDefault(picture.sequence(), picture);
+        if (readers.size() >= MAX_READERS || (shared == picture && pinned.size() >= MAX_SNAPSHOTS)) {
+            throw ServiceErrors.unavailable("too many paginated reads (limits: " + MAX_READERS + " readers, "
+                    + MAX_SNAPSHOTS + " snapshots): retry later");
         }
         keep(++last, shared);
         return last;
     }
 
-    Optional<ClusterPicture> find(long number) {
+    Optional<ClusterPicture> find(long readerId) {
         Optional<ClusterPicture> picture =
-                Optional.ofNullable(readers.get(number)).map(Reader::picture);
-        release(number);
-        picture.ifPresent(held -> keep(number, held));
+                Optional.ofNullable(readers.get(readerId)).map(Reader::picture);
+        release(readerId);
+        picture.ifPresent(pinned -> keep(readerId, pinned));
         return picture;
     }
 
-    /** A reader has come to the end. */
-    void release(long number) {
-        @Nullable Reader reader = readers.remove(number);
+    /** Ends a read, and releases its snapshot. */
+    void release(long readerId) {
+        @Nullable Reader reader = readers.remove(readerId);
         if (reader != null) {
             reader.timer.cancel();
         }
@@ -66,8 +70,8 @@ public final class PinnedSnapshots {
         List.copyOf(readers.keySet()).forEach(this::release);
     }
 
-    private void keep(long number, ClusterPicture picture) {
-        readers.put(number, new Reader(picture, VertxTimers.setTimer(vertx, IDLE_MILLIS, () -> release(number))));
+    private void keep(long readerId, ClusterPicture picture) {
+        readers.put(readerId, new Reader(picture, VertxTimers.setTimer(vertx, IDLE_MILLIS, () -> release(readerId))));
     }
 
     private record Reader(ClusterPicture picture, TimerHandle timer) {}

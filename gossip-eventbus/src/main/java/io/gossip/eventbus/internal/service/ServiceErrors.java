@@ -6,7 +6,7 @@ import io.gossip.transport.store.NotStoredException;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 
-/** Why a member does not do what it is asked, with the code that HTTP would give it. */
+/** Creates the exceptions of failed service calls, whose failure codes are HTTP status codes. */
 final class ServiceErrors {
     private ServiceErrors() {}
 
@@ -26,7 +26,7 @@ final class ServiceErrors {
         return new ReplyException(ReplyFailure.RECIPIENT_FAILURE, code, message);
     }
 
-    /** What to answer when something failed: anything but a refusal means that the node cannot do it now. */
+    /** Maps a failure to a reply. Every failure other than a rejected request or write becomes a 503. */
     static ReplyException of(Throwable failure) {
         if (failure instanceof ReplyException known) {
             return known;
@@ -37,7 +37,7 @@ final class ServiceErrors {
         if (failure instanceof NotStoredException) {
             return unavailable(messageOf(failure));
         }
-        return unavailable("the node cannot answer: " + messageOf(failure));
+        return unavailable("the node could not process the request: " + messageOf(failure));
     }
 
     static String messageOf(Throwable failure) {

@@ -3,11 +3,11 @@ package io.gossip.eventbus.internal.snapshot;
 
 import java.util.function.IntPredicate;
 
-/** Searches by a condition, where that of the JDK needs an element to compare with. */
+/** Binary search by a predicate. The JDK's binary search needs an element to compare with. */
 final class BinarySearch {
     private BinarySearch() {}
 
-    /** The first index for which the condition holds, when it holds for all that follow it. */
+    /** Returns the first index that matches, or {@code to} if none does. All indexes after a match must also match. */
     static int firstIndex(int from, int to, IntPredicate condition) {
         int low = from;
         int high = to;

@@ -17,11 +17,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One member's entries in UTF-8 order of their keys, immutable, cut into chunks of at most {@value #MAX_CHUNK} entries.
+ * An immutable table of one member's entries in UTF-8 order of their keys, split into chunks of at most
+ * {@value #MAX_CHUNK} entries.
  *
- * <p>Changing <i>c</i> keys of <i>n</i> copies only the chunks they fall into and the list of chunks: about
- * <i>c</i> × 256 + <i>n</i> / 256 references, so one change of 100,000 keys copies less than a thousand. Reading is a
- * binary search. A table made from a list keeps that list alive for as long as one of its chunks is unchanged.
+ * <p>Changing <i>c</i> of <i>n</i> keys copies only the affected chunks and the list of chunks, which is about <i>c</i>
+ * × 256 + <i>n</i> / 256 references. One change among 100,000 keys thus copies fewer than a thousand. A lookup is a
+ * binary search. A table that is created from a list retains that list while any of its chunks is unchanged.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -29,15 +30,15 @@ public final class KeyTable {
     public static final int MAX_CHUNK = 512;
     public static final KeyTable EMPTY = new KeyTable(List.of(), 0);
     private static final int UNKNOWN = -1;
-    private static final int NEW_CHUNK = MAX_CHUNK / 2;
+    private static final int INITIAL_CHUNK_SIZE = MAX_CHUNK / 2;
 
     private final List<List<KeyMutation>> chunks; // none is empty
-    private final int[] starts; // index of the first entry of each chunk, then the number of all
-    private int shown; // visible keys that are not reserved; UNKNOWN until someone asks, maybe two threads at once
+    private final int[] starts; // the first index of each chunk, then the total size
+    private int visibleCount; // computed lazily, with a benign race; UNKNOWN until then
 
-    private KeyTable(List<List<KeyMutation>> chunks, int shown) {
+    private KeyTable(List<List<KeyMutation>> chunks, int visibleCount) {
         this.chunks = chunks;
-        this.shown = shown;
+        this.visibleCount = visibleCount;
         starts = new int[chunks.size() + 1];
         for (int i = 0; i < chunks.size(); i++) {
             starts[i + 1] = starts[i] + chunks.get(i).size();
@@ -45,8 +46,8 @@ public final class KeyTable {
     }
 
     /**
-     * A table of entries that stand in UTF-8 order of their keys, each key once; {@linkplain ReservedKeys#isSecret secrets}
-     * are left out. The list must not change.
+     * Creates a table without the {@linkplain ReservedKeys#isSecret secret} keys. The entries must have distinct keys
+     * in UTF-8 order, and the list must not change afterwards.
      */
     public static KeyTable of(List<KeyMutation> entries) {
         int from = firstNotBelow(entries, 0, ReservedKeys.PREFIX);
@@ -55,43 +56,43 @@ public final class KeyTable {
                 entries.size(),
                 at -> !ReservedKeys.isReserved(entries.get(at).key()));
         List<KeyMutation> reserved = entries.subList(from, to);
-        List<KeyMutation> told = reserved.stream()
+        List<KeyMutation> nonSecret = reserved.stream()
                 .filter(entry -> !ReservedKeys.isSecret(entry.key()))
                 .toList();
         List<List<KeyMutation>> chunks = new ArrayList<>();
-        if (told.size() == reserved.size()) {
+        if (nonSecret.size() == reserved.size()) {
             addChunks(entries, chunks);
         } else {
             addChunks(entries.subList(0, from), chunks);
-            addChunks(told, chunks);
+            addChunks(nonSecret, chunks);
             addChunks(entries.subList(to, entries.size()), chunks);
         }
         return new KeyTable(chunks, UNKNOWN);
     }
 
-    /** The table after these changes, given in version order: the last change of a key counts. */
+    /** Returns the table after changes that are in version order. The last change of each key wins. */
     public KeyTable with(List<KeyChange> changes) {
         if (changes.isEmpty()) {
             return this;
         }
         List<KeyChange> sorted = lastOfEachKey(changes);
         List<List<KeyMutation>> result = new ArrayList<>(chunks.size() + 1);
-        int shownMore = 0;
-        int next = 0; // first chunk that is not in the result yet
+        int visibleDelta = 0;
+        int next = 0; // the first chunk that is not in the result yet
         for (int from = 0; from < sorted.size(); ) {
             int at = chunkOf(sorted.get(from).key());
             int to = firstIndex(
                     from + 1, sorted.size(), i -> chunkOf(sorted.get(i).key()) > at);
             List<KeyMutation> chunk = chunks.isEmpty() ? List.of() : chunks.get(at);
             List<KeyMutation> merged = merge(chunk, sorted.subList(from, to));
-            shownMore += shown == UNKNOWN ? 0 : shown(merged) - shown(chunk);
+            visibleDelta += visibleCount == UNKNOWN ? 0 : visibleCount(merged) - visibleCount(chunk);
             result.addAll(chunks.subList(next, at));
             addChunks(merged, result);
             next = Math.min(at + 1, chunks.size());
             from = to;
         }
         result.addAll(chunks.subList(next, chunks.size()));
-        return new KeyTable(result, shown == UNKNOWN ? UNKNOWN : shown + shownMore);
+        return new KeyTable(result, visibleCount == UNKNOWN ? UNKNOWN : visibleCount + visibleDelta);
     }
 
     private static List<KeyChange> lastOfEachKey(List<KeyChange> changes) {
@@ -103,7 +104,7 @@ public final class KeyTable {
         return List.copyOf(byKey.values());
     }
 
-    /** The chunk that a key belongs to: the last one that does not begin behind it, or the first of all. */
+    /** Returns the last chunk whose first key is not greater than the key, or else the first chunk. */
     private int chunkOf(String key) {
         int behind = firstIndex(
                 0, chunks.size(), at -> Utf8.compare(chunks.get(at).get(0).key(), key) > 0);
@@ -119,20 +120,22 @@ public final class KeyTable {
         return starts[chunks.size()];
     }
 
-    /** Visible keys, reserved ones not counted. The first call on a table made from a list looks at every entry. */
-    public int shown() {
-        int known = shown;
+    /**
+     * Counts the keys without tombstones and reserved keys. The first call on a table from a list scans all entries.
+     */
+    public int visibleCount() {
+        int known = visibleCount;
         if (known == UNKNOWN) {
             known = 0;
             for (List<KeyMutation> chunk : chunks) {
-                known += shown(chunk);
+                known += visibleCount(chunk);
             }
-            shown = known;
+            visibleCount = known;
         }
         return known;
     }
 
-    /** All entries as an unmodifiable view. */
+    /** Returns an unmodifiable view of all entries. */
     public List<KeyMutation> entries() {
         return new AbstractList<>() {
             @Override
@@ -147,7 +150,7 @@ public final class KeyTable {
         };
     }
 
-    /** The entries whose keys begin with a prefix, which stand side by side in UTF-8 order. */
+    /** Returns the entries with a key prefix, which are adjacent in UTF-8 order. */
     public List<KeyMutation> entries(String prefix) {
         int from = firstIndex(0, size(), at -> Utf8.compare(entry(at).key(), prefix) >= 0);
         int to = firstIndex(from, size(), at -> !entry(at).key().startsWith(prefix));
@@ -170,8 +173,8 @@ public final class KeyTable {
             target.add(entries);
             return;
         }
-        for (int from = 0; from < entries.size(); from += NEW_CHUNK) {
-            target.add(entries.subList(from, Math.min(entries.size(), from + NEW_CHUNK)));
+        for (int from = 0; from < entries.size(); from += INITIAL_CHUNK_SIZE) {
+            target.add(entries.subList(from, Math.min(entries.size(), from + INITIAL_CHUNK_SIZE)));
         }
     }
 
@@ -204,12 +207,14 @@ public final class KeyTable {
         return new KeyMutation(change.key(), change.value(), change.version(), status);
     }
 
-    /** Whether a reader is shown an entry: a tombstone never, a reserved key only who asks for them. */
+    /**
+     * Returns whether readers see an entry. Tombstones are hidden, and so are reserved keys unless they are requested.
+     */
     public static boolean isVisible(KeyMutation entry, boolean reserved) {
         return entry.status() != EntryStatus.TOMBSTONE && (reserved || !ReservedKeys.isReserved(entry.key()));
     }
 
-    private static int shown(List<KeyMutation> entries) {
+    private static int visibleCount(List<KeyMutation> entries) {
         int count = 0;
         for (KeyMutation entry : entries) {
             if (isVisible(entry, false)) {

@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.RandomAccess;
 
 /**
- * All members of a picture in identity order, cut into chunks of {@value #CHUNK}. Putting another in the place of one
- * copies its chunk and the list of chunks, 200 references of 10,000; whoever comes or goes costs a pass over all.
+ * An immutable list of a snapshot's members in identity order, split into chunks of {@value #CHUNK}. Replacing a member
+ * copies its chunk and the list of chunks, which is about 200 references for 10,000 members. Adding or removing a
+ * member rebuilds the table.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -31,7 +32,7 @@ public final class MemberTable extends AbstractList<MemberPicture> implements Ra
         this.size = size;
     }
 
-    /** Copies the members, each identity once, in any order. */
+    /** Creates a table from members with distinct identities, in any order. */
     public static MemberTable of(List<MemberPicture> members) {
         MemberPicture[] sorted = members.toArray(new MemberPicture[0]);
         Arrays.sort(sorted, Comparator.comparing(MemberPicture::identity));
@@ -42,7 +43,7 @@ public final class MemberTable extends AbstractList<MemberPicture> implements Ra
         return new MemberTable(chunks, sorted.length);
     }
 
-    /** The table with another picture of a member that it has. */
+    /** Returns the table with a newer snapshot of the member at an index. */
     public MemberTable with(int index, MemberPicture member) {
         if (get(index) == member) {
             return this;
@@ -65,17 +66,17 @@ public final class MemberTable extends AbstractList<MemberPicture> implements Ra
         return size;
     }
 
-    /** Where a member stands; negative if it is not there. */
+    /** Returns the index of a member, or -1 if it is absent. */
     public int indexOf(NodeIdentity identity) {
         int at = firstIndex(0, size, i -> get(i).identity().compareTo(identity) >= 0);
         return at < size && get(at).identity().equals(identity) ? at : -1;
     }
 
     /**
-     * The member that a name means: of several generations the live one, or else the highest. The highest alone would do if
-     * clocks were never set back.
+     * Finds a member by its node id. Of several generations, this prefers a live one, and then the highest. The highest
+     * is not always the newest, because clocks can be set back.
      */
-    public Optional<MemberPicture> named(String nodeId) {
+    public Optional<MemberPicture> findByNodeId(String nodeId) {
         int from = firstIndex(0, size, i -> Utf8.compare(get(i).identity().nodeId(), nodeId) >= 0);
         int to = firstIndex(0, size, i -> Utf8.compare(get(i).identity().nodeId(), nodeId) > 0);
         return subList(from, to).stream().reduce((low, high) -> low.isLive() && !high.isLive() ? low : high);

@@ -5,19 +5,22 @@ import io.vertx.core.Handler;
 import io.vertx.core.eventbus.MessageConsumer;
 
 /**
- * Hears of messages that Vert.x discards: because too many wait for a slow handler, or because the consumer is just being
- * taken away. Without it, Vert.x logs a warning for each, also when everything is closed in good order.
+ * Detects messages that Vert.x discards because a consumer's buffer is full or the consumer is being unregistered.
+ * Without a discard handler, Vert.x logs a warning for each one, even during an orderly shutdown.
  */
 public final class DiscardedMessages {
     private DiscardedMessages() {}
 
-    /** Has a consumer tell, on any thread, if this version of Vert.x lets it: its handler is not part of the API. */
+    /**
+     * Sets a callback that can run on any thread. This uses reflection because the discard handler is not public Vert.x
+     * API, and it does nothing if the method is not accessible.
+     */
     public static void onDiscard(MessageConsumer<?> consumer, Runnable discarded) {
         Handler<Object> handler = message -> discarded.run();
         try {
             consumer.getClass().getMethod("discardHandler", Handler.class).invoke(consumer, handler);
         } catch (ReflectiveOperationException hidden) {
-            // Then the next publication shows what is missing.
+            // The view then detects the gap when the next publication arrives.
         }
     }
 }

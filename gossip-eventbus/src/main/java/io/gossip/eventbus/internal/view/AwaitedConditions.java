@@ -14,9 +14,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Conditions that someone waits for. Confined to the context of the view. */
+/** The pending calls of {@code ClusterView.await}, with their timeouts. It is confined to the view's context. */
 final class AwaitedConditions {
-    private static final Duration FOR_EVER = Duration.ofDays(36_500); // still fits milliseconds
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500); // does not overflow in milliseconds
 
     private final Vertx vertx;
     private final Supplier<ClusterPicture> current;
@@ -28,25 +28,25 @@ final class AwaitedConditions {
         this.current = current;
     }
 
-    /** The promise is settled on the context, maybe at once. */
+    /** Completes the promise on the view's context, possibly before this method returns. */
     void await(Predicate<? super ClusterPicture> condition, Duration timeout, Promise<ClusterPicture> promise) {
         Waiter waiter = new Waiter(condition, promise);
         if (closed) {
             settle(waiter, Future.failedFuture(closedFailure()));
         } else {
             waiters.add(waiter);
-            long millis = (timeout.compareTo(FOR_EVER) < 0 ? timeout : FOR_EVER).toMillis();
-            waiter.timer = VertxTimers.setTimer(vertx, millis, () -> giveUp(waiter, millis));
+            long millis = (timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT).toMillis();
+            waiter.timer = VertxTimers.setTimer(vertx, millis, () -> timeOut(waiter, millis));
             check(waiter, current.get());
         }
     }
 
     void check(ClusterPicture picture) {
-        // Who is settled may wait for something else at once.
+        // Iterates over a copy, because a callback can add another waiter.
         List.copyOf(waiters).forEach(waiter -> check(waiter, picture));
     }
 
-    /** Nobody will be told of another picture. */
+    /** Fails all pending and future waiters. */
     void close() {
         closed = true;
         List.copyOf(waiters).forEach(waiter -> settle(waiter, Future.failedFuture(closedFailure())));
@@ -64,7 +64,7 @@ final class AwaitedConditions {
         settle(waiter, Future.succeededFuture(picture));
     }
 
-    private void giveUp(Waiter waiter, long millis) {
+    private void timeOut(Waiter waiter, long millis) {
         settle(
                 waiter,
                 Future.failedFuture(new TimeoutException("the condition did not hold within " + millis

@@ -24,18 +24,19 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the pictures of whichever member serves a prefix, on one context.
+ * The implementation of {@link ClusterView}, which follows whichever member has an address prefix.
  *
- * <p>Each comes by reference. So one that was missed, because a handler was slow, costs its handlers the steps in between,
- * and the view nothing: the next picture is whole.
+ * <p>Each update carries a complete snapshot by reference. If updates are discarded because a handler is slow, the view
+ * therefore needs no resynchronization, and its handlers miss only the intermediate states.
  *
- * <p><b>Threads:</b> confined to its context; what is called from elsewhere is volatile or moves there.
+ * <p><b>Threads:</b> confined to its context. Methods that other threads call read volatile fields or switch to that
+ * context.
  */
 public final class DefaultClusterView implements ClusterView {
     private final Vertx vertx;
     private final Context context;
     private final GossipAddresses addresses;
-    private final SafeHandlerInvoker calls;
+    private final SafeHandlerInvoker invoker;
     private final HandlerList<ClusterPublication> publications;
     private final HandlerList<ClusterPicture> resets;
     private final HandlerList<MembersPublication> members;
@@ -44,25 +45,25 @@ public final class DefaultClusterView implements ClusterView {
     private final AwaitedConditions conditions;
     private final Promise<ClusterView> first = Promise.promise();
     private @Nullable MessageConsumer<SnapshotUpdate> pictures;
-    private @Nullable ExternalMemberFollower standIn;
+    private @Nullable ExternalMemberFollower externalFollower;
     private volatile @Nullable SnapshotUpdate latest;
-    private volatile boolean missed;
+    private volatile boolean catchUpScheduled;
     private boolean closed;
 
     private DefaultClusterView(Vertx vertx, Context context, GossipAddresses addresses) {
         this.vertx = vertx;
         this.context = context;
         this.addresses = addresses;
-        calls = new SafeHandlerInvoker(context);
-        publications = new HandlerList<>(calls);
-        resets = new HandlerList<>(calls);
-        members = new HandlerList<>(calls);
-        keys = new HandlerList<>(calls);
-        changes = new HandlerList<>(calls);
+        invoker = new SafeHandlerInvoker(context);
+        publications = new HandlerList<>(invoker);
+        resets = new HandlerList<>(invoker);
+        members = new HandlerList<>(invoker);
+        keys = new HandlerList<>(invoker);
+        changes = new HandlerList<>(invoker);
         conditions = new AwaitedConditions(vertx, this::current);
     }
 
-    /** Follows whichever member serves a prefix, on the present context; completes with the first picture. */
+    /** Creates a view on the current context. The future completes with the first snapshot. */
     public static Future<ClusterView> follow(Vertx vertx, GossipAddresses addresses) {
         Context context = vertx.getOrCreateContext();
         DefaultClusterView view = new DefaultClusterView(vertx, context, addresses);
@@ -70,44 +71,44 @@ public final class DefaultClusterView implements ClusterView {
         return on(context, view.first.future());
     }
 
-    // Of a future without a context, Vert.x drops what listeners throw.
+    // Binds a future to a context. Without one, Vert.x swallows the exceptions that listeners throw.
     private static <T> Future<T> on(Context context, Future<T> future) {
         return Future.fromCompletionStage(future.toCompletionStage(), context);
     }
 
     private void start() {
-        MessageConsumer<SnapshotUpdate> consumer = LocalMember.follow(vertx, addresses, this::show);
+        MessageConsumer<SnapshotUpdate> consumer = LocalMember.follow(vertx, addresses, this::onUpdate);
         pictures = consumer;
         consumer.endHandler(undeployed -> end());
-        DiscardedMessages.onDiscard(consumer, this::missed);
+        DiscardedMessages.onDiscard(consumer, this::scheduleCatchUp);
         consumer.completion().onComplete(registered -> begin(), first::tryFail);
     }
 
-    // Once for all that are discarded while a handler is busy; on any thread.
-    private void missed() {
-        if (!missed) {
-            missed = true;
+    // Schedules one catch-up for all updates that are discarded while a handler is busy. It can run on any thread.
+    private void scheduleCatchUp() {
+        if (!catchUpScheduled) {
+            catchUpScheduled = true;
             context.runOnContext(nothing -> {
-                missed = false;
-                look();
+                catchUpScheduled = false;
+                catchUp();
             });
         }
     }
 
     private void begin() {
-        look();
+        catchUp();
         if (latest == null && !closed) {
-            standIn = new ExternalMemberFollower(vertx, addresses, this::show);
+            externalFollower = new ExternalMemberFollower(vertx, addresses, this::onUpdate);
         }
     }
 
-    private void look() {
-        LocalMember.latest(vertx, addresses).ifPresent(this::show);
+    private void catchUp() {
+        LocalMember.latest(vertx, addresses).ifPresent(this::onUpdate);
     }
 
-    private void show(SnapshotUpdate next) {
+    private void onUpdate(SnapshotUpdate next) {
         SnapshotUpdate before = latest;
-        if (closed || (before != null && next.isKnownTo(before))) {
+        if (closed || (before != null && next.isCoveredBy(before))) {
             return;
         }
         latest = next;
@@ -117,16 +118,16 @@ public final class DefaultClusterView implements ClusterView {
         }
         ClusterPublication publication = next.publication();
         if (publication != null && next.follows(before)) {
-            applied(before.picture(), publication, next.picture());
+            dispatchPublication(before.picture(), publication, next.picture());
         } else {
-            replaced(before.picture(), next.picture());
+            dispatchReset(before.picture(), next.picture());
         }
         changes.call(next.picture());
         conditions.check(next.picture());
     }
 
-    /** A publication led from one picture to the next. */
-    private void applied(ClusterPicture before, ClusterPublication publication, ClusterPicture after) {
+    /** Notifies the handlers of a publication that directly follows the previous snapshot. */
+    private void dispatchPublication(ClusterPicture before, ClusterPublication publication, ClusterPicture after) {
         publications.call(publication);
         if (publication instanceof MembersPublication change) {
             members.call(change);
@@ -135,8 +136,8 @@ public final class DefaultClusterView implements ClusterView {
         }
     }
 
-    /** A snapshot took the place of the picture. */
-    private void replaced(ClusterPicture before, ClusterPicture after) {
+    /** Notifies the handlers of a reset, and of the differences between the two snapshots. */
+    private void dispatchReset(ClusterPicture before, ClusterPicture after) {
         resets.call(after);
         if (!members.isEmpty()) {
             SnapshotDiff.members(before, after).ifPresent(members::call);
@@ -146,7 +147,7 @@ public final class DefaultClusterView implements ClusterView {
         }
     }
 
-    // Who watches a prefix is told which keys went; what "all" was before the reset they need not know.
+    // Key handlers have no reset event, so they receive an event for each key that the reset dropped or changed.
     private static KeysPublication withoutReset(ClusterPicture before, KeysPublication change, ClusterPicture after) {
         return after.member(change.node())
                 .map(member -> SnapshotDiff.keys(before, after, member))
@@ -155,11 +156,11 @@ public final class DefaultClusterView implements ClusterView {
 
     @Override
     public ClusterPicture current() {
-        SnapshotUpdate shown = latest;
-        if (shown == null) {
-            throw new IllegalStateException("the view has no picture yet");
+        SnapshotUpdate update = latest;
+        if (update == null) {
+            throw new IllegalStateException("the view has no snapshot yet");
         }
-        return shown.picture();
+        return update.picture();
     }
 
     @Override
@@ -179,7 +180,7 @@ public final class DefaultClusterView implements ClusterView {
 
     @Override
     public Registration onKeys(String prefix, Handler<? super KeyEvent> handler) {
-        KeyPrefixWatcher watch = new KeyPrefixWatcher(prefix, handler, calls);
+        KeyPrefixWatcher watch = new KeyPrefixWatcher(prefix, handler, invoker);
         Registration registration = keys.add(watch);
         return () -> {
             watch.close();
@@ -212,15 +213,15 @@ public final class DefaultClusterView implements ClusterView {
         try {
             context.runOnContext(nothing -> stop().onComplete(done));
         } catch (RejectedExecutionException closedWithVertx) {
-            return Future.succeededFuture(); // nothing is registered and nothing runs any longer
+            return Future.succeededFuture(); // everything has already been unregistered
         }
         return done.future();
     }
 
     private void end() {
         closed = true;
-        if (standIn != null) {
-            standIn.close();
+        if (externalFollower != null) {
+            externalFollower.close();
         }
         conditions.close();
         first.tryFail(new IllegalStateException("the view is closed"));

@@ -15,8 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a view what a program answers and publishes at the addresses of a member that does not run in this Vert.x. Ends when one
- * does. Confined to the context of the view.
+ * Feeds a view from other code that replies and publishes at a member's event bus addresses, such as a test double. It
+ * requests a snapshot, applies the publications, and requests a new snapshot after a gap. It stops as soon as a local
+ * member claims the prefix.
+ *
+ * <p><b>Threads:</b> confined to the view's context.
  */
 final class ExternalMemberFollower {
     private static final long RETRY_MILLIS = 1_000;
@@ -26,7 +29,7 @@ final class ExternalMemberFollower {
     private final Consumer<SnapshotUpdate> view;
     private final List<MessageConsumer<ClusterPublication>> publications;
     private @Nullable ClusterPicture picture;
-    private long heard;
+    private long lastSequence;
     private boolean closed;
 
     ExternalMemberFollower(Vertx vertx, GossipAddresses addresses, Consumer<SnapshotUpdate> view) {
@@ -35,9 +38,9 @@ final class ExternalMemberFollower {
         this.view = view;
         publications = Stream.of(addresses.members(), addresses.keys())
                 .map(address -> vertx.eventBus()
-                        .<ClusterPublication>localConsumer(address, message -> published(message.body())))
+                        .<ClusterPublication>localConsumer(address, message -> onPublication(message.body())))
                 .toList();
-        ask();
+        requestSnapshot();
     }
 
     void close() {
@@ -45,42 +48,42 @@ final class ExternalMemberFollower {
         publications.forEach(MessageConsumer::unregister);
     }
 
-    private boolean isOver() {
-        if (!closed && LocalMember.isHere(vertx, addresses)) {
+    private boolean closeIfReplaced() {
+        if (!closed && LocalMember.isClaimed(vertx, addresses)) {
             close();
         }
         return closed;
     }
 
-    private void ask() {
-        if (!isOver()) {
+    private void requestSnapshot() {
+        if (!closeIfReplaced()) {
             GossipService.create(vertx, addresses.prefix())
                     .snapshot()
-                    .onComplete(this::answered, failure -> vertx.setTimer(RETRY_MILLIS, timer -> ask()));
+                    .onComplete(this::onSnapshot, failure -> vertx.setTimer(RETRY_MILLIS, timer -> requestSnapshot()));
         }
     }
 
-    private void answered(ClusterPicture answer) {
-        if (!isOver()) {
-            show(answer, null);
-            if (heard > answer.sequence()) { // what was published meanwhile was not kept
-                ask();
+    private void onSnapshot(ClusterPicture snapshot) {
+        if (!closeIfReplaced()) {
+            update(snapshot, null);
+            if (lastSequence > snapshot.sequence()) { // publications are not buffered during the request
+                requestSnapshot();
             }
         }
     }
 
-    private void published(ClusterPublication publication) {
-        heard = publication.sequence();
-        ClusterPicture before = isOver() ? null : picture;
-        if (before != null && heard == before.sequence() + 1) {
-            show(before.after(publication), publication);
+    private void onPublication(ClusterPublication publication) {
+        lastSequence = publication.sequence();
+        ClusterPicture before = closeIfReplaced() ? null : picture;
+        if (before != null && lastSequence == before.sequence() + 1) {
+            update(before.after(publication), publication);
         } else if (before != null) {
             picture = null;
-            ask();
+            requestSnapshot();
         }
     }
 
-    private void show(ClusterPicture next, @Nullable ClusterPublication publication) {
+    private void update(ClusterPicture next, @Nullable ClusterPublication publication) {
         picture = next;
         view.accept(new SnapshotUpdate(this, next, publication));
     }

@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Handlers of one kind of event, called in the order in which they were added.
+ * The handlers for one kind of event, which are called in the order of registration.
  *
- * <p><b>Threads:</b> added and taken away from any thread, called on one.
+ * <p><b>Threads:</b> handlers can be added and removed on any thread, and are called on the view's context.
  */
 final class HandlerList<T> {
     private final List<Entry<T>> entries = new CopyOnWriteArrayList<>();
-    private final SafeHandlerInvoker calls;
+    private final SafeHandlerInvoker invoker;
 
-    HandlerList(SafeHandlerInvoker calls) {
-        this.calls = calls;
+    HandlerList(SafeHandlerInvoker invoker) {
+        this.invoker = invoker;
     }
 
     Registration add(Handler<? super T> handler) {
         Entry<T> entry = new Entry<>(handler);
         entries.add(entry);
         return () -> {
-            entry.open = false; // a round of calls that is under way has a copy of the list
+            entry.open = false; // a dispatch in progress iterates over a copy of the list
             entries.remove(entry);
         };
     }
@@ -35,7 +35,7 @@ final class HandlerList<T> {
     void call(T event) {
         for (Entry<T> entry : entries) {
             if (entry.open) {
-                calls.call(entry.handler, event);
+                invoker.call(entry.handler, event);
             }
         }
     }

@@ -7,18 +7,18 @@ import io.gossip.eventbus.KeyEvent;
 import io.gossip.eventbus.KeysPublication;
 import io.vertx.core.Handler;
 
-/** Picks out of publications what one handler wants to hear: the keys behind a prefix. */
+/** Passes the changes to keys with a prefix to one handler. */
 final class KeyPrefixWatcher implements Handler<KeysPublication> {
     private final String prefix;
     private final Handler<? super KeyEvent> handler;
-    private final SafeHandlerInvoker calls;
+    private final SafeHandlerInvoker invoker;
     private final boolean reserved;
     private volatile boolean open = true;
 
-    KeyPrefixWatcher(String prefix, Handler<? super KeyEvent> handler, SafeHandlerInvoker calls) {
+    KeyPrefixWatcher(String prefix, Handler<? super KeyEvent> handler, SafeHandlerInvoker invoker) {
         this.prefix = prefix;
         this.handler = handler;
-        this.calls = calls;
+        this.invoker = invoker;
         reserved = ReservedKeys.isReserved(prefix);
     }
 
@@ -26,7 +26,7 @@ final class KeyPrefixWatcher implements Handler<KeysPublication> {
     public void handle(KeysPublication publication) {
         for (KeyChange change : publication.changes()) {
             if (open && matches(change.key())) {
-                calls.call(
+                invoker.call(
                         handler,
                         new KeyEvent(
                                 publication.node(),

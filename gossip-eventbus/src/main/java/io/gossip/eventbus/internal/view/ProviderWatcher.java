@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells one handler of the providers of one type: those it finds at the beginning, then whenever they are others. */
+/** Passes the providers of a service type to one handler, initially and whenever they change. */
 public final class ProviderWatcher {
     private final String type;
     private final Handler<? super List<ServiceProvider>> handler;
-    private @Nullable List<ServiceProvider> told; // on the view's context only
+    private @Nullable List<ServiceProvider> lastReported; // confined to the view's context
     private volatile boolean open = true;
 
     private ProviderWatcher(String type, Handler<? super List<ServiceProvider>> handler) {
@@ -22,22 +22,22 @@ public final class ProviderWatcher {
         this.handler = handler;
     }
 
-    /** Tells a handler on the view's context, now and from now on. */
-    public static Registration begin(ClusterView view, String type, Handler<? super List<ServiceProvider>> handler) {
+    /** Starts watching. The handler runs on the view's context. */
+    public static Registration start(ClusterView view, String type, Handler<? super List<ServiceProvider>> handler) {
         ProviderWatcher watch = new ProviderWatcher(type, handler);
-        Registration registration = view.onChange(watch::look);
-        view.await(picture -> true, Duration.ZERO).onSuccess(watch::look); // at once, on the view's context
+        Registration registration = view.onChange(watch::check);
+        view.await(picture -> true, Duration.ZERO).onSuccess(watch::check); // the initial call, on the view's context
         return () -> {
             watch.open = false;
             registration.close();
         };
     }
 
-    private void look(ClusterPicture picture) {
-        List<ServiceProvider> present = picture.providers(type);
-        if (open && !present.equals(told)) {
-            told = present;
-            handler.handle(present);
+    private void check(ClusterPicture picture) {
+        List<ServiceProvider> current = picture.providers(type);
+        if (open && !current.equals(lastReported)) {
+            lastReported = current;
+            handler.handle(current);
         }
     }
 }

@@ -4,7 +4,9 @@ package io.gossip.eventbus.internal.view;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 
-/** Calls handlers of the application. What one throws goes to the context's exception handler and keeps nothing else up. */
+/**
+ * Calls application handlers, and passes their exceptions to the context's exception handler so that others still run.
+ */
 final class SafeHandlerInvoker {
     private final Context context;
 

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What publications would have told on the way from one picture to another, in as few as possible: for handlers that
- * are to miss nothing when a snapshot takes the place of a picture, or when a member's keys start over.
+ * Computes the fewest publications that lead from one snapshot to another. They keep handlers up to date when the view
+ * skips publications or a member's keys are reset.
  */
 final class SnapshotDiff {
     private static final Comparator<KeyChange> BY_VERSION =
@@ -25,7 +25,7 @@ final class SnapshotDiff {
 
     private SnapshotDiff() {}
 
-    /** Members that came, went or changed their state; empty if none did. Numbered like the later picture. */
+    /** Returns the membership changes with the later snapshot's sequence number, or empty if there are none. */
     static Optional<MembersPublication> members(ClusterPicture before, ClusterPicture after) {
         List<NodeIdentity> joined = new ArrayList<>();
         List<NodeIdentity> alive = new ArrayList<>();
@@ -36,7 +36,7 @@ final class SnapshotDiff {
             if (known.isEmpty()) {
                 joined.add(member.identity());
             }
-            MemberState state = known.map(MemberPicture::state).orElse(MemberState.DEAD); // as the newly joined are
+            MemberState state = known.map(MemberPicture::state).orElse(MemberState.DEAD); // new members start as dead
             if (member.state() != state) {
                 switch (member.state()) {
                     case LIVE -> alive.add(member.identity());
@@ -58,7 +58,7 @@ final class SnapshotDiff {
                 new MembersPublication(after.sequence(), after.clusterId(), joined, alive, dead, left, removed, live));
     }
 
-    /** All changes of keys of members that the later picture lists, one publication for each member that has some. */
+    /** Returns one publication for each member of the later snapshot whose keys have changed. */
     static List<KeysPublication> keys(ClusterPicture before, ClusterPicture after) {
         List<KeysPublication> publications = new ArrayList<>();
         for (MemberPicture member : after.members()) {
@@ -70,7 +70,7 @@ final class SnapshotDiff {
         return publications;
     }
 
-    /** The changes of one member's keys, without a reset: what was forgotten is told as expired. */
+    /** Returns the changes to one member's keys without a reset. Keys that have disappeared are reported as expired. */
     static KeysPublication keys(ClusterPicture before, ClusterPicture after, MemberPicture member) {
         List<KeyMutation> old =
                 before.member(member.identity()).map(MemberPicture::entries).orElse(List.of());

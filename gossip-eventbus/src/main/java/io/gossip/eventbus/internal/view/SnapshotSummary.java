@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A picture in one line for people, however large the cluster is. */
+/** Describes a snapshot in one line of bounded length, for error messages. */
 final class SnapshotSummary {
     private static final int MAX_NAMES = 10;
 
     private SnapshotSummary() {}
 
-    /** {@code cluster 'shop' #42: 2 live (a storage/3, b), 1 dead (c)}. */
+    /** Returns a summary such as {@code cluster 'shop' #42: 2 live (a storage/3, b), 1 dead (c)}. */
     static String brief(ClusterPicture picture) {
         List<String> parts = new ArrayList<>();
         for (MemberState state : MemberState.values()) {
