@@ -9,6 +9,7 @@ import io.gossip.core.internal.heartbeat.HeartbeatValidator;
  *
  * <p><b>Threads:</b> confined to one thread.
  */
+@Deprecated(since = "0.3.0")
 public final class HeartbeatLedger {
     private final HeartbeatValidator heartbeats;
 

@@ -11,6 +11,7 @@ import java.util.Arrays;
  *
  * <p><b>Threads:</b> confined to one thread.
  */
+@Deprecated(since = "0.3.0")
 public final class HeartbeatRelay {
     private final HeartbeatRelayLimiter heartbeats = new HeartbeatRelayLimiter();
     private long[] told = {};

@@ -93,7 +93,7 @@ final class DeltaProcessor {
         GossipAddress advertised = member.identity().gossipAddress();
         // Who is behind an address translator speaks from elsewhere; who had our address before us does not speak.
         return level != SourceTrust.Level.STRANGER
-                || (member.origin == Member.Origin.RISEN
+                || (member.origin() == Member.Origin.RISEN
                         && !advertised.equals(members.self.identity().gossipAddress()))
                 || advertised.equals(source);
     }
@@ -131,7 +131,7 @@ final class DeltaProcessor {
         if (applied.reset()) {
             counters.resets++;
         }
-        if (!member.unlisted) {
+        if (!member.isUnlisted()) {
             effects.changed(new ClusterEvent.KeysChanged(
                     member.identity(),
                     applied.reset(),
@@ -142,8 +142,8 @@ final class DeltaProcessor {
         if (applied.reset() || ReservedKeys.anyIn(applied.changes())) {
             members.noticeKeys(member, nowNanos);
         }
-        boolean hasEnded = member.unlisted || (member.everLive && !member.isLive());
-        if (!hasEnded && !member.warnedOfLongEntry) {
+        boolean hasEnded = member.isUnlisted() || (member.wasEverLive() && !member.isLive());
+        if (!hasEnded && !member.wasWarnedOfLongEntry()) {
             warnOfLongEntry(member, applied.changes());
         }
     }
@@ -152,7 +152,7 @@ final class DeltaProcessor {
         int room = WriteValidator.room(members.config(), owner.identity());
         for (KeyChange change : changes) {
             if (isLonger(change, room)) {
-                owner.warnedOfLongEntry = true;
+                owner.markWarnedOfLongEntry();
                 effects.notice(
                         Effect.Notice.Kind.ENTRY_TOO_LONG,
                         WriteValidator.describe(change.key()) + " of " + owner.identity() + " takes more than the "

@@ -12,7 +12,6 @@ import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
 import io.gossip.core.internal.membership.SourceTrust;
-import io.gossip.core.internal.membership.Successors;
 import io.gossip.core.internal.protocolv2.ResolvedDigest;
 import io.gossip.core.internal.receipts.ReceiptTracker;
 import io.gossip.core.reconcile.Digest;
@@ -64,7 +63,7 @@ final class DigestProcessor {
         cameFromLiveMember = false;
         SourceTrust.Level level = members.trust.of(source);
         if (level == SourceTrust.Level.VOUCHES) {
-            members.hearing.heard(nowNanos);
+            members.hearing().heard(nowNanos);
         }
         var speaker = new Speaker(
                 source,
@@ -73,7 +72,7 @@ final class DigestProcessor {
                 level,
                 members.config().authenticated(),
                 nowNanos,
-                members.hearing.listenedNanos(nowNanos),
+                members.hearing().listenedNanos(nowNanos),
                 RelayedHeartbeatBatch.begin(members.index.size()));
         if (reading != null) {
             takeBuckets(reading, speaker); // first: whom an entry introduces may get the slot of a stranger
@@ -152,7 +151,7 @@ final class DigestProcessor {
         Member member = admission.consider(
                 identity, heartbeat, speaker.digest(), speaker.address(), speaker.level(), speaker.nowNanos());
         if (member != null) {
-            if (member.origin == Member.Origin.RISEN) {
+            if (member.origin() == Member.Origin.RISEN) {
                 HeartbeatArrivals.heard(members, member.slot(), speaker.listenedNanos());
             }
             members.index.mention(member.slot());
@@ -172,7 +171,7 @@ final class DigestProcessor {
 
     private void weigh(int slot, long heartbeat, Speaker speaker) {
         members.heartbeats.resume(slot, speaker.nowNanos());
-        boolean ownVoice = members.index.isAt(slot, speaker.address());
+        boolean ownVoice = members.sender.isDirect(slot, speaker.address());
         boolean ordinary = members.index.isOrdinary(slot);
         cameFromLiveMember |= ownVoice && ordinary;
         if (!ordinary) {
@@ -203,7 +202,7 @@ final class DigestProcessor {
             return false;
         }
         // As for who is remembered: what lags behind is no news of someone who was removed.
-        return !member.unlisted || Long.compareUnsigned(heartbeat, members.heartbeats.believed(slot)) > 0;
+        return !member.isUnlisted() || Long.compareUnsigned(heartbeat, members.heartbeats.believed(slot)) > 0;
     }
 
     private void hearAsStranger(Member member, boolean ownVoice, SourceTrust.Level level) {
@@ -212,11 +211,8 @@ final class DigestProcessor {
         }
         if (level == SourceTrust.Level.VOUCHES) {
             members.prove(member);
-        } else if (ownVoice && member.origin == Member.Origin.RISEN) {
-            member.origin = Member.Origin.SPOKE;
-            if (member.isLive()) {
-                members.prove(member);
-            }
+        } else if (ownVoice && member.origin() == Member.Origin.RISEN) {
+            members.selfAnnounced(member);
         }
     }
 
@@ -225,30 +221,27 @@ final class DigestProcessor {
         if (!ordinary) {
             Member member = members.index.at(slot);
             lapseOldGoodbye(member, speaker.nowNanos());
-            if (member.gone && (isOld(member.goneSinceNanos, speaker.nowNanos()) || isVoiceOf(member, speaker))) {
+            if (member.isGone() && (isOld(member.goneSinceNanos(), speaker.nowNanos()) || isVoiceOf(member, speaker))) {
                 members.cameBack(member, speaker.listenedNanos(), speaker.nowNanos());
             }
-            if (members.index.isAt(slot, speaker.address())) {
+            if (members.sender.isDirect(slot, speaker.address())) {
                 members.spoke(member);
             }
             members.greet(member, speaker.listenedNanos(), speaker.nowNanos());
         }
     }
 
-    /**
-     * Whether it is a member that is known to have ended who speaks. One that started anew at the same address tells of its former
-     * selves, too, and need not have the greatest generation: of those that it names there, the one speaks that lived last.
-     */
+    /** Returns whether a member whose process was reported as ended is the sender of the digest. */
     private boolean isVoiceOf(Member gone, Speaker speaker) {
         Digest digest = speaker.digest();
         for (int i = 0; i < digest.size(); i++) {
-            if (isSuccessor(digest.identity(i), gone)) {
+            if (members.sender.rulesOut(digest.identity(i), gone)) {
                 return false;
             }
         }
         ResolvedDigest reading = speaker.reading();
         for (int i = 0; reading != null && i < reading.heard(); i++) {
-            if (isSuccessor(reading.identity(i), gone)) {
+            if (members.sender.rulesOut(reading.identity(i), gone)) {
                 return false;
             }
         }
@@ -256,16 +249,8 @@ final class DigestProcessor {
                 && gone.identity().gossipAddress().equals(speaker.address());
     }
 
-    private boolean isSuccessor(NodeIdentity named, Member gone) {
-        return Successors.mayHaveTakenAddress(named, gone.identity()) && !endedBefore(gone, members.find(named));
-    }
-
-    private static boolean endedBefore(Member gone, @Nullable Member other) {
-        return other != null && !other.isLive() && other.deadSinceNanos - gone.goneSinceNanos < 0;
-    }
-
     private void lapseOldGoodbye(Member member, long nowNanos) {
-        if (member.leaving && member.goodbye != null && isOld(member.goodbye.learntNanos(), nowNanos)) {
+        if (member.isLeaving() && isOld(member.leavingSinceNanos(), nowNanos)) {
             members.lapseGoodbye(member);
         }
     }

@@ -153,8 +153,8 @@ final class EngineAccess implements ClusterAccess {
             Member member = members.find(node.identity());
             if (member == null) {
                 listed.add(new MemberSnapshot(node.snapshot(), MemberState.LIVE));
-            } else if (!member.unlisted) {
-                listed.add(new MemberSnapshot(member.shown().snapshot(), member.state));
+            } else if (!member.isUnlisted()) {
+                listed.add(new MemberSnapshot(member.shown().snapshot(), member.state()));
             }
         }
         return new ClusterSnapshot(members.config().clusterId(), members.self.identity(), listed, rounds.seedNodes());
@@ -178,7 +178,7 @@ final class EngineAccess implements ClusterAccess {
     @Override
     public List<NodeIdentity> scheduledForDeletionNodes() {
         return members.inOrder().stream()
-                .filter(member -> member.scheduledForDeletion && !member.unlisted)
+                .filter(member -> member.isScheduledForDeletion() && !member.isUnlisted())
                 .map(Member::identity)
                 .toList();
     }
@@ -188,7 +188,7 @@ final class EngineAccess implements ClusterAccess {
         for (NodeState node : members.cluster.inOrder()) {
             Member member = members.find(node.identity());
             boolean isLive = member == null || member.isLive();
-            if (isLive == live && (member == null || !member.unlisted)) {
+            if (isLive == live && (member == null || !member.isUnlisted())) {
                 identities.add(node.identity());
             }
         }
@@ -199,7 +199,7 @@ final class EngineAccess implements ClusterAccess {
     public List<MemberVitals> vitals() {
         List<MemberVitals> vitals = new ArrayList<>();
         for (Member member : members.inOrder()) {
-            if (!member.unlisted) {
+            if (!member.isUnlisted()) {
                 vitals.add(vitalsOf(member));
             }
         }
@@ -208,21 +208,21 @@ final class EngineAccess implements ClusterAccess {
 
     private MemberVitals vitalsOf(Member member) {
         int slot = member.slot();
-        long listenedNanos = members.hearing.listenedNanos(nowNanos);
+        long listenedNanos = members.hearing().listenedNanos(nowNanos);
         double phi = members.detector.phi(slot, listenedNanos);
         double timeout = members.detector.detectionTimeoutNanos(slot);
         long silence = members.detector.silenceNanos(slot, listenedNanos);
         long removedIn =
-                member.deadSinceNanos + members.config().deadNodeGrace().toNanos() - nowNanos;
+                member.deadSinceNanos() + members.config().deadNodeGrace().toNanos() - nowNanos;
         return new MemberVitals(
                 member.identity(),
-                member.state,
+                member.state(),
                 Double.isNaN(phi) ? OptionalDouble.empty() : OptionalDouble.of(phi),
                 silence < 0 ? OptionalLong.empty() : OptionalLong.of(silence),
                 Double.isNaN(timeout) ? OptionalLong.empty() : OptionalLong.of((long) timeout),
                 member.isLive() ? OptionalLong.empty() : OptionalLong.of(Math.max(0, removedIn)),
                 members.heartbeats.believed(slot),
-                Optional.ofNullable(member.notBelieved));
+                Optional.ofNullable(member.verificationFailure()));
     }
 
     @Override
@@ -251,7 +251,7 @@ final class EngineAccess implements ClusterAccess {
             members.evicted.release(member);
         }
         Optional<AppliedDelta> applied = member.node.replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos);
-        if (applied.isPresent() && !member.unlisted) {
+        if (applied.isPresent() && !member.isUnlisted()) {
             effects.changed(new ClusterEvent.KeysChanged(
                     identity,
                     applied.get().reset(),
@@ -269,7 +269,7 @@ final class EngineAccess implements ClusterAccess {
     public boolean remove(NodeIdentity identity) {
         requireRunning();
         Member member = members.find(identity);
-        if (member == null || member.isLive() || member.unlisted) {
+        if (member == null || member.isLive() || member.isUnlisted()) {
             return false;
         }
         members.unlist(member);
@@ -279,7 +279,7 @@ final class EngineAccess implements ClusterAccess {
     private @Nullable NodeState listed(NodeIdentity identity) {
         Member member = members.find(identity);
         if (member != null) {
-            return member.unlisted ? null : member.shown();
+            return member.isUnlisted() ? null : member.shown();
         }
         return identity.equals(members.self.identity()) ? members.self : null;
     }

@@ -29,12 +29,12 @@ final class EngineStatsCollector {
         int incomplete = 0;
         long keys = members.self.visibleKeys();
         for (Member member : members.inOrder()) {
-            if (member.unlisted) {
+            if (member.isUnlisted()) {
                 continue;
             }
             keys += member.shown().visibleKeys();
             incomplete += member.isLive() && !member.node.isComplete() ? 1 : 0;
-            switch (member.state) {
+            switch (member.state()) {
                 case LIVE -> live++;
                 case DEAD -> dead++;
                 case LEFT -> left++;

@@ -122,7 +122,7 @@ final class GossipRounds {
         catchUp.roundBegins();
         Peers peers = peers();
         PeerSelection targets = selector.select(peers, members.config().fanout(), random);
-        members.hearing.roundBegan(nowNanos, peers.live().size());
+        members.hearing().roundBegan(nowNanos, peers.live().size());
         ownState.beat();
         collectExpired(nowNanos);
         GossipAddress reader = versions.roundBegins();
@@ -225,7 +225,7 @@ final class GossipRounds {
                 members.config().ownCollectionInterval().toNanos());
         for (ClusterState.Collected one : collected) {
             Member member = members.find(one.node().identity());
-            if (member == null || !member.unlisted) {
+            if (member == null || !member.isUnlisted()) {
                 effects.changed(new ClusterEvent.KeysChanged(
                         one.node().identity(),
                         false,
@@ -301,7 +301,7 @@ final class GossipRounds {
         Set<GossipAddress> dead = new LinkedHashSet<>();
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
-            if (members.canBeElsewhere(address) && !member.unlisted) {
+            if (members.canBeElsewhere(address) && !member.isUnlisted()) {
                 known.add(address);
                 (member.isLive() ? live : dead).add(address);
             }

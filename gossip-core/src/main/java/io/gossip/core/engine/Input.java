@@ -33,6 +33,22 @@ public sealed interface Input {
         public KnowledgeAwaited {
             members = Set.copyOf(members);
         }
+
+        /** {@return the maximum time to wait, in nanoseconds} */
+        public long timeoutNanos() {
+            return patienceNanos;
+        }
+
+        /**
+         * {@return the maximum time to wait, in nanoseconds}
+         *
+         * @deprecated Use {@link #timeoutNanos()}, which has the usual name.
+         */
+        @Deprecated(since = "0.3.0")
+        @Override
+        public long patienceNanos() {
+            return patienceNanos;
+        }
     }
 
     /**

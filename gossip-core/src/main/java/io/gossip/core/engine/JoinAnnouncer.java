@@ -53,10 +53,10 @@ final class JoinAnnouncer {
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
             if (next.size() < MOST_PER_ROUND
-                    && !member.greeted
-                    && !member.unlisted
+                    && !member.wasContactedOnJoin()
+                    && !member.isUnlisted()
                     && members.canBeElsewhere(address)) {
-                member.greeted = true;
+                member.markContactedOnJoin();
                 next.add(address);
             }
         }

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tables of many members against tables of one each: what is heard of one member changes nothing of another. */
+@SuppressWarnings("deprecation") // also covers the released wrappers
 class SlotIsolationTest {
     private static final int MEMBERS = 40;
     private static final int STEPS = 20_000;

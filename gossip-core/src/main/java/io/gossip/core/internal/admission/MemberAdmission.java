@@ -13,7 +13,6 @@ import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
 import io.gossip.core.internal.membership.SourceTrust;
-import io.gossip.core.internal.membership.Successors;
 import io.gossip.core.internal.membership.UnverifiedMembers;
 import io.gossip.core.reconcile.Digest;
 import java.util.random.RandomGenerator;
@@ -87,7 +86,7 @@ public final class MemberAdmission {
         if (remembered && Long.compareUnsigned(heartbeat, deadNodes.heartbeatOf(identity)) <= 0) {
             // What we remember may be forged. Its own voice that rises twice says so, as it would for a listed member.
             if (!ownVoice
-                    || namesSuccessor(digest, identity)
+                    || members.sender.listsSuccessor(digest, identity)
                     || !hearsay.hearVoice(identity, heartbeat, nowNanos, random)) {
                 return null;
             }
@@ -103,21 +102,6 @@ public final class MemberAdmission {
             return null;
         }
         return admit(identity, Member.Origin.RISEN, heartbeat, nowNanos);
-    }
-
-    /**
-     * Who started anew at an address tells of its former self, with heartbeats that rise as it learns them from others. If its clock
-     * was set back it has the lower generation, and is told by being live.
-     */
-    private boolean namesSuccessor(Digest digest, NodeIdentity identity) {
-        for (int i = 0; i < digest.size(); i++) {
-            NodeIdentity named = digest.identity(i);
-            if (Successors.hasTakenAddress(named, identity)
-                    || (Successors.mayHaveTakenAddress(named, identity) && members.isLive(named))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static int nodeIdBytes(NodeIdentity identity) {

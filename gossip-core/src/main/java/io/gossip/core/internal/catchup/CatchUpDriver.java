@@ -6,7 +6,6 @@ import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
-import io.gossip.core.internal.eagerpush.EagerPush;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.encoding.WireFormat;
 import io.gossip.core.internal.membership.MemberRegistry;
@@ -224,7 +223,7 @@ public final class CatchUpDriver {
 
     private void send(Effect.Send request, int answerBytes, long nowNanos) {
         int exchangeBytes = members.config().adaptive()
-                ? Math.max(EagerPush.MOST_BYTES, Math.max(answerBytes, request.datagram().length))
+                ? Math.max(OutgoingMessages.UNFRAGMENTED_BYTES, Math.max(answerBytes, request.datagram().length))
                 : Integer.MAX_VALUE;
         bytesLeft -= Math.min(exchangeBytes, members.config().maxDatagramBytes());
         if (request.type() == DatagramType.SYN) {

@@ -79,7 +79,7 @@ final class PeerTransfer {
     }
 
     private boolean lacks(Member member, long maxVersion) {
-        boolean isRelayed = !member.retired
+        boolean isRelayed = !member.isRetired()
                 && !member.isEvicted()
                 && !member.identity()
                         .gossipAddress()

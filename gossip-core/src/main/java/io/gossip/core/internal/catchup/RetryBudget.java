@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.catchup;
 
-import io.gossip.core.internal.eagerpush.EagerPush;
+import io.gossip.core.internal.sending.OutgoingMessages;
 
 /**
  * Bounds the retries of all transfers together, in packets. Data that arrives pays for as many packets as it took, so forged
@@ -55,6 +55,6 @@ final class RetryBudget {
     }
 
     private static int packetsOf(int datagramBytes) {
-        return (datagramBytes + EagerPush.MOST_BYTES - 1) / EagerPush.MOST_BYTES;
+        return (datagramBytes + OutgoingMessages.UNFRAGMENTED_BYTES - 1) / OutgoingMessages.UNFRAGMENTED_BYTES;
     }
 }

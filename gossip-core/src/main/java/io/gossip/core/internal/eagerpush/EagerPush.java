@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EagerPush {
     /** What any network carries in one packet. What finds no room waits for the next push, but not beyond the next round. */
-    public static final int MOST_BYTES = 1_232;
+    public static final int MOST_BYTES = OutgoingMessages.UNFRAGMENTED_BYTES;
 
     /** Versions told again: a delta that begins beyond what its receiver has is refused, and so are all that follow. */
     private static final int REACH_BACK = 2;
@@ -276,7 +276,7 @@ public final class EagerPush {
     }
 
     private static boolean passesOn(Member member) {
-        return member.abilities().passesOn();
+        return member.capabilities().passesOn();
     }
 
     /** The other live members in identity order, beginning behind ourselves; collected anew when that changed. */
@@ -287,7 +287,7 @@ public final class EagerPush {
             List<Member> others = new ArrayList<>();
             for (Member member : members.inOrder()) {
                 if (member.isLive()
-                        && !member.unlisted
+                        && !member.isUnlisted()
                         && members.canBeElsewhere(member.identity().gossipAddress())) {
                     boolean isBehind = member.identity().compareTo(members.self.identity()) > 0;
                     (isBehind ? others : before).add(member);

@@ -25,9 +25,9 @@ public final class HeartbeatArrivals {
     /** The same of the first {@code count} of some members, for none of whom it is the first where members start quickly; overwrites them. */
     static void heard(MemberRegistry members, int[] slots, int count, long listenedNanos) {
         PhiAccrualDetector detector = members.detector;
-        boolean isWaking = members.hearing.isWaking();
-        long shortestEarlyNanos = members.hearing.shortestEarlyGapNanos();
-        long shortestNanos = members.hearing.shortestGapNanos();
+        boolean isWaking = members.hearing().isWaking();
+        long shortestEarlyNanos = members.hearing().shortestEarlyGapNanos();
+        long shortestNanos = members.hearing().shortestGapNanos();
         int inRhythm = 0;
         for (int i = 0; i < count; i++) {
             int slot = slots[i];

@@ -38,7 +38,7 @@ public final class LivenessSweep {
     public void run(long nowNanos) {
         NodeIdentity self = members.self.identity();
         List<Member> inOrder = members.inOrder();
-        long listenedNanos = members.hearing.listenedNanos(nowNanos);
+        long listenedNanos = members.hearing().listenedNanos(nowNanos);
         double phiThreshold = members.config().detector().phiThreshold();
         suspects.begin(members.config());
         members.detector.compareMembers();
@@ -54,14 +54,11 @@ public final class LivenessSweep {
             }
             Member member = inOrder.get(i);
             NodeIdentity identity = member.identity();
-            boolean mayBeOld = member.sharesNodeId;
+            boolean mayBeOld = member.sharesNodeId();
             boolean retired = mayBeOld
                     && ((successor != null && Successors.hasTakenNodeId(successor, identity))
                             || Successors.hasTakenNodeId(self, identity));
-            if (member.retired != retired) {
-                member.retired = retired;
-                members.index.update(member);
-            }
+            members.setRetired(member, retired);
             judge(member, phi, phi <= phiThreshold, nowNanos);
             if (mayBeOld && member.isLive() && member.maySucceed()) {
                 successor = identity;
@@ -74,7 +71,7 @@ public final class LivenessSweep {
     }
 
     private void judge(Member member, double phi, boolean beats, long nowNanos) {
-        boolean live = beats && !member.retired && !member.leaving && !member.gone;
+        boolean live = beats && !member.isRetired() && !member.isLeaving() && !member.isGone();
         if (live && !member.isLive()) {
             members.becomeLive(member, nowNanos);
         } else if (!live && member.isLive()) {
@@ -90,7 +87,7 @@ public final class LivenessSweep {
             members.unlist(member);
         }
         if (!live) {
-            age(member, nowNanos - member.deadSinceNanos);
+            age(member, nowNanos - member.deadSinceNanos());
         }
     }
 
@@ -99,11 +96,11 @@ public final class LivenessSweep {
      * left gracefully.
      */
     private boolean isUnknownPredecessor(Member member) {
-        if (member.unlisted || member.everLive || member.node.maxVersion() != 0) {
+        if (member.isUnlisted() || member.wasEverLive() || member.node.maxVersion() != 0) {
             return false;
         }
         NodeIdentity identity = member.identity();
-        return member.retired
+        return member.isRetired()
                 || Successors.hasTakenAddress(members.self.identity(), identity)
                 || (members.trust.isLiveMember(identity.gossipAddress())
                         && members.inOrder().stream()

@@ -26,7 +26,7 @@ public final class SuspectSelector {
     private record Suspect(Member member, double phi) {}
 
     private static final Comparator<Suspect> IN_TURN = Comparator.<Suspect>comparingLong(
-                    suspect -> suspect.member.askedInSweep)
+                    suspect -> suspect.member.probedInSweep())
             .thenComparing(Comparator.comparingDouble(Suspect::phi).reversed());
 
     private final PhiAccrualDetector detector;
@@ -88,7 +88,7 @@ public final class SuspectSelector {
     public List<Member> toAsk() {
         List<Member> asked = new ArrayList<>();
         for (Suspect suspect : toAsk) {
-            suspect.member.askedInSweep = sweep;
+            suspect.member.markProbed(sweep);
             asked.add(suspect.member);
         }
         return asked;

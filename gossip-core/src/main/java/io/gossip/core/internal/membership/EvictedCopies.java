@@ -29,7 +29,7 @@ public final class EvictedCopies {
     /** Drops all keys of a member that is neither live nor evicted. The caller reports it. */
     public void evict(Member member) {
         member.node.discard(member.node.lastGcVersion(), member.node.maxVersion());
-        member.placeholder = new NodeState(member.identity());
+        member.markEvicted();
         byAddress
                 .computeIfAbsent(member.identity().gossipAddress(), address -> new ArrayList<>(1))
                 .add(member);
@@ -48,7 +48,7 @@ public final class EvictedCopies {
             return;
         }
         member.node.discard(0, 0);
-        member.placeholder = null;
+        member.endEviction();
         byAddress.computeIfPresent(member.identity().gossipAddress(), (address, there) -> {
             there.remove(member);
             return there.isEmpty() ? null : there;

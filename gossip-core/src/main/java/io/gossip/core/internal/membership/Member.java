@@ -6,130 +6,115 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.wire.ProtocolVersion;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What the engine keeps of another member beside its node state: is it alive, how do we know it, may we pass it on. */
+/**
+ * The engine's record of another member: its lifecycle state, how it became known, and whether it may be relayed.
+ *
+ * <p>Lifecycle transitions are package-private. {@link MemberRegistry} performs them, because each one must also update the
+ * index and emit an event. The public mutators record per-member progress of a single feature, and affect nothing else.
+ */
 public final class Member {
-    /** How a member came to be known; decides whose word about it counts (see {@code SourceTrust}). */
+    /** The way in which a member became known. It decides which sources may update the member; see {@link SourceTrust}. */
     public enum Origin {
-        /** A live member or a seed node named it, or it spoke for itself long enough to be live. */
+        /** A live member or a seed node listed it, or its direct heartbeats made it live. */
         PROVEN,
-        /** It spoke from its advertised address, and has not been live yet. */
+        /** It sent a datagram from its advertised address, and is not verified yet. */
         SPOKE,
-        /** Strangers spoke of it, and its heartbeat rose. */
+        /** Only unverified senders listed it, and its heartbeat increased. */
         RISEN
     }
 
-    /** At which version it said so, unsigned, and when we learnt it. */
-    public record Goodbye(long version, long learntNanos) {}
+    /** The state of probing whether a member that announces no protocol versions can read V1. */
+    public static final class V1Probe {
+        private long confirmedUntilRound;
+        private long nextRound;
+        private int pauseRounds;
 
-    /** What {@code PeerVersions} keeps while it finds out by asking whether a member reads protocol V1. */
-    public static final class V1Trial {
-        /** Up to when it counts as a reader because it was heard to speak it. */
-        public long readsUntilRound;
+        /** Records that the member sent a V1 message, which counts as support until the given round. */
+        public void confirmUntil(long round) {
+            confirmedUntilRound = round;
+        }
 
-        /** The round from which on it may be asked again. */
-        public long againInRound;
+        /** Records a probe, and doubles the pause before the next one within the given bounds. */
+        public void sent(long round, int minPauseRounds, int maxPauseRounds) {
+            pauseRounds = Math.min(maxPauseRounds, Math.max(minPauseRounds, 2 * pauseRounds));
+            nextRound = round + pauseRounds;
+        }
 
-        /** For how long that was put off. */
-        public int pauseRounds;
+        /** Returns the first round in which the member may be probed again. */
+        public long nextRound() {
+            return nextRound;
+        }
     }
 
+    /** The unsigned version at which a member announced its leave, and the time at which this node learned of it. */
+    private record Leave(long version, long learnedNanos) {}
+
+    /** The replicated copy of the member's state. Readers see {@link #shown()} instead. */
     public final NodeState node;
-    /** Its state as a trusted signer signed it last; null where no signatures are required. */
-    public @Nullable NodeState believed;
-    /** The public key of that signer; null while nothing of it is believed. */
-    public @Nullable String signer;
-    /** What operators are told of a lasting doubt about its state. */
-    public @Nullable String notBelieved;
 
-    /** The empty state that readers see while its keys are evicted; null otherwise. */
-    public @Nullable NodeState placeholder;
-    /** The first round in which an incomplete copy of it may be read ahead from the start again. */
-    public long nextRescanRound;
+    private MemberState state = MemberState.DEAD;
+    private boolean everLive;
+    private long deadSinceNanos;
+    private boolean retired;
+    private boolean unlisted;
+    private boolean leaving;
+    /** The last leave that was learned. It is kept after it expires, so that it is not learned again. */
+    private @Nullable Leave leave;
 
-    public Origin origin;
-    public MemberState state = MemberState.DEAD;
-    /** Whether it was ever live here. */
-    public boolean everLive;
-    /** Since when it has not been live; meaningless while it is. */
-    public long deadSinceNanos;
-    /**
-     * Whether a live successor of the same node id keeps it dead. Its digest entry stays: who still lists it would
-     * otherwise take us for ignorant of it, and send it in full in every handshake.
-     */
-    public boolean retired;
-    /** Whether an operator took it off the list; its digest entry stays, as that of a retired one does. */
-    public boolean unlisted;
-    /** Whether it said goodbye, and that has not lapsed. */
-    public boolean leaving;
-    /** Whether its process is known to have ended, and it has not spoken for itself since. */
-    public boolean gone;
-    /** When that became known. */
-    public long goneSinceNanos;
-    /** The goodbye last learnt: one that lapsed is not learnt again. */
-    public @Nullable Goodbye goodbye;
-    /** Dead for more than half of its grace period: no longer passed on. */
-    public boolean scheduledForDeletion;
-    /** Whether it may appear in our digests and deltas to anyone: strangers have to earn that. */
-    public boolean shareable;
-    /** Position in {@link MemberIndex#inOrder()} when that was made last. */
-    public int position;
-    /** Whether another generation of its node id was known then, or another address; our own identity counts. */
-    public boolean sharesNodeId;
-    /** Position in {@code Strangers}, or -1. */
-    public int strangerPosition = -1;
+    private boolean gone;
+    private long goneSinceNanos;
+    private boolean scheduledForDeletion;
 
-    private @Nullable V1Trial v1Trial;
+    private Origin origin;
+    private boolean relayable;
+    private int directHeartbeats;
+    private int unverifiedPosition = -1;
 
-    /** The best version that it announces in {@link ReservedKeys#PROTOCOL}; null as long as none is known. */
-    public @Nullable ProtocolVersion announced;
+    private int position;
+    private boolean sharesNodeId;
 
-    private String abilitiesRead = "";
-    private MemberCapabilities abilities = MemberCapabilities.NONE;
+    /** The state that a trusted signer signed last, or null if signatures are not required. */
+    private @Nullable NodeState verifiedState;
 
-    /** How often its heartbeat rose in its own voice, as long as it is a stranger. */
-    public int ownRises;
-    /** Whether we have written to it because it was there before us. */
-    public boolean greeted;
+    private @Nullable String signer;
+    private @Nullable String verificationFailure;
 
-    /** Whether it was said that one of its entries is too long for our datagrams. */
-    public boolean warnedOfLongEntry;
-    /** The look at all members in which it was last asked to speak for itself, by {@code Suspects}; 0 for never. */
-    public long askedInSweep;
+    /** The empty state that readers see while the keys are evicted, and null otherwise. */
+    private @Nullable NodeState placeholder;
+
+    private long nextRescanRound;
+
+    private @Nullable V1Probe v1Probe;
+    private @Nullable ProtocolVersion announcedVersion;
+    private String capabilitiesText = "";
+    private MemberCapabilities capabilities = MemberCapabilities.NONE;
+
+    private boolean contactedOnJoin;
+    private boolean warnedOfLongEntry;
+    private long probedInSweep;
 
     public Member(NodeState node, Origin origin, long nowNanos) {
         this.node = node;
         this.origin = origin;
+        this.relayable = origin == Origin.PROVEN;
         this.deadSinceNanos = nowNanos;
     }
 
-    /** What it says that it can beyond the reference. */
-    public MemberCapabilities abilities() {
-        String said = node.value(ReservedKeys.CAN).orElse("");
-        if (!said.equals(abilitiesRead)) {
-            abilitiesRead = said;
-            abilities = MemberCapabilities.of(said);
-        }
-        return abilities;
+    public NodeIdentity identity() {
+        return node.identity();
     }
 
-    /** Begun when it is needed, which it is not for those who announce what they read. */
-    public V1Trial v1Trial() {
-        if (v1Trial == null) {
-            v1Trial = new V1Trial();
-        }
-        return v1Trial;
+    /** Returns the member's row in the tables that are indexed by slot. */
+    public int slot() {
+        return node.slot();
     }
 
-    /** Whether it has lately been heard to speak protocol V1. */
-    public boolean spokeV1(long round) {
-        return v1Trial != null && v1Trial.readsUntilRound > round;
-    }
-
-    /** Its state as readers may see it. */
+    /** Returns the state that readers may see. */
     public NodeState shown() {
-        NodeState shown = believed != null ? believed : placeholder;
+        NodeState shown = verifiedState != null ? verifiedState : placeholder;
         if (shown == null) {
             return node;
         }
@@ -137,43 +122,321 @@ public final class Member {
         return shown;
     }
 
-    /** Whether its keys were dropped to make capacity. The versions of {@link #node} then say nothing about what is stored. */
-    public boolean isEvicted() {
-        return placeholder != null;
-    }
-
-    /** Whether it may retire earlier generations of its node id: anybody can claim a greater one. */
-    public boolean maySucceed() {
-        return believed == null || signer != null;
-    }
-
-    /** Where the tables that are kept of all members have its row. */
-    public int slot() {
-        return node.slot();
-    }
-
     /**
-     * Whether it is as almost all members are: live, proven, listed, in our digest, and the only one with its node id. Then
-     * hearing of it changes numbers in tables and nothing here. {@link MemberIndex} keeps a copy of the answer.
+     * Returns whether the member is live, verified, listed, in the digest, and the only one with its node id, as almost all are.
+     * A heartbeat of such a member changes only numbers in tables. {@link MemberIndex} caches the result.
      */
     public boolean isOrdinary() {
         return isLive() && !isStranger() && isInDigest() && !unlisted && !leaving && !retired && !sharesNodeId;
     }
 
-    public NodeIdentity identity() {
-        return node.identity();
+    public boolean isInDigest() {
+        return relayable && !scheduledForDeletion;
+    }
+
+    // Lifecycle
+
+    public MemberState state() {
+        return state;
     }
 
     public boolean isLive() {
         return state == MemberState.LIVE;
     }
 
-    /** Whether strangers are the only ones who told us of it. */
+    public boolean wasEverLive() {
+        return everLive;
+    }
+
+    /** Returns since when the member has not been live. The value is meaningless while it is live. */
+    public long deadSinceNanos() {
+        return deadSinceNanos;
+    }
+
+    void markLive() {
+        state = MemberState.LIVE;
+        everLive = true;
+    }
+
+    /** Changes the state to dead or left. */
+    void markNotLive(MemberState next, long nowNanos) {
+        if (isLive()) {
+            deadSinceNanos = nowNanos;
+        }
+        state = next;
+    }
+
+    /**
+     * Returns whether a live successor with the same node id keeps the member dead. Its digest entry stays, because peers that
+     * still list it would otherwise send its full state in every handshake.
+     */
+    public boolean isRetired() {
+        return retired;
+    }
+
+    void retire() {
+        retired = true;
+    }
+
+    void reinstate() {
+        retired = false;
+    }
+
+    /** Returns whether the member is hidden from readers, for example by an operator. Its digest entry stays. */
+    public boolean isUnlisted() {
+        return unlisted;
+    }
+
+    void unlist() {
+        unlisted = true;
+    }
+
+    void relist() {
+        unlisted = false;
+    }
+
+    /** Returns whether the member has announced a graceful leave that has not expired. */
+    public boolean isLeaving() {
+        return leaving;
+    }
+
+    /** Returns when this node learned of the leave. Call it only while {@link #isLeaving()}. */
+    public long leavingSinceNanos() {
+        return Objects.requireNonNull(leave).learnedNanos();
+    }
+
+    /** Records a graceful leave that was announced at a version. Returns false if it was already known. */
+    boolean startLeaving(long version, long nowNanos) {
+        if (leave != null && leave.version() == version) {
+            return false;
+        }
+        leave = new Leave(version, nowNanos);
+        leaving = true;
+        return true;
+    }
+
+    void cancelLeave() {
+        leaving = false;
+        state = MemberState.DEAD;
+    }
+
+    /** Returns whether the member's process is known to have ended, and nothing has disproved that since. */
+    public boolean isGone() {
+        return gone;
+    }
+
+    public long goneSinceNanos() {
+        return goneSinceNanos;
+    }
+
+    void markGone(long nowNanos) {
+        gone = true;
+        goneSinceNanos = nowNanos;
+    }
+
+    void markReturned() {
+        gone = false;
+    }
+
+    /** Returns whether the member has been dead for more than half of the grace period, and is no longer relayed. */
+    public boolean isScheduledForDeletion() {
+        return scheduledForDeletion;
+    }
+
+    void scheduleForDeletion() {
+        scheduledForDeletion = true;
+    }
+
+    void cancelDeletion() {
+        scheduledForDeletion = false;
+    }
+
+    // Admission
+
+    public Origin origin() {
+        return origin;
+    }
+
+    /** Returns whether only unverified senders have reported the member. */
     public boolean isStranger() {
         return origin != Origin.PROVEN;
     }
 
-    public boolean isInDigest() {
-        return shareable && !scheduledForDeletion;
+    void markSelfAnnounced() {
+        origin = Origin.SPOKE;
+    }
+
+    void markVerified() {
+        origin = Origin.PROVEN;
+        relayable = true;
+    }
+
+    /** Returns whether the member may appear in digests and deltas for any peer. */
+    boolean isRelayable() {
+        return relayable;
+    }
+
+    void allowRelaying() {
+        relayable = true;
+    }
+
+    /** Returns how often a direct heartbeat increased while the member was unverified. */
+    int directHeartbeats() {
+        return directHeartbeats;
+    }
+
+    void countDirectHeartbeat() {
+        directHeartbeats++;
+    }
+
+    /** Returns the position in {@link UnverifiedMembers}, or -1. */
+    int unverifiedPosition() {
+        return unverifiedPosition;
+    }
+
+    void moveToUnverifiedPosition(int newPosition) {
+        unverifiedPosition = newPosition;
+    }
+
+    // Index
+
+    /** Returns the position in {@link MemberIndex#inOrder()} when that list was last built. */
+    int position() {
+        return position;
+    }
+
+    /** Returns whether another identity, possibly the local one, had the same node id when the order was last built. */
+    public boolean sharesNodeId() {
+        return sharesNodeId;
+    }
+
+    void reindex(int newPosition, boolean nodeIdIsShared) {
+        position = newPosition;
+        sharesNodeId = nodeIdIsShared;
+    }
+
+    // Signed state
+
+    public boolean requiresSignature() {
+        return verifiedState != null;
+    }
+
+    /** Starts an empty verified state. From then on, readers see only what is applied to it. */
+    public void resetVerifiedState() {
+        verifiedState = new NodeState(identity());
+    }
+
+    /** Returns the public key that signed the verified state, or null if nothing is verified. */
+    public @Nullable String signer() {
+        return signer;
+    }
+
+    public void acceptSigner(String publicKey) {
+        signer = publicKey;
+    }
+
+    public void revokeSigner() {
+        signer = null;
+    }
+
+    /** Returns the reason for a lasting verification failure, or null if there is none. */
+    public @Nullable String verificationFailure() {
+        return verificationFailure;
+    }
+
+    public void reportVerificationFailure(@Nullable String reason) {
+        verificationFailure = reason;
+    }
+
+    /** Returns whether the member may retire its predecessors. Anyone can claim a greater generation, so it may have to sign. */
+    public boolean maySucceed() {
+        return verifiedState == null || signer != null;
+    }
+
+    // State limit
+
+    /** Returns whether the keys were evicted. The versions of {@link #node} then say nothing about what is stored. */
+    public boolean isEvicted() {
+        return placeholder != null;
+    }
+
+    void markEvicted() {
+        placeholder = new NodeState(identity());
+    }
+
+    void endEviction() {
+        placeholder = null;
+    }
+
+    /** Returns whether an incomplete copy may be scanned from the start again, and if so delays the next rescan. */
+    public boolean tryRescan(long round, int pauseRounds) {
+        if (round < nextRescanRound) {
+            return false;
+        }
+        nextRescanRound = round + pauseRounds;
+        return true;
+    }
+
+    // Announced features
+
+    /** Returns the optional features that the member announces. */
+    public MemberCapabilities capabilities() {
+        String text = node.value(ReservedKeys.CAN).orElse("");
+        if (!text.equals(capabilitiesText)) {
+            capabilitiesText = text;
+            capabilities = MemberCapabilities.of(text);
+        }
+        return capabilities;
+    }
+
+    /** Returns the highest version that the member announces in {@link ReservedKeys#PROTOCOL}, or null while none is known. */
+    public @Nullable ProtocolVersion announcedVersion() {
+        return announcedVersion;
+    }
+
+    public void recordAnnouncedVersion(@Nullable ProtocolVersion version) {
+        announcedVersion = version;
+    }
+
+    /** Returns the probe state. It is created on demand, because members that announce their versions need none. */
+    public V1Probe v1Probe() {
+        if (v1Probe == null) {
+            v1Probe = new V1Probe();
+        }
+        return v1Probe;
+    }
+
+    /** Returns whether the member has recently sent a V1 message. */
+    public boolean spokeV1(long round) {
+        return v1Probe != null && v1Probe.confirmedUntilRound > round;
+    }
+
+    // Actions that are taken once, or in turn
+
+    /** Returns whether this node has contacted the member while joining the cluster. */
+    public boolean wasContactedOnJoin() {
+        return contactedOnJoin;
+    }
+
+    public void markContactedOnJoin() {
+        contactedOnJoin = true;
+    }
+
+    /** Returns whether a notice has reported that one of the member's entries is too long for this node's datagrams. */
+    public boolean wasWarnedOfLongEntry() {
+        return warnedOfLongEntry;
+    }
+
+    public void markWarnedOfLongEntry() {
+        warnedOfLongEntry = true;
+    }
+
+    /** Returns the liveness sweep in which the member was last probed as a suspect, or 0 if it never was. */
+    public long probedInSweep() {
+        return probedInSweep;
+    }
+
+    public void markProbed(long sweep) {
+        probedInSweep = sweep;
     }
 }

@@ -106,7 +106,7 @@ public final class MemberIndex {
         if (member == null) {
             return NOBODY;
         }
-        found = member.position;
+        found = member.position();
         return member.slot();
     }
 
@@ -159,8 +159,7 @@ public final class MemberIndex {
         for (int i = 0; i < all.size(); i++) {
             Member member = byIdentity.get(all.get(i));
             if (member != null) {
-                member.position = sorted.size();
-                member.sharesNodeId = haveOneNodeId(all, i - 1) || haveOneNodeId(all, i);
+                member.reindex(sorted.size(), haveOneNodeId(all, i - 1) || haveOneNodeId(all, i));
                 sorted.add(member);
                 update(member);
             }

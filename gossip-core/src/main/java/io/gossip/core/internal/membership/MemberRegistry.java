@@ -20,6 +20,7 @@ import io.gossip.core.state.NodeState;
 import io.gossip.core.state.VersionedValue;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,9 @@ public final class MemberRegistry {
     public final PhiAccrualDetector detector;
     public final HeartbeatTable heartbeats;
     public final EvictedCopies evicted = new EvictedCopies(this);
-    public Hearing hearing;
+    public final DigestSender sender;
+
+    private Hearing hearing;
 
     private GossipConfig config;
     private final EffectBuffer effects;
@@ -59,6 +62,7 @@ public final class MemberRegistry {
         this.detector = new PhiAccrualDetector(config.detector());
         this.heartbeats = new HeartbeatTable(cluster, config);
         this.strangers = new UnverifiedMembers(this::config);
+        this.sender = new DigestSender(index, strangers);
         this.deadNodes = new DeadNodeMemory(config.deadNodeMemory());
         this.hearing = config.detector().rule().hearing(config.gossipInterval().toNanos(), config.fanout());
     }
@@ -85,7 +89,7 @@ public final class MemberRegistry {
         }
         deadNodes.resize(wanted.deadNodeMemory());
         config = wanted;
-        index.inOrder().forEach(member -> ToldPace.notice(member, config, detector));
+        index.inOrder().forEach(this::applyAnnouncedInterval);
     }
 
     private long replaceHearing(GossipConfig wanted, long nowNanos) {
@@ -94,6 +98,11 @@ public final class MemberRegistry {
         hearing = wanted.detector().rule().hearing(intervalNanos, wanted.fanout());
         hearing.paceChanged(intervalNanos, wanted.fanout(), nowNanos);
         return hearing.listenedNanos(nowNanos) - beforeNanos;
+    }
+
+    /** Returns the clock on which silence is measured. It is replaced when the detector mode changes. */
+    public Hearing hearing() {
+        return hearing;
     }
 
     public @Nullable Member find(NodeIdentity identity) {
@@ -114,11 +123,6 @@ public final class MemberRegistry {
         return index.size() + 1 >= config.maxMembers();
     }
 
-    public boolean isLive(NodeIdentity identity) {
-        Member member = find(identity);
-        return member != null && member.isLive();
-    }
-
     /** Grows whenever the set of members in our digest changes. */
     public long digestVersion() {
         return digestVersion;
@@ -137,13 +141,13 @@ public final class MemberRegistry {
     public Member admit(NodeIdentity identity, Member.Origin origin, long heartbeat, long nowNanos) {
         deadNodes.forget(identity);
         Member member = new Member(cluster.create(identity), origin, nowNanos);
-        member.believed = config.signatures().areRequired() ? new NodeState(identity) : null;
+        if (config.signatures().areRequired()) {
+            member.resetVerifiedState();
+        }
         index.add(member);
         detector.begin(member.slot());
         heartbeats.start(member.slot(), heartbeat);
-        if (origin == Member.Origin.PROVEN) {
-            member.shareable = true;
-        } else {
+        if (member.isStranger()) {
             strangers.add(member);
         }
         digestVersion += member.isInDigest() ? 1 : 0;
@@ -156,10 +160,9 @@ public final class MemberRegistry {
     public void prove(Member member) {
         if (member.isStranger()) {
             strangers.remove(member);
-            member.origin = Member.Origin.PROVEN;
-            member.shareable = true;
+            member.markVerified();
             digestVersion++;
-            if (member.everLive) {
+            if (member.wasEverLive()) {
                 trust.becameAcquainted(addressOf(member));
             }
             if (member.isLive()) {
@@ -169,26 +172,35 @@ public final class MemberRegistry {
         }
     }
 
+    /** Records that a member which only unverified senders had listed has sent a datagram from its own address. */
+    public void selfAnnounced(Member member) {
+        member.markSelfAnnounced();
+        if (member.isLive()) {
+            prove(member);
+        }
+    }
+
     public void becomeLive(Member member, long nowNanos) {
         evicted.release(member);
-        if (member.unlisted) {
+        if (member.isUnlisted()) {
             relist(member);
         }
-        member.state = MemberState.LIVE;
+        boolean first = !member.wasEverLive();
+        member.markLive();
         standingVersion++;
         setScheduledForDeletion(member, false);
-        boolean first = !member.everLive;
         revivals += first ? 0 : 1;
-        member.everLive = true;
-        if (member.origin == Member.Origin.SPOKE && (!startsQuickly() || member.ownRises >= RISES_OF_A_VOICE)) {
+
+        if (member.origin() == Member.Origin.SPOKE
+                && (!startsQuickly() || member.directHeartbeats() >= RISES_OF_A_VOICE)) {
             prove(member);
-        } else if (member.origin == Member.Origin.PROVEN) {
+        } else if (member.origin() == Member.Origin.PROVEN) {
             if (first) {
                 trust.becameAcquainted(addressOf(member));
             }
             trust.becameLive(addressOf(member));
-        } else if (!member.shareable && strangers.takeShare(nowNanos)) {
-            member.shareable = true;
+        } else if (!member.isRelayable() && strangers.takeShare(nowNanos)) {
+            member.allowRelaying();
             digestVersion++;
         }
         index.update(member);
@@ -199,8 +211,8 @@ public final class MemberRegistry {
     public void greet(Member member, long listenedNanos, long nowNanos) {
         if (!startsQuickly()
                 || member.isLive()
-                || member.leaving
-                || member.gone
+                || member.isLeaving()
+                || member.isGone()
                 || !detector.isLive(member.slot(), listenedNanos)) {
             return;
         }
@@ -217,7 +229,7 @@ public final class MemberRegistry {
             if (other.isLive()
                     && member.maySucceed()
                     && Successors.hasTakenNodeId(member.identity(), other.identity())) {
-                other.retired = true;
+                other.retire();
                 becomeDead(other, nowNanos);
             }
         }
@@ -229,7 +241,11 @@ public final class MemberRegistry {
      * but anybody can forge that with two datagrams, so it stays within the bounds of strangers until the next time.
      */
     public void spoke(Member member) {
-        if (member.origin == Member.Origin.SPOKE && ++member.ownRises >= RISES_OF_A_VOICE && member.isLive()) {
+        if (member.origin() != Member.Origin.SPOKE) {
+            return;
+        }
+        member.countDirectHeartbeat();
+        if (member.directHeartbeats() >= RISES_OF_A_VOICE && member.isLive()) {
             prove(member);
         }
     }
@@ -254,11 +270,10 @@ public final class MemberRegistry {
     /** The process of a member is known to have ended: whatever is still heard of it is old. */
     public void processGone(NodeIdentity identity, long nowNanos) {
         Member member = find(identity);
-        if (member == null || member.leaving) {
+        if (member == null || member.isLeaving()) {
             return;
         }
-        member.gone = true;
-        member.goneSinceNanos = nowNanos;
+        member.markGone(nowNanos);
         if (member.isLive()) {
             ceaseLive(member, MemberState.DEAD, nowNanos);
             effects.changed(new ClusterEvent.MemberDead(identity));
@@ -267,9 +282,9 @@ public final class MemberRegistry {
 
     /** A member that was taken for gone spoke for itself. */
     public void cameBack(Member member, long listenedNanos, long nowNanos) {
-        member.gone = false;
+        member.markReturned();
         boolean beats = detector.isLive(member.slot(), listenedNanos);
-        if (beats && !member.isLive() && !member.leaving && !member.retired) {
+        if (beats && !member.isLive() && !member.isLeaving() && !member.isRetired()) {
             becomeLive(member, nowNanos);
         }
     }
@@ -277,7 +292,7 @@ public final class MemberRegistry {
     /** Looks after a member's keys changed for what they mean to us. */
     public void noticeKeys(Member member, long nowNanos) {
         if (!member.isEvicted()) { // a member that has left stays left without its keys
-            ToldPace.notice(member, config, detector);
+            applyAnnouncedInterval(member);
             noticeGoodbye(member, nowNanos);
         }
     }
@@ -285,7 +300,7 @@ public final class MemberRegistry {
     private void noticeGoodbye(Member member, long nowNanos) {
         VersionedValue state = member.shown().get(ReservedKeys.STATE);
         if (state == null || state.isDeleted() || !state.value().equals(ReservedKeys.LEAVING)) {
-            if (member.leaving) {
+            if (member.isLeaving()) {
                 lapseGoodbye(member);
             }
         } else {
@@ -295,46 +310,44 @@ public final class MemberRegistry {
 
     /** Notes that a member announced its graceful leave at a version, unsigned. */
     public void noticeGoodbye(Member member, long version, long nowNanos) {
-        if (member.goodbye == null || version != member.goodbye.version()) {
-            member.goodbye = new Member.Goodbye(version, nowNanos);
+        if (member.startLeaving(version, nowNanos)) {
             becomeLeft(member, nowNanos);
         }
     }
 
     private void becomeLeft(Member member, long nowNanos) {
-        member.leaving = true;
-        boolean wasLeft = member.state == MemberState.LEFT;
+
+        boolean wasLeft = member.state() == MemberState.LEFT;
         ceaseLive(member, MemberState.LEFT, nowNanos);
-        if (!member.unlisted && !wasLeft) {
+        if (!member.isUnlisted() && !wasLeft) {
             effects.changed(new ClusterEvent.MemberLeft(member.identity()));
         }
     }
 
     /** The goodbye no longer holds; the member counts as dead until it is live. */
     public void lapseGoodbye(Member member) {
-        member.leaving = false;
-        member.state = MemberState.DEAD;
+        member.cancelLeave();
         index.update(member);
-        if (!member.unlisted) {
+        if (!member.isUnlisted()) {
             effects.changed(new ClusterEvent.MemberDead(member.identity()));
         }
     }
 
     private void ceaseLive(Member member, MemberState state, long nowNanos) {
         if (member.isLive()) {
-            member.deadSinceNanos = nowNanos;
+
             standingVersion++;
-            if (member.origin == Member.Origin.PROVEN) {
+            if (member.origin() == Member.Origin.PROVEN) {
                 trust.ceasedLive(addressOf(member));
             }
         }
-        member.state = state;
+        member.markNotLive(state, nowNanos);
         index.update(member);
     }
 
     /** Takes a dead member off the list; its entry in the digest stays until its time is over. */
     public void unlist(Member member) {
-        member.unlisted = true;
+        member.unlist();
         // One that is dead only for having a successor would be back with that one's end, without a sign of life.
         detector.forgetIntervals(member.slot());
         index.update(member);
@@ -343,7 +356,7 @@ public final class MemberRegistry {
     }
 
     private void relist(Member member) {
-        member.unlisted = false;
+        member.relist();
         listingVersion++;
         effects.changed(new ClusterEvent.MemberJoined(member.identity()));
         NodeSnapshot now = member.shown().snapshot();
@@ -372,21 +385,48 @@ public final class MemberRegistry {
         index.remove(member);
         cluster.remove(identity);
         strangers.remove(member);
-        if (member.everLive && member.origin == Member.Origin.PROVEN) {
+        if (member.wasEverLive() && member.origin() == Member.Origin.PROVEN) {
             trust.forgotten(addressOf(member));
         }
         digestVersion += member.isInDigest() ? 1 : 0;
-        if (!member.unlisted) {
+        if (!member.isUnlisted()) {
             effects.changed(new ClusterEvent.MemberRemoved(identity));
         }
     }
 
     public void setScheduledForDeletion(Member member, boolean scheduled) {
-        if (member.scheduledForDeletion != scheduled) {
-            member.scheduledForDeletion = scheduled;
+        if (member.isScheduledForDeletion() != scheduled) {
+            if (scheduled) {
+                member.scheduleForDeletion();
+            } else {
+                member.cancelDeletion();
+            }
             index.update(member);
             digestVersion++;
         }
+    }
+
+    /** Retires a member because it has a live successor, or reinstates it. The caller then evaluates its liveness. */
+    public void setRetired(Member member, boolean retired) {
+        if (member.isRetired() != retired) {
+            if (retired) {
+                member.retire();
+            } else {
+                member.reinstate();
+            }
+            index.update(member);
+        }
+    }
+
+    /**
+     * Passes a member's announced gossip interval to the detector. A node with fewer rounds than the member hears of it no
+     * more often than its own interval, and with as many rounds slightly more often.
+     */
+    private void applyAnnouncedInterval(Member member) {
+        boolean isUsed = config.detector().rule() != DetectorRule.REFERENCE;
+        long intervalNanos = TimeUnit.MILLISECONDS.toNanos(member.capabilities().intervalMillis());
+        long expectedNanos = Math.max(intervalNanos, config.gossipInterval().toNanos()) / 10 * 7;
+        detector.expect(member.slot(), isUsed && intervalNanos > 0 ? expectedNanos : Long.MAX_VALUE);
     }
 
     private static GossipAddress addressOf(Member member) {

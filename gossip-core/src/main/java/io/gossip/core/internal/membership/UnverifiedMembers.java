@@ -56,12 +56,12 @@ public final class UnverifiedMembers {
     }
 
     /** The strangers that advertise an address; not to be kept. */
-    public List<Member> at(GossipAddress address) {
+    List<Member> at(GossipAddress address) {
         return perAddress.getOrDefault(address, List.of());
     }
 
     public void add(Member member) {
-        member.strangerPosition = members.size();
+        member.moveToUnverifiedPosition(members.size());
         members.add(member);
         perAddress
                 .computeIfAbsent(member.identity().gossipAddress(), a -> new ArrayList<>(1))
@@ -84,15 +84,15 @@ public final class UnverifiedMembers {
 
     /** Forgets a stranger, because it was removed or is one no longer. */
     public void remove(Member member) {
-        if (member.strangerPosition < 0) {
+        if (member.unverifiedPosition() < 0) {
             return;
         }
         Member last = members.remove(members.size() - 1);
         if (last != member) {
-            members.set(member.strangerPosition, last);
-            last.strangerPosition = member.strangerPosition;
+            members.set(member.unverifiedPosition(), last);
+            last.moveToUnverifiedPosition(member.unverifiedPosition());
         }
-        member.strangerPosition = -1;
+        member.moveToUnverifiedPosition(-1);
         perAddress.computeIfPresent(member.identity().gossipAddress(), (address, there) -> {
             there.remove(member);
             return there.isEmpty() ? null : there;

@@ -78,7 +78,7 @@ public final class ProtocolNegotiator {
     public ProtocolVersion towards(GossipAddress target) {
         Member member = byAddress.get(target);
         return forReaderOf(
-                member != null && (member.isLive() || !member.everLive) ? readBy(member) : ProtocolVersion.V0);
+                member != null && (member.isLive() || !member.wasEverLive()) ? readBy(member) : ProtocolVersion.V0);
     }
 
     /** As {@link #inTurn}, of a member that was live when the round began. Where all read the same, it is not looked for. */
@@ -116,8 +116,9 @@ public final class ProtocolNegotiator {
         }
         Member member = version == ProtocolVersion.V1 ? byAddress.get(source) : null;
         if (member != null && member.isLive()) {
-            member.v1Trial().readsUntilRound =
-                    round + Math.max(SHORTEST_BELIEF_ROUNDS, BELIEF_ROUNDS_PER_MEMBER * (long) byAddress.size());
+            member.v1Probe()
+                    .confirmUntil(round
+                            + Math.max(SHORTEST_BELIEF_ROUNDS, BELIEF_ROUNDS_PER_MEMBER * (long) byAddress.size()));
         }
     }
 
@@ -144,8 +145,9 @@ public final class ProtocolNegotiator {
             readByAll = lower(readByAll, best);
             if (asks
                     && best == ProtocolVersion.V0
-                    && member.v1Trial().againInRound <= round
-                    && (due == null || member.v1Trial().againInRound < due.v1Trial().againInRound)) {
+                    && member.v1Probe().nextRound() <= round
+                    && (due == null
+                            || member.v1Probe().nextRound() < due.v1Probe().nextRound())) {
                 due = member;
             }
         }
@@ -153,16 +155,14 @@ public final class ProtocolNegotiator {
     }
 
     private GossipAddress ask(Member member) {
-        Member.V1Trial trial = member.v1Trial();
-        trial.pauseRounds = Math.min(LONGEST_PAUSE_ROUNDS, Math.max(FIRST_PAUSE_ROUNDS, 2 * trial.pauseRounds));
-        trial.againInRound = round + trial.pauseRounds;
+        member.v1Probe().sent(round, FIRST_PAUSE_ROUNDS, LONGEST_PAUSE_ROUNDS);
         return member.identity().gossipAddress();
     }
 
     /** Whether a live member has announced its versions by now; takes them into account if so. */
     private boolean announces(Member member) {
         ProtocolVersion best = readBy(member);
-        if (member.announced == null) {
+        if (member.announcedVersion() == null) {
             return false;
         }
         leastAnnounced = lower(leastAnnounced, best);
@@ -171,11 +171,13 @@ public final class ProtocolNegotiator {
 
     // What a program reads does not change while it runs, so its key is read once.
     private ProtocolVersion readBy(Member member) {
-        if (member.announced == null) {
-            member.announced = announcedIn(member.node);
+        ProtocolVersion announced = member.announcedVersion();
+        if (announced == null) {
+            announced = announcedIn(member.node);
+            member.recordAnnouncedVersion(announced);
         }
-        if (member.announced != null) {
-            return member.announced;
+        if (announced != null) {
+            return announced;
         }
         return member.spokeV1(round) ? ProtocolVersion.V1 : ProtocolVersion.V0;
     }
@@ -196,7 +198,7 @@ public final class ProtocolNegotiator {
         unannounced.clear();
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
-            if (!member.unlisted && members.canBeElsewhere(address)) {
+            if (!member.isUnlisted() && members.canBeElsewhere(address)) {
                 reachable.add(member);
                 if (member.isLive()) {
                     unannounced.add(member);

@@ -101,7 +101,7 @@ public final class CompactHandshake {
             return ownEntry().with(new Buckets(List.of(), false));
         }
         for (Member member : named) {
-            if (!member.scheduledForDeletion && !draft.introduce(member.node)) {
+            if (!member.isScheduledForDeletion() && !draft.introduce(member.node)) {
                 break;
             }
         }
@@ -166,11 +166,11 @@ public final class CompactHandshake {
      * started twice in one generation finds it out so.
      */
     private void introduceTarget(Digest peer, GossipAddress target, CompactDigestBuilder draft) {
-        for (Member stranger : members.strangers.at(target)) {
+        for (Member stranger : members.sender.unverifiedAt(target)) {
             draft.introduce(stranger.node);
         }
-        Member sender = peer.size() == 0 ? null : members.find(peer.identity(0));
-        if (sender != null && !sender.scheduledForDeletion) {
+        Member sender = members.sender.listedFirstIn(peer);
+        if (sender != null && !sender.isScheduledForDeletion()) {
             draft.introduce(sender.node);
         }
     }
@@ -213,7 +213,7 @@ public final class CompactHandshake {
     private boolean isUnknownTo(ResolvedDigest peer, Member member) {
         long longNanos = LONG_DEAD_ROUNDS * members.config().gossipInterval().toNanos();
         boolean mayBeHidden =
-                !peer.isWhole && !member.isLive() && effects.nowNanos() - member.deadSinceNanos > longNanos;
+                !peer.isWhole && !member.isLive() && effects.nowNanos() - member.deadSinceNanos() > longNanos;
         return !mayBeHidden && !members.index.isMentioned(member);
     }
 

@@ -178,7 +178,7 @@ final class HashOrderedMembers {
         }
         Member member = members.index.at(slot);
         GossipAddress address = member.identity().gossipAddress();
-        return member.retired
+        return member.isRetired()
                 || member.isEvicted()
                 || (!member.isLive() && (members.trust.isLiveMember(address) || !members.canBeElsewhere(address)));
     }

@@ -86,12 +86,12 @@ public final class ReceiptTracker {
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
             boolean counts = awaited.members().isEmpty() || awaited.members().contains(member.identity());
-            if (counts && member.isLive() && !member.unlisted && members.canBeElsewhere(address)) {
+            if (counts && member.isLive() && !member.isUnlisted() && members.canBeElsewhere(address)) {
                 open.add(reader(member));
             }
         }
         long version = isPossible(awaited.version()) ? awaited.version() : members.self.maxVersion();
-        waits.add(new Wait(awaited.id(), version, nowNanos + awaited.patienceNanos(), open));
+        waits.add(new Wait(awaited.id(), version, nowNanos + awaited.timeoutNanos(), open));
     }
 
     private Reader reader(Member member) {
@@ -174,7 +174,7 @@ public final class ReceiptTracker {
     }
 
     private void ask(Reader reader, long version, long nowNanos) {
-        if (!reader.member.abilities().givesReceipts()) {
+        if (!reader.member.capabilities().givesReceipts()) {
             return;
         }
         reader.isAsked = true;

@@ -110,7 +110,7 @@ final class FullDigestWriter {
         boolean roomy = maxBytes == members.config().maxDatagramBytes();
         int beyondMax = members.config().maxDatagramBytes() - maxBytes;
         if (mayFit(version, maxBytes)) {
-            if (asker != null && writeWith(members.strangers.at(asker), writer, beyondMax + reserveBytes)) {
+            if (asker != null && writeWith(members.sender.unverifiedAt(asker), writer, beyondMax + reserveBytes)) {
                 return true;
             }
             fill(image, laidOut);
@@ -166,7 +166,7 @@ final class FullDigestWriter {
     private boolean writeWith(List<Member> speakers, DatagramWriter writer, int reserveBytes) {
         List<NodeState> nodes = laidOut;
         for (Member speaker : speakers) {
-            if (!speaker.isInDigest() && !speaker.scheduledForDeletion) {
+            if (!speaker.isInDigest() && !speaker.isScheduledForDeletion()) {
                 nodes = nodes == laidOut ? new ArrayList<>(laidOut) : nodes;
                 nodes.add(speaker.node);
             }

@@ -46,13 +46,13 @@ public final class MemberDeltaPolicy implements DeltaPolicy {
         // by its address, for a SYN does not say which of its entries is the sender.
         if ((mentionedOnly && !members.index.isMentioned(member))
                 || !member.isInDigest()
-                || member.retired
+                || member.isRetired()
                 || member.isEvicted()
-                || member.unlisted
+                || member.isUnlisted()
                 || member.identity().gossipAddress().equals(target)) {
             return Standing.EXCLUDED;
         }
-        return member.everLive && !member.isLive() ? Standing.LAST : Standing.NORMAL;
+        return member.wasEverLive() && !member.isLive() ? Standing.LAST : Standing.NORMAL;
     }
 
     @Override

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes our messages: the digest from its prepared image, the delta cut to the room that is really left. */
 public final class OutgoingMessages {
+    /** The UDP payload that any network carries in one packet. */
+    public static final int UNFRAGMENTED_BYTES = 1_232;
+
     /** The shortest delta is the end of its stream. */
     private static final int EMPTY_DELTA_BYTES = 1;
 

@@ -75,7 +75,7 @@ final class PartialDigestSelector {
             }
             long lot = Fingerprints.mix(salt + at); // one random number serves all positions
             boolean drawn = (lot >>> 48) < drawnBelow;
-            boolean asks = asker != null && member.isLive() && members.index.isAt(member.slot(), asker);
+            boolean asks = asker != null && members.sender.isLiveSender(member, asker);
             long rank = drawn || asks ? FIRST << CLASS_SHIFT : classAndAge(member, asker != null, nowNanos);
             ranks[size++] = rank | (lot & ((1 << LOT_BITS) - 1)) << POSITION_BITS | at;
         }
@@ -83,15 +83,16 @@ final class PartialDigestSelector {
     }
 
     private long classAndAge(Member member, boolean answering, long nowNanos) {
-        long silenceNanos = members.detector.silenceNanos(member.slot(), members.hearing.listenedNanos(nowNanos));
+        long silenceNanos =
+                members.detector.silenceNanos(member.slot(), members.hearing().listenedNanos(nowNanos));
         long age = silenceNanos < 0 ? MOST_AGE : age(silenceNanos);
         if (answering && members.index.isMentioned(member)) {
             // Silent for no time at all: the peer itself told us the latest news. The dead are told of like the living:
             // who has not their last heartbeat yet would take it for a sign of life when it comes late.
             return rank(silenceNanos == 0 ? LAST : ASKED, age);
         }
-        if (member.everLive && !member.isLive()) {
-            return rank(LAST, age(nowNanos - member.deadSinceNanos));
+        if (member.wasEverLive() && !member.isLive()) {
+            return rank(LAST, age(nowNanos - member.deadSinceNanos()));
         }
         return answering ? rank(OTHERS, age) : rank(LIVE, MOST_AGE - age);
     }

@@ -32,9 +32,6 @@ final class PeerPathTable {
     private static final int MAX_PATHS = 1_024;
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    /** A configured maximum up to this is one packet already. */
-    private static final int UNFRAGMENTED_BYTES = 1_232;
-
     private final MemberRegistry members;
     private final EffectBuffer effects;
     private final EngineCounters counters;
@@ -92,7 +89,7 @@ final class PeerPathTable {
     private boolean announcesAbilities(GossipAddress peer) {
         for (Member member : members.inOrder()) {
             if (member.identity().gossipAddress().equals(peer)
-                    && !member.retired
+                    && !member.isRetired()
                     && member.node.value(ReservedKeys.CAN).isPresent()) {
                 return true;
             }
@@ -120,7 +117,7 @@ final class PeerPathTable {
     /** Notes a delta that answers a digest. */
     void sent(GossipAddress peer, Delta delta, int bytes, boolean wasFull, boolean wasOversized) {
         int maxBytes = members.config().maxDatagramBytes();
-        if (delta.isEmpty() || !members.config().adaptive() || maxBytes <= UNFRAGMENTED_BYTES) {
+        if (delta.isEmpty() || !members.config().adaptive() || maxBytes <= OutgoingMessages.UNFRAGMENTED_BYTES) {
             return;
         }
         PeerPath path = paths.remove(peer); // so that it goes to the end of the order

@@ -97,6 +97,6 @@ public final class LocalStateSigner {
     public Input.KnowledgeAwaited including(Input.KnowledgeAwaited awaited) {
         return key == null
                 ? awaited
-                : new Input.KnowledgeAwaited(awaited.id(), signedVersion, awaited.members(), awaited.patienceNanos());
+                : new Input.KnowledgeAwaited(awaited.id(), signedVersion, awaited.members(), awaited.timeoutNanos());
     }
 }

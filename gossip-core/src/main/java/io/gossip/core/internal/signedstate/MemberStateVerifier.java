@@ -69,8 +69,9 @@ final class MemberStateVerifier {
         if (signer == null) {
             return "it is signed by " + value.publicKey() + ", which is no trusted signer for this node id";
         }
-        if (member.signer != null && !member.signer.equals(signer.publicKey())) {
-            return "it is signed by " + signer.publicKey() + " now, and by " + member.signer + " before";
+        String formerSigner = member.signer();
+        if (formerSigner != null && !formerSigner.equals(signer.publicKey())) {
+            return "it is signed by " + signer.publicKey() + " now, and by " + formerSigner + " before";
         }
         // Other systems need not write their signature last.
         long version = form == SignatureForm.OWN ? entry.version() : member.node.maxVersion();
@@ -78,7 +79,7 @@ final class MemberStateVerifier {
         if (progress < 0) {
             return "its signature is older than what was believed before";
         }
-        if (progress > 0 || member.signer == null || wasEvicted) {
+        if (progress > 0 || member.signer() == null || wasEvicted) {
             Optional<List<KeyMutation>> signed = readings(SignedPayload.covered(member.node, form, version)).stream()
                     .filter(entries -> signer.signed(
                             SignedPayload.of(config, member.identity(), version, entries), value.signature()))
@@ -90,7 +91,7 @@ final class MemberStateVerifier {
             List<KeyMutation> entries = new ArrayList<>(signed.get());
             entries.add(new KeyMutation(form.key(), entry.value(), entry.version(), EntryStatus.SET));
             believe(entries, version, nowNanos);
-            member.signer = signer.publicKey();
+            member.acceptSigner(signer.publicKey());
         }
         return version == member.node.maxVersion() ? null : NOT_YET;
     }
@@ -100,7 +101,7 @@ final class MemberStateVerifier {
                 .filter(form -> form != wanted && member.node.value(form.key()).isPresent())
                 .map(form -> "its signature has the form '" + form.word() + "', not '" + wanted.word() + "'")
                 .findFirst()
-                .orElse(member.signer == null ? "no signature has come" : NOT_YET);
+                .orElse(member.signer() == null ? "no signature has come" : NOT_YET);
     }
 
     /** What may have been signed: we may have collected a key with a time to live that its owner still had then. */
@@ -163,9 +164,9 @@ final class MemberStateVerifier {
     /** Takes all keys out of view if their signer is no longer trusted. The versions stay, so nothing older comes back. */
     void rulesChanged(SignatureRules rules, long nowNanos) {
         isStale = true;
-        if (member.signer != null
-                && rules.signer(member.signer, member.identity().nodeId()).isEmpty()) {
-            member.signer = null;
+        String signer = member.signer();
+        if (signer != null && rules.signer(signer, member.identity().nodeId()).isEmpty()) {
+            member.revokeSigner();
             show(List.of(), true, member.shown().maxVersion(), nowNanos);
         }
     }
@@ -192,13 +193,13 @@ final class MemberStateVerifier {
                 .toList();
         NodeDelta delta = new NodeDelta(member.identity(), member.shown().lastGcVersion(), 0, inOrder, version);
         if (reset) {
-            member.believed = new NodeState(member.identity());
+            member.resetVerifiedState();
         }
         report(reset, member.shown().apply(delta, nowNanos).changes());
     }
 
     private void report(boolean reset, List<KeyChange> changes) {
-        if (!member.unlisted) {
+        if (!member.isUnlisted()) {
             NodeState now = member.shown();
             effects.show(new ClusterEvent.KeysChanged(
                     member.identity(), reset, now.maxVersion(), now.lastGcVersion(), changes));

@@ -80,12 +80,12 @@ public final class VerificationScheduler {
     private void tellOfDoubt(MemberStateVerifier belief) {
         Member member = belief.member;
         String lasting = belief.doubtedRounds >= ROUNDS_OF_PATIENCE && member.isLive() ? belief.doubt : null;
-        if (lasting != null && !lasting.equals(member.notBelieved)) {
+        if (lasting != null && !lasting.equals(member.verificationFailure())) {
             effects.notice(
                     Effect.Notice.Kind.NOT_BELIEVED,
                     "the state of " + member.identity() + " is not believed: " + lasting);
         }
-        member.notBelieved = lasting;
+        member.reportVerificationFailure(lasting);
     }
 
     /** Takes the keys of a member out of view, because its copy was evicted. */

@@ -103,7 +103,7 @@ public final class ReadAheadRequester {
     private boolean mayAsk(Member peer) {
         GossipAddress address = peer.identity().gossipAddress();
         boolean ignoresReceipts = peer.node.value(ReservedKeys.CAN).isPresent()
-                && !peer.abilities().givesReceipts();
+                && !peer.capabilities().givesReceipts();
         return peer.isLive()
                 && !peer.isStranger()
                 && members.canBeElsewhere(address)

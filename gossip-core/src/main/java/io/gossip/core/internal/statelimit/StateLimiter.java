@@ -115,7 +115,9 @@ public final class StateLimiter {
     }
 
     private boolean admitsUnverified(Member member, long growth) {
-        if (growth > 0 && !member.everLive && (member.node.footprint() + growth > UNVERIFIED_BYTES || !fits(growth))) {
+        if (growth > 0
+                && !member.wasEverLive()
+                && (member.node.footprint() + growth > UNVERIFIED_BYTES || !fits(growth))) {
             counters.nodeDeltasIgnored++;
             return false;
         }
@@ -144,11 +146,7 @@ public final class StateLimiter {
 
     /** Whether a copy may be read ahead from the start again; if so, the next rescan has to wait. */
     public boolean tryRescan(Member member) {
-        if (counters.rounds < member.nextRescanRound) {
-            return false;
-        }
-        member.nextRescanRound = counters.rounds + RESCAN_PAUSE_ROUNDS;
-        return true;
+        return member.tryRescan(counters.rounds, RESCAN_PAUSE_ROUNDS);
     }
 
     private boolean fits(long growth) {
@@ -193,7 +191,7 @@ public final class StateLimiter {
     private static boolean isEvictedBefore(Member one, Member other) {
         return one.isStranger() != other.isStranger()
                 ? one.isStranger()
-                : one.deadSinceNanos - other.deadSinceNanos < 0;
+                : one.deadSinceNanos() - other.deadSinceNanos() < 0;
     }
 
     private void evict(Member member, long nowNanos) {
@@ -201,9 +199,9 @@ public final class StateLimiter {
         boolean wasBlank = node.entryCount() == 0 && node.maxVersion() == 0 && node.lastGcVersion() == 0;
         members.evicted.evict(member);
         counters.evictions++;
-        if (member.believed != null) {
+        if (member.requiresSignature()) {
             beliefs.evicted(member, nowNanos);
-        } else if (!wasBlank && !member.unlisted) {
+        } else if (!wasBlank && !member.isUnlisted()) {
             effects.changed(new ClusterEvent.KeysChanged(member.identity(), true, 0, 0, List.of()));
         }
     }
@@ -213,7 +211,7 @@ public final class StateLimiter {
             boolean leaves = mutation.key().equals(ReservedKeys.STATE)
                     && mutation.status() != EntryStatus.TOMBSTONE
                     && mutation.value().equals(ReservedKeys.LEAVING);
-            if (leaves && member.believed == null) { // a signature cannot be verified without the keys
+            if (leaves && !member.requiresSignature()) { // a signature cannot be verified without the keys
                 members.noticeGoodbye(member, mutation.version(), nowNanos);
             }
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.gossip.core.detection.DetectorRule;
+import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.detection.Hearing;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
@@ -13,6 +14,7 @@ import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -21,10 +23,8 @@ class HeartbeatArrivalsTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final int FANOUT = 3;
 
-    private final MemberRegistry members = new MemberRegistry(
-            GossipConfig.builder(identity("self"), "c").build(), new EffectBuffer(new EngineCounters()));
-    private final int member =
-            members.admit(identity("a"), Member.Origin.PROVEN, 1, 0).slot();
+    private MemberRegistry members = registry(DetectorRule.SELF_DOUBTING);
+    private int member;
     private long nowNanos = 5 * SECOND;
 
     @Test
@@ -70,12 +70,22 @@ class HeartbeatArrivalsTest {
     }
 
     private Hearing hearBy(DetectorRule rule) {
-        members.hearing = rule.hearing(SECOND, FANOUT);
-        return members.hearing;
+        members = registry(rule);
+        member = members.admit(identity("a"), Member.Origin.PROVEN, 1, 0).slot();
+        return members.hearing();
+    }
+
+    private static MemberRegistry registry(DetectorRule rule) {
+        GossipConfig config = GossipConfig.builder(identity("self"), "c")
+                .gossipInterval(Duration.ofNanos(SECOND))
+                .fanout(FANOUT)
+                .detector(DetectorSettings.DEFAULT.with(rule))
+                .build();
+        return new MemberRegistry(config, new EffectBuffer(new EngineCounters()));
     }
 
     private double phi(long atNanos) {
-        return members.detector.phi(member, members.hearing.listenedNanos(atNanos));
+        return members.detector.phi(member, members.hearing().listenedNanos(atNanos));
     }
 
     private static NodeIdentity identity(String nodeId) {

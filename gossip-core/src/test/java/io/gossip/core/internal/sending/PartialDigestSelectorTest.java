@@ -67,9 +67,9 @@ class PartialDigestSelectorTest {
     @Test
     void whatThePeerJustToldIsNewsAfterAStallOfOurs() {
         for (int round : new int[] {0, 1, 2, 60, 61}) {
-            members.hearing.roundBegan(round * SECOND, 5);
+            members.hearing().roundBegan(round * SECOND, 5);
         }
-        long listenedNanos = members.hearing.listenedNanos(61 * SECOND);
+        long listenedNanos = members.hearing().listenedNanos(61 * SECOND);
         assertThat(listenedNanos).as("the stall does not count").isLessThan(10 * SECOND);
         live(1, listenedNanos);
         live(2, listenedNanos - SECOND);
