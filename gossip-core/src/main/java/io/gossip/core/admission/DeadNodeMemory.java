@@ -7,10 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Remembers members that were removed, with their last heartbeat, so that peers that still list them cannot bring them
- * back: only a greater heartbeat proves life.
+ * A record of removed members and their last heartbeats. It keeps peers that still list a removed member from bringing
+ * it back, because only a greater heartbeat proves that the member is running.
  *
- * <p>Holds a bounded number of identities; the one put in longest ago leaves first. Looking up changes nothing.
+ * <p>The number of entries is bounded, and the least recently added one is dropped first. Lookups do not change the
+ * order.
  *
  * <p><b>Threads:</b> confined to one thread.
  */
@@ -19,10 +20,10 @@ public final class DeadNodeMemory {
     private final Map<NodeIdentity, Long> heartbeats = new LinkedHashMap<>();
 
     /**
-     * An empty memory.
+     * Creates an empty record.
      *
-     * @param capacity identities held at most; 0 remembers nothing
-     * @throws IllegalArgumentException if it is negative
+     * @param capacity the maximum number of identities, or 0 to keep none
+     * @throws IllegalArgumentException if the capacity is negative
      */
     public DeadNodeMemory(int capacity) {
         if (capacity < 0) {
@@ -32,17 +33,17 @@ public final class DeadNodeMemory {
     }
 
     /**
-     * Holds another number of identities from now on. Beyond a lower one, two leave for each that is put in, so nobody's
-     * peers can bring back at once all who were removed.
+     * Changes the capacity. Above a lowered capacity, two entries are dropped for each one added, so that peers cannot
+     * bring back all removed members at once.
      *
-     * @param newCapacity identities held at most, at least 0
+     * @param newCapacity the maximum number of identities, at least 0
      */
     public void resize(int newCapacity) {
         capacity = newCapacity;
     }
 
     /**
-     * Remembers a removed member as the most recent one.
+     * Records a removed member as the most recent entry.
      *
      * @param heartbeat its last heartbeat, unsigned
      */
@@ -56,34 +57,26 @@ public final class DeadNodeMemory {
         }
     }
 
-    /**
-     * Whether a member is remembered.
-     *
-     * @return whether it was put in and neither forgotten nor pushed out
-     */
+    /** {@return whether a member was recorded, and has been neither forgotten nor displaced} */
     public boolean contains(NodeIdentity identity) {
         return heartbeats.containsKey(identity);
     }
 
-    /**
-     * The last heartbeat of a remembered member.
-     *
-     * @return its heartbeat, unsigned; 0 if it is not remembered
-     */
+    /** {@return the last heartbeat of a member, unsigned, or 0 if it is not recorded} */
     public long heartbeatOf(NodeIdentity identity) {
         return heartbeats.getOrDefault(identity, 0L);
     }
 
     /**
-     * Forgets a member, as is due when it is listed again.
+     * Forgets a member. Call this when the member is listed again.
      *
-     * @param identity the member; nothing happens if it is not remembered
+     * @param identity the member; nothing happens if it is not recorded
      */
     public void forget(NodeIdentity identity) {
         heartbeats.remove(identity);
     }
 
-    /** {@return how many members are remembered} */
+    /** {@return the number of recorded members} */
     public int size() {
         return heartbeats.size();
     }

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Identities that were heard of but are not listed: nobody we trust named them yet. A heartbeat that rises is what a
- * real member has and an invention, sent once, has not.
+ * A table of identities that only unverified senders have listed, and that are not members yet. A rising heartbeat
+ * distinguishes a real member from an invented one that was sent once.
  *
- * <p>When the table is full a random entry gives way: were it the oldest one, a flood of inventions would push out
- * every real member before its heartbeat rises; this way each has its chance.
+ * <p>When the table is full, a random entry is dropped. Dropping the oldest would let a flood of invented identities
+ * displace every real member before its heartbeat rises.
  *
- * <p>Entries lie in an array as well as in a map, so that picking one at random and dropping any one cost O(1).
+ * <p>Entries are kept in both an array and a map, so that picking a random one and removing any one take O(1).
  *
  * <p><b>Threads:</b> confined to one thread.
  */
@@ -29,11 +29,11 @@ public final class HearsayTable {
     private int sweepAt;
 
     /**
-     * An empty table.
+     * Creates an empty table.
      *
-     * @param capacity identities held at most; 0 holds none
-     * @param forgetAfterNanos ns after which an identity that was not heard of again is forgotten, at least 0
-     * @throws IllegalArgumentException if one of them is negative
+     * @param capacity the maximum number of identities, or 0 to keep none
+     * @param forgetAfterNanos the time after which an identity that was not listed again expires, in nanoseconds
+     * @throws IllegalArgumentException if an argument is negative
      */
     public HearsayTable(int capacity, long forgetAfterNanos) {
         if (capacity < 0 || forgetAfterNanos < 0) {
@@ -45,11 +45,12 @@ public final class HearsayTable {
     }
 
     /**
-     * Holds another number of identities, for another time, from now on. What the table holds beyond a lower number stays
-     * until its time is over or another takes its place.
+     * Changes the capacity and the expiry time. Entries beyond a lowered capacity stay until they expire or are
+     * replaced.
      *
-     * @param newCapacity identities held at most, at least 0
-     * @param newForgetAfterNanos ns after which an identity that was not heard of again is forgotten, at least 0
+     * @param newCapacity the maximum number of identities, at least 0
+     * @param newForgetAfterNanos the time after which an identity that was not listed again expires, in nanoseconds, at
+     *     least 0
      */
     public void resize(int newCapacity, long newForgetAfterNanos) {
         capacity = newCapacity;
@@ -57,14 +58,14 @@ public final class HearsayTable {
     }
 
     /**
-     * Takes note that an identity was named.
+     * Records that a digest listed an identity.
      *
-     * <p>Nothing rises at the very moment it was heard: a digest may name one identity several times.
+     * <p>An increase at the same instant does not count, because one digest may list an identity several times.
      *
-     * @param heartbeat with which heartbeat, unsigned; 0 says nothing yet
-     * @param random decides who gives way when the table is full
-     * @return whether the heartbeat is above the one first heard: the identity may be listed, and the caller then
-     *     {@linkplain #forget forgets} it here
+     * @param heartbeat the listed heartbeat, unsigned; 0 is not used as a baseline
+     * @param random chooses the entry to drop when the table is full
+     * @return whether the heartbeat is above the first one recorded. The caller may then admit the identity and
+     *     {@linkplain #forget forget} it here
      */
     public boolean hear(NodeIdentity identity, long heartbeat, long nowNanos, RandomGenerator random) {
         Rumour rumour = byIdentity.get(identity);
@@ -83,13 +84,13 @@ public final class HearsayTable {
     }
 
     /**
-     * Takes note of what an identity says of itself. It is compared with its previous statement, not with the first one, so
-     * that one which was forged in its name cannot stand in the way for ever.
+     * Records a direct heartbeat. It is compared with the previous one instead of the first, so that a forged one
+     * cannot block the identity forever.
      *
-     * @param identity who spoke
-     * @param heartbeat with which heartbeat, unsigned; 0 says nothing yet
-     * @param random decides who gives way when the table is full
-     * @return whether the heartbeat is above the one before; see {@link #hear}
+     * @param identity the sender
+     * @param heartbeat the heartbeat, unsigned; 0 is not used as a baseline
+     * @param random chooses the entry to drop when the table is full
+     * @return whether the heartbeat is above the previous one; see {@link #hear}
      */
     public boolean hearVoice(NodeIdentity identity, long heartbeat, long nowNanos, RandomGenerator random) {
         boolean rose = hear(identity, heartbeat, nowNanos, random);
@@ -103,7 +104,7 @@ public final class HearsayTable {
     /**
      * Forgets an identity.
      *
-     * @param identity who; nothing happens if it is not in the table
+     * @param identity the identity; nothing happens if it is not in the table
      */
     public void forget(NodeIdentity identity) {
         Rumour rumour = byIdentity.get(identity);
@@ -113,8 +114,7 @@ public final class HearsayTable {
     }
 
     /**
-     * Forgets some of those not heard of for too long. Each call looks at an eighth of the table at most; called
-     * once per round it visits all of it within eight rounds.
+     * Removes some expired entries. Each call inspects about an eighth of the capacity, so eight calls cover the table.
      */
     public void sweep(long nowNanos) {
         int visits = Math.min(rumours.size(), capacity / SWEEP_PART + 1);
@@ -124,14 +124,14 @@ public final class HearsayTable {
             }
             Rumour rumour = rumours.get(sweepAt);
             if (isForgotten(rumour, nowNanos)) {
-                drop(rumour); // the last one takes its place and is the next to be visited
+                drop(rumour); // the last entry moves here and is visited next
             } else {
                 sweepAt++;
             }
         }
     }
 
-    /** {@return how many identities the table holds, those included that the next sweeps will forget} */
+    /** {@return the number of identities, including expired ones that have not been swept yet} */
     public int size() {
         return rumours.size();
     }

@@ -2,11 +2,11 @@
 package io.gossip.core.admission;
 
 /**
- * Limits how much of something happens per second: bytes in large answers to strangers, so that nobody can aim this node at
- * a third party, and strangers who take the place of others.
+ * A token bucket rate limiter. The engine uses it for the bytes of large responses to unverified senders, which
+ * prevents traffic amplification, and for the rate at which unverified members replace each other.
  *
- * <p>A token bucket that holds one second's worth and starts full. Taking more than there is leaves a debt that is
- * paid off before anything is available again.
+ * <p>The bucket holds the tokens of one second, and starts full. Taking more than is available leaves a debt, which is
+ * repaid before any token is available again.
  *
  * <p><b>Threads:</b> confined to one thread.
  */
@@ -19,10 +19,10 @@ public final class TokenBucket {
     private long filledNanos;
 
     /**
-     * A full bucket.
+     * Creates a full bucket.
      *
-     * @param perSecond how much may be taken per second; 0 for no limit
-     * @throws IllegalArgumentException if it is negative
+     * @param perSecond the tokens per second, or 0 for no limit
+     * @throws IllegalArgumentException if the rate is negative
      */
     public TokenBucket(long perSecond) {
         if (perSecond < 0) {
@@ -33,20 +33,16 @@ public final class TokenBucket {
     }
 
     /**
-     * Allows another amount from now on. A debt remains; what is in the bucket beyond a second's worth does not.
+     * Changes the rate. A debt remains, and tokens beyond the new capacity are discarded.
      *
-     * @param newPerSecond how much may be taken per second, at least 0; 0 for no limit
+     * @param newPerSecond the tokens per second, or 0 for no limit; must not be negative
      */
     public void limit(long newPerSecond) {
         tokens = perSecond == 0 ? (double) newPerSecond : Math.min(tokens, (double) newPerSecond);
         perSecond = newPerSecond;
     }
 
-    /**
-     * How much may be taken now.
-     *
-     * @return tokens, at least 0; {@link Long#MAX_VALUE} without limit
-     */
+    /** {@return the available tokens, at least 0, or {@link Long#MAX_VALUE} if there is no limit} */
     public long available(long nowNanos) {
         if (perSecond == 0) {
             return Long.MAX_VALUE;
@@ -56,9 +52,9 @@ public final class TokenBucket {
     }
 
     /**
-     * Takes out of the bucket.
+     * Takes tokens from the bucket.
      *
-     * @param amount how much, at least 0
+     * @param amount the number of tokens, at least 0
      */
     public void take(long amount, long nowNanos) {
         if (perSecond != 0) {

@@ -5,15 +5,16 @@ import io.gossip.core.internal.slots.SlotArrays;
 import java.util.Arrays;
 
 /**
- * For each member, how long the last gaps between its signs of life were together.
+ * Sliding windows of heartbeat inter-arrival times ("gaps"), one per member.
  *
- * <p>Phi needs only their mean, so no gap is kept. A window is the sums of three halves: the newest, which fills, the
- * one before, which is full, and of the oldest the share that has not left yet. The sum is exact until the first gap
- * leaves. From then on only the oldest half is uncertain, and the mean is off by at most an eighth of what lies between
- * the shortest and the longest gap. A mean that decays would need even less, and never forget wholly.
+ * <p>Phi needs only the mean, so no single sample is kept. A window consists of the sums of three half windows: the
+ * newest, which is filling, the middle one, which is full, and the share of the oldest that is still in the window. The
+ * sum is exact until the first sample leaves. After that only the oldest half is estimated, and the error of the mean
+ * is at most an eighth of the range of the samples. An exponentially weighted mean would need even less memory, but
+ * would never forget a sample completely.
  *
- * <p>All that a gap touches stands in columns by slot: with hundreds of members, recording one is mostly a matter of
- * waiting for memory.
+ * <p>The data is stored in arrays indexed by slot, because with hundreds of members the cost is dominated by cache
+ * misses.
  *
  * <p><b>Threads:</b> confined to one thread.
  */
@@ -22,9 +23,9 @@ final class ArrivalWindows {
     private int half;
     private double perHalf;
 
-    // by slot
+    // indexed by slot
     private int[] size = {};
-    private int[] newest = {}; // gaps in the newest half, fewer than it takes
+    private int[] newest = {}; // samples in the newest half, always fewer than a half window
     private long[] newestNanos = {};
     private long[] middleNanos = {};
     private long[] oldestNanos = {};
@@ -39,7 +40,7 @@ final class ArrivalWindows {
         perHalf = 1.0 / half;
     }
 
-    /** Begins the window of a member, or begins it anew. Nothing else may be asked of a slot before. */
+    /** Initializes or clears a member's window. It must be called before any other method for that slot. */
     void clear(int member) {
         if (member >= size.length) {
             int slots = SlotArrays.roomFor(member);
@@ -52,7 +53,7 @@ final class ArrivalWindows {
         fill(member, 0, 0);
     }
 
-    /** Records a gap of 0 to 30 min; the oldest one leaves when the window is full. */
+    /** Records a sample of 0 to 30 min. The oldest one leaves when the window is full. */
     void record(int member, long gapNanos) {
         size[member] = Math.min(size[member] + 1, capacity);
         newestNanos[member] += gapNanos;
@@ -64,7 +65,7 @@ final class ArrivalWindows {
         }
     }
 
-    /** Holds so many gaps of each member from now on. Of those recorded as many as fit are kept, with their mean. */
+    /** Changes the window size. As many samples as fit are kept, with the same mean. */
     void resize(int newCapacity) {
         if (newCapacity != capacity) {
             double[] means = new double[size.length];
@@ -76,7 +77,7 @@ final class ArrivalWindows {
         }
     }
 
-    /** Makes the recorded gaps longer, up to a mean length; none gets shorter. */
+    /** Multiplies the recorded samples by a factor, up to a maximum mean. No mean decreases. */
     void stretch(double factor, long mostNanos) {
         for (int member = 0; member < size.length; member++) {
             double mean = meanNanos(member);
@@ -84,7 +85,7 @@ final class ArrivalWindows {
         }
     }
 
-    /** As if so many gaps of one length had been recorded. */
+    /** Sets a window to a number of equal samples. */
     private void fill(int member, int gaps, long gapNanos) {
         size[member] = gaps;
         newest[member] = gaps % half;
@@ -93,18 +94,18 @@ final class ArrivalWindows {
         oldestNanos[member] = gaps >= 2 * half ? half * gapNanos : 0;
     }
 
-    /** How many gaps are recorded, at most the capacity. */
+    /** Returns the number of samples, which is at most the capacity. */
     int size(int member) {
         return size[member];
     }
 
-    /** The gaps together; 0 if there are none. */
+    /** Returns the sum of the samples, or 0 if there are none. */
     double sumNanos(int member) {
         double oldestShare = (capacity - half - newest[member]) * perHalf;
         return newestNanos[member] + middleNanos[member] + oldestShare * oldestNanos[member];
     }
 
-    /** Their mean; 0 if there are none. */
+    /** Returns the mean of the samples, or 0 if there are none. */
     double meanNanos(int member) {
         return size[member] == 0 ? 0 : sumNanos(member) / size[member];
     }

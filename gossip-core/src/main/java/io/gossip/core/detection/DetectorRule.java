@@ -3,9 +3,11 @@ package io.gossip.core.detection;
 
 import java.util.Locale;
 
-/** What a failure detector makes of its own condition before it calls others dead. */
+/** The failure detector mode, which determines whether the detector accounts for the local member's own health. */
 public enum DetectorRule {
-    /** The reference's rule: time is time, whether or not this member could have heard anything meanwhile. */
+    /**
+     * The behaviour of chitchat: all elapsed time counts as silence, even if this member could not receive anything.
+     */
     REFERENCE {
         @Override
         public Hearing hearing(long intervalNanos, int fanout) {
@@ -19,8 +21,9 @@ public enum DetectorRule {
     },
 
     /**
-     * Doubts itself first: silence does not count while this member stood still, and less while it hears little from
-     * anybody, a rush of digests teaches no rhythm, and who is about to be called dead is asked before.
+     * The default mode, with local health awareness. Silence does not count while this member is paused, and counts
+     * less while it receives little gossip. Bursts of digests do not shorten the expected inter-arrival time, and a
+     * suspect is probed before it is declared dead.
      */
     SELF_DOUBTING {
         @Override
@@ -34,16 +37,16 @@ public enum DetectorRule {
         }
     };
 
-    /** {@return the rule's name in options and files: {@code reference}, {@code self-doubting}} */
+    /** {@return the name in options and files: {@code reference} or {@code self-doubting}} */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /**
-     * The rule of a name.
+     * Returns the mode with a name.
      *
-     * @param word as {@link #word()} gives it
-     * @throws IllegalArgumentException naming the value and what is allowed
+     * @param word a name as {@link #word()} returns it
+     * @throws IllegalArgumentException if no mode has that name
      */
     public static DetectorRule of(String word) {
         for (DetectorRule rule : values()) {
@@ -55,14 +58,14 @@ public enum DetectorRule {
     }
 
     /**
-     * Starts to listen by this rule.
+     * Creates the clock on which this mode measures silence.
      *
-     * @param intervalNanos time between two rounds, ns, above 0
-     * @param fanout live peers that a member writes to per round
-     * @return the hearing of one member, confined to its thread
+     * @param intervalNanos the gossip interval in nanoseconds, which must be positive
+     * @param fanout the number of live peers that are contacted in each round
+     * @return a clock for one engine, confined to its thread
      */
     public abstract Hearing hearing(long intervalNanos, int fanout);
 
-    /** {@return whether a member that is about to be called dead is written to before} */
+    /** {@return whether a suspect is probed before it is declared dead} */
     public abstract boolean asksFirst();
 }

@@ -5,27 +5,30 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Settings of the failure detector.
+ * The settings of the failure detector.
  *
- * @param phiThreshold suspicion above which a member counts as dead, unitless, above 0
- * @param samplingWindow heartbeat gaps remembered per member, 1 to 100,000
- * @param maxInterval longer gaps are not recorded, 1 ms to 30 min
- * @param initialInterval the gap assumed before any was seen, with the weight of five, 1 ms to 30 min
- * @param rule what the detector makes of its own condition
+ * @param phiThreshold the suspicion level above which a member is declared dead, above 0 and at most 1,000. A higher
+ *     threshold causes fewer false positives and slower detection
+ * @param samplingWindow the number of inter-arrival times kept per member, from 1 to 100,000
+ * @param maxInterval the longest inter-arrival time that is recorded, from 1 ms to 30 min
+ * @param initialInterval the assumed inter-arrival time, which has the weight of five samples, from 1 ms to 30 min
+ * @param rule the failure detector mode
  */
 public record DetectorSettings(
         double phiThreshold, int samplingWindow, Duration maxInterval, Duration initialInterval, DetectorRule rule) {
-    /** The rule in force unless another is chosen. */
+    /** The default mode. */
     public static final DetectorRule DEFAULT_RULE = DetectorRule.SELF_DOUBTING;
 
-    /** The reference's defaults: 8.0, 1,000, 10 s, 5 s. */
+    /**
+     * The default mode with chitchat's defaults: threshold 8.0, 1,000 samples, max interval 10 s, initial interval 5 s.
+     */
     public static final DetectorSettings DEFAULT =
             new DetectorSettings(8.0, 1_000, Duration.ofSeconds(10), Duration.ofSeconds(5));
 
     /**
-     * Checks the settings.
+     * Validates the settings.
      *
-     * @throws IllegalArgumentException naming the setting, its value and its bounds
+     * @throws IllegalArgumentException if a value is out of range
      */
     public DetectorSettings {
         if (!(phiThreshold > 0) || phiThreshold > 1_000) {
@@ -40,19 +43,19 @@ public record DetectorSettings(
     }
 
     /**
-     * Settings with the default rule.
+     * Creates settings with the default mode.
      *
-     * @param phiThreshold above 0, at most 1,000
-     * @param samplingWindow 1 to 100,000
-     * @param maxInterval 1 ms to 30 min
-     * @param initialInterval 1 ms to 30 min
-     * @throws IllegalArgumentException naming the setting, its value and its bounds
+     * @param phiThreshold above 0 and at most 1,000
+     * @param samplingWindow from 1 to 100,000
+     * @param maxInterval from 1 ms to 30 min
+     * @param initialInterval from 1 ms to 30 min
+     * @throws IllegalArgumentException if a value is out of range
      */
     public DetectorSettings(double phiThreshold, int samplingWindow, Duration maxInterval, Duration initialInterval) {
         this(phiThreshold, samplingWindow, maxInterval, initialInterval, DEFAULT_RULE);
     }
 
-    /** These settings under a rule. */
+    /** Returns these settings with another mode. */
     public DetectorSettings with(DetectorRule value) {
         return new DetectorSettings(phiThreshold, samplingWindow, maxInterval, initialInterval, value);
     }

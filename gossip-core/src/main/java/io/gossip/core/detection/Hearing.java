@@ -2,53 +2,54 @@
 package io.gossip.core.detection;
 
 /**
- * How well this member itself can hear: the part of a failure detector that is about the observer.
+ * The clock on which silence is measured, which reflects how well the local member can receive gossip.
  *
- * <p>Silence is measured on the clock that a hearing keeps, and the suspicion that comes of it is divided by its doubt.
- * So the detectors of single members (see {@link PhiAccrualDetector}) need not know which rule is in force, and
- * doubting costs the same for one member as for thousands.
+ * <p>The {@linkplain DetectorRule detector mode} determines how this clock runs. {@link PhiAccrualDetector} therefore
+ * need not know the mode, and local health awareness costs the same for one member as for thousands.
  *
  * <p><b>Threads:</b> confined to one thread.
  */
 public sealed interface Hearing permits RealTimeClock, LocalHealthClock {
     /**
-     * A round began.
+     * Records the start of a gossip round.
      *
-     * @param livePeers other members that count as live
+     * @param livePeers the number of other live members
      */
     void roundBegan(long nowNanos, int livePeers);
 
-    /** A member or a seed node told what it knows of others. */
+    /** Records the arrival of a digest from a live member or a seed node. */
     void heard(long nowNanos);
 
     /**
-     * The clock on which silence is measured; never goes back as long as time does not.
+     * Reads the clock. It never goes back as long as {@code nowNanos} does not.
      *
-     * @return ns, of the same origin
+     * @return the time in nanoseconds, with the same origin as the argument
      */
     long listenedNanos(long nowNanos);
 
     /**
-     * Rounds come at another pace from now on. A round is taken to begin at this moment, so that one which is late by the
-     * new pace alone does not count as one.
+     * Changes the gossip interval and the fanout. A round is considered to start now, so that the change alone does not
+     * make a round look late.
      *
-     * @param intervalNanos time between two rounds, ns, above 0
-     * @param fanout live members gossiped with in each round, at least 1
+     * @param intervalNanos the gossip interval in nanoseconds, which must be positive
+     * @param fanout the number of live members that are contacted in each round, at least 1
      */
     void paceChanged(long intervalNanos, int fanout, long nowNanos);
 
-    /** {@return whether this member has just woken up: what it hears now says nothing about the rhythm of others} */
+    /**
+     * {@return whether this member has just resumed after a pause} Heartbeats that arrive now yield no valid samples.
+     */
     boolean isWaking();
 
     /**
-     * {@return the shortest gap between signs of life that says something about the rhythm of a member now, ns; 0 while all
-     * do} A member needs one gap to be judged by, however short.
+     * {@return the shortest inter-arrival time that is currently a valid sample, in nanoseconds, or 0 if all are valid}
+     * A member's first sample is recorded however short it is, because phi needs one.
      */
     long shortestGapNanos();
 
     /**
-     * {@return the same for a member of which few gaps are known, ns} It may have just begun, with rounds that come faster than
-     * they will later.
+     * {@return the shortest valid inter-arrival time for a member with few samples, in nanoseconds} Such a member may
+     * have just started, and its first rounds are faster than later ones.
      */
     default long shortestEarlyGapNanos() {
         return shortestGapNanos();

@@ -4,97 +4,101 @@ package io.gossip.core.detection;
 import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 
 /**
- * Decides which heartbeat of each member to believe, by the rules of the engine. A member is named by its slot, a small
- * number that nobody else has as long as it is known.
+ * Decides which heartbeat of each member to accept, by the rules of the engine. A member is identified by its slot, a
+ * small number that is unique among the known members.
  *
  * <p><b>Threads:</b> confined to one thread.
+ *
+ * @deprecated The engine does not use this wrapper of its internal rules. Use {@link io.gossip.core.engine.Gossiper},
+ *     and read accepted heartbeats from {@link io.gossip.core.engine.ClusterAccess#vitals()}.
  */
 @Deprecated(since = "0.3.0")
 public final class HeartbeatLedger {
     private final HeartbeatValidator heartbeats;
 
-    /** What became of an observed heartbeat. */
+    /** The result of validating a heartbeat. */
     public enum Verdict {
-        /** The first one: stored, and no sign of life yet. */
+        /** The first heartbeat. It is stored, but does not count as an arrival. */
         FIRST,
-        /** Greater, and believed. */
+        /** Greater, and accepted. */
         RISE,
         /** Not greater. */
         OLD,
-        /** Greater by more than hearsay is believed at once: not believed for now. */
+        /** Relayed and implausibly far ahead, so not accepted for now. */
         HELD,
-        /** Greater, but refuted before, and repeated by others: not believed. */
+        /** Greater, but relayed again after it was refuted, so not accepted. */
         DISOWNED,
-        /** Greater by much, and believed because it kept rising. */
+        /** Far ahead, and accepted because it kept rising. */
         ADOPTED_JUMP,
-        /** Lower, and believed because it kept rising while the believed one did not. */
+        /** Lower, and accepted because it kept rising while the accepted one did not. */
         REFUTED,
-        /** The same, of a member without phi and by hearsay: believed, and no sign of life. */
+        /** Like {@link #REFUTED}, but relayed for a member without a phi value. It does not count as an arrival. */
         OUTVOTED;
 
-        /** {@return whether the member is to be counted as heard from} */
+        /** {@return whether the failure detector should record an arrival} */
         public boolean isSignOfLife() {
             return HeartbeatValidator.Verdict.valueOf(name()).isSignOfLife();
         }
     }
 
     /**
-     * A ledger without a heartbeat.
+     * Creates an empty ledger.
      *
-     * @param phiThreshold phi above which the member counts as dead
+     * @param phiThreshold the phi above which a member is declared dead
      */
     public HeartbeatLedger(double phiThreshold) {
         this.heartbeats = new HeartbeatValidator(phiThreshold);
     }
 
     /**
-     * Judges by another threshold from now on; what was heard is kept.
+     * Changes the threshold, and keeps the recorded heartbeats.
      *
-     * @param phiThreshold phi above which the member counts as dead
+     * @param phiThreshold the phi above which a member is declared dead
      */
     public void reconfigure(double phiThreshold) {
         heartbeats.reconfigure(phiThreshold);
     }
 
     /**
-     * The heartbeat to believe.
+     * Returns the accepted heartbeat.
      *
      * @param member the member's slot
-     * @return unsigned; 0 for none yet
+     * @return the heartbeat, unsigned, or 0 if there is none yet
      */
     public long believed(int member) {
         return heartbeats.believed(member);
     }
 
     /**
-     * Believes a heartbeat without any question and forgets all else. Nothing else may be asked of a slot before.
+     * Accepts a heartbeat without validation and resets the slot. It must be called before any other method for that
+     * slot.
      *
      * @param member the member's slot
-     * @param heartbeat unsigned; 0 for none
+     * @param heartbeat the heartbeat, unsigned, or 0 for none
      */
     public void start(int member, long heartbeat) {
         heartbeats.start(member, heartbeat);
     }
 
     /**
-     * Whether a heartbeat is the believed one, and known to be for some time.
+     * Returns whether a heartbeat is the accepted one, and has been observed before.
      *
      * @param member the member's slot
-     * @param heartbeat unsigned
-     * @return whether {@link #observe} would find it {@link Verdict#OLD} whatever phi is
+     * @param heartbeat the heartbeat, unsigned
+     * @return whether {@link #observe} would return {@link Verdict#OLD} for any phi
      */
     public boolean isBelieved(int member, long heartbeat) {
         return heartbeats.isBelieved(member, heartbeat);
     }
 
     /**
-     * Judges a heartbeat that a digest showed for a member.
+     * Validates a heartbeat from a digest.
      *
      * @param member the member's slot
-     * @param heartbeat unsigned
-     * @param ownVoice whether the datagram came from the member's own advertised address
-     * @param phi the member's phi at this moment; NaN if undefined
-     * @return what became of it
+     * @param heartbeat the heartbeat, unsigned
+     * @param ownVoice whether the datagram came from the member's advertised address
+     * @param phi the member's current phi, or NaN if it is undefined
+     * @return the result of the validation
      */
     public Verdict observe(int member, long heartbeat, boolean ownVoice, double phi, long nowNanos) {
         return Verdict.valueOf(

@@ -6,34 +6,37 @@ import io.gossip.core.internal.slots.SlotArrays;
 import java.util.Arrays;
 
 /**
- * Decides which heartbeat of each member to tell others, by the rules of the engine. Members are named as in {@link
- * HeartbeatLedger}.
+ * Decides which heartbeat of each member to relay, by the rules of the engine. Members are identified by slot, as in
+ * {@link PhiAccrualDetector}.
  *
  * <p><b>Threads:</b> confined to one thread.
+ *
+ * @deprecated The engine does not use this wrapper of its internal rules. Use {@link io.gossip.core.engine.Gossiper},
+ *     which applies them to its digests.
  */
 @Deprecated(since = "0.3.0")
 public final class HeartbeatRelay {
     private final HeartbeatRelayLimiter heartbeats = new HeartbeatRelayLimiter();
     private long[] told = {};
 
-    /** A relay that knows nobody. */
+    /** Creates a relay without members. */
     public HeartbeatRelay() {}
 
     /**
-     * The heartbeat to tell others.
+     * Returns the heartbeat to relay.
      *
      * @param member the member's slot
-     * @return unsigned
+     * @return the heartbeat, unsigned
      */
     public long value(int member) {
         return told[member];
     }
 
     /**
-     * Begins with a member, or starts over. Nothing else may be asked of a slot before.
+     * Initializes or resets a slot. It must be called before any other method for that slot.
      *
      * @param member the member's slot
-     * @param trusted a heartbeat taken on trust, unsigned
+     * @param trusted a heartbeat that is accepted without validation, unsigned
      */
     public void start(int member, long trusted) {
         if (member >= told.length) {
@@ -44,21 +47,21 @@ public final class HeartbeatRelay {
     }
 
     /**
-     * Follows a member's own voice.
+     * Records a direct heartbeat.
      *
      * @param member the member's slot
-     * @param stated what it said, unsigned; earlier statements may arrive later
+     * @param stated the heartbeat, unsigned; heartbeats may arrive out of order
      */
     public void ownVoice(int member, long stated, long nowNanos) {
         told[member] = heartbeats.afterOwnVoice(member, told[member], stated, nowNanos);
     }
 
     /**
-     * Follows what others say of a member.
+     * Records a relayed heartbeat.
      *
      * @param member the member's slot
-     * @param believed what they made us believe, unsigned, above {@link #value}
-     * @param usualPerSecond the pace to assume of a member whose own was not heard yet, above 0
+     * @param believed the accepted heartbeat, unsigned, which must be above {@link #value}
+     * @param usualPerSecond the positive rate to assume for a member whose own rate is not known yet
      */
     public void hearsay(int member, long believed, int usualPerSecond, long nowNanos) {
         told[member] = heartbeats.afterHearsay(member, told[member], believed, usualPerSecond, nowNanos);

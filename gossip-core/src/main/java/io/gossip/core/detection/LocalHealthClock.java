@@ -2,56 +2,57 @@
 package io.gossip.core.detection;
 
 /**
- * Doubts its own hearing before the health of others.
+ * A clock for measuring silence that slows down while the local member is unhealthy.
  *
- * <p>Two things make healthy members look silent that are not their fault:
+ * <p>Two local problems make healthy members look silent:
  *
  * <ul>
- *   <li><b>This member stood still</b> (garbage collection, SIGSTOP, a laptop that slept): a round begins much later
- *       than due. Time beyond one and a half intervals does not count, and until the round after it the clock rests:
- *       peers get a chance to speak.
- *   <li><b>It hears little from anybody</b>: listening time has to be paid for with digests received. Each pays for
- *       several mean gaps between digests, so as long as a good part of the usual ones comes in, the clock runs with
- *       time; when nothing comes in at all, it runs at a fraction of its speed.
+ * <li><b>A pause</b> (garbage collection, SIGSTOP, a suspended laptop) makes a round start late. Time beyond one and a
+ * half intervals does not count, and the clock stops until the following round, so that peers can be heard.
+ * <li><b>Packet loss</b> reduces the digests from all peers. Each received digest earns a credit of several mean
+ * inter-arrival times, and elapsed time uses it up. The clock runs at full speed while a good part of the usual digests
+ * arrives, and at a fraction of that speed when none do.
  * </ul>
  *
- * <p>And one makes them look <i>faster</i> than they are, so that their usual pace looks like silence afterwards: <b>a
- * rush</b>, as when hundreds join through this member at once. Each digest brings news, each message raises a
- * heartbeat, and hundreds of gaps of milliseconds would outweigh all others. While digests come at much more than the
- * pace at which rounds bring them, only gaps of half an interval and more count. (Not always: among few members the
- * usual gaps are shorter.)
+ * <p><b>A burst</b> makes members look faster than they are, so that their usual rate later looks like silence. It
+ * occurs when hundreds join through this member at once: each message raises a heartbeat, and hundreds of millisecond
+ * samples would outweigh all others. While digests arrive much faster than rounds produce them, only samples of at
+ * least half an interval count. This does not apply at other times, because the usual samples in a small cluster are
+ * shorter.
  *
- * <p>The first two are bounded, so a true partition is found: of a time in which rounds are on time at least a quarter counts, and
- * of one in which all are late at least one and a half intervals for every second round. With fewer than two live peers
- * nothing has to be paid for: that one peer out of one is silent says nothing about our hearing.
+ * <p>The slowdown is bounded, so a real partition is still detected. At least a quarter of the time counts while rounds
+ * are punctual, and at least one and a half intervals per two rounds while all are late. With fewer than two live
+ * peers, no credit is needed, because the silence of the only peer says nothing about the local network.
  *
- * <p><b>Source:</b> that a member should doubt itself first, by a bounded factor, is the idea of Dadgar, Phillips,
- * Currey, <i>Lifeguard: Local Health Awareness for More Accurate Failure Detection</i>, DSN-W 2018, §IV. There, a
- * counter of missed answers multiplies time limits; here, the clock slows down, so what passed in bad health never
- * counts. Of a threshold that grows with the share of unanswered SYNs nothing came but that a crash is found later
- * under loss.
+ * <p><b>Source:</b> the idea of a bounded local health factor is from Dadgar, Phillips, Currey, <i>Lifeguard: Local
+ * Health Awareness for More Accurate Failure Detection</i>, DSN-W 2018, §IV. There, a counter of missed responses
+ * multiplies the timeouts. Here, the clock slows down, so time spent in bad health never counts. A threshold that grows
+ * with the share of unanswered SYNs only delayed the detection of crashes under packet loss.
  */
 final class LocalHealthClock implements Hearing {
     /**
-     * When nothing is heard at all, the clock runs at this fraction of its speed. A member that is cut off alone takes
-     * that much longer to call the others dead.
+     * The divisor of the clock's speed while nothing is received. An isolated member takes this many times longer to
+     * declare the others dead.
      */
     static final int SLOWEST = 4;
 
-    /** Mean gaps that one digest pays for: the clock runs with time while a quarter of the usual ones comes in. */
+    /**
+     * The credit for one digest, in mean inter-arrival times. A quarter of the usual digests keeps the clock at full
+     * speed.
+     */
     private static final double DIGEST_PAYS = 4;
 
-    /** Over how many gaps the mean reaches back; about as far as the detectors of members do. */
+    /** The number of samples that the mean covers, which is similar to the sampling window for members. */
     private static final int MOST_GAPS = 512;
 
     private static final int ENOUGH_GAPS = 32;
 
-    /** Longer gaps count as so many intervals: being alone or cut off for long does not become the usual. */
+    /** The cap on a sample, in gossip intervals, so that a long isolation does not become the norm. */
     private static final int LONGEST_GAP = 4;
 
     private static final int PEERS_TO_COMPARE = 2;
 
-    /** Rounds bring two digests per fanout on average, an answer and a SYN; twice as many are a rush. */
+    /** Rounds produce two digests per fanout on average, a response and a SYN. More than twice as many are a burst. */
     private static final int RUSH_PER_FANOUT = 4;
 
     private int rush;
@@ -99,7 +100,7 @@ final class LocalHealthClock implements Hearing {
     @Override
     public void roundBegan(long nowNanos, int livePeers) {
         advance(nowNanos);
-        // Never twice in a row: whose rounds are always late has to get on as well.
+        // Never twice in a row, so that the clock also advances if all rounds are late.
         waking = begun && !waking && nowNanos - roundNanos > lateNanos;
         early = begun && nowNanos - roundNanos < intervalNanos / 2;
         begun = true;
@@ -114,7 +115,7 @@ final class LocalHealthClock implements Hearing {
     public void heard(long nowNanos) {
         advance(nowNanos);
         digests = Math.min(digests + 1, Integer.MAX_VALUE - 1);
-        // Our own first rounds may come faster than later ones, and so do the digests that answer them.
+        // This node's first rounds may be faster than later ones, and so are the responses to them.
         if (heard && !waking && !early && !isRush()) {
             learnGap(Math.min(nowNanos - heardNanos, LONGEST_GAP * intervalNanos));
         }
@@ -143,7 +144,7 @@ final class LocalHealthClock implements Hearing {
         atNanos = Math.max(atNanos, nowNanos);
     }
 
-    // Whatever comes later than a round that is late anyway was spent standing still.
+    // Time after the point at which a round is overdue was spent in a local pause.
     private long countedNanos(long nowNanos) {
         if (waking) {
             return 0;
@@ -178,7 +179,7 @@ final class LocalHealthClock implements Hearing {
         return Math.max(shortestGapNanos(), intervalNanos / 4);
     }
 
-    // The round after a rush counts to it: its digests answer what was sent in the rush.
+    // The round after a burst is part of it, because its digests respond to what was sent in the burst.
     private boolean isRush() {
         return Math.max(digests, digestsBefore) > rush;
     }

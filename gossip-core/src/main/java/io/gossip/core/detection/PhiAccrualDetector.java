@@ -5,31 +5,31 @@ import io.gossip.core.internal.slots.SlotArrays;
 import java.util.Arrays;
 
 /**
- * Estimates how suspicious each member's silence is.
+ * The phi accrual failure detector, which computes a suspicion level for each member.
  *
- * <p>Phi is the silence measured in mean gaps between signs of life. The mean starts from an assumed gap with the
- * weight of five samples, so that a member heard twice is not judged by one gap. The caller decides what a sign of
- * life is (see {@link HeartbeatLedger}) and when a member counts as dead; it then calls {@link #forgetIntervals}.
+ * <p>Phi is the time since the last heartbeat, divided by the mean inter-arrival time. The mean starts from an assumed
+ * value with the weight of five samples, so that one sample does not decide alone. The caller decides which heartbeats
+ * count as arrivals and when a member is dead, and then calls {@link #forgetIntervals}.
  *
- * <p>Revival: the time of the last sign of life outlives {@link #forgetIntervals}. So one sign within the max
- * interval of the one before makes a member live again; after a longer silence it takes two.
+ * <p>That method keeps the time of the last arrival. One heartbeat within the max interval of the previous one
+ * therefore makes a member live again. After a longer silence, it takes two.
  *
- * <p>Members are named by their slots, as in {@link HeartbeatLedger}.
+ * <p>A member is identified by its slot, a small number that is unique among the known members.
  *
  * <p><b>Threads:</b> confined to one thread.
  *
- * <p><b>Source:</b> Hayashibara, Défago, Yared, Katayama, <i>The φ Accrual Failure Detector</i>, SRDS 2004, §4. We
- * differ as chitchat does: gaps count as exponentially distributed instead of normally, the mean has a prior, and phi
- * leaves out the constant 1 / ln 10, which Cassandra has.
+ * <p><b>Source:</b> Hayashibara, Défago, Yared, Katayama, <i>The φ Accrual Failure Detector</i>, SRDS 2004, §4. This
+ * class differs from the paper as chitchat does: inter-arrival times are assumed to be exponentially instead of
+ * normally distributed, the mean has a prior, and phi omits the constant 1 / ln 10 that Cassandra uses.
  */
 public final class PhiAccrualDetector {
-    /** How many samples the assumed gap counts for. */
+    /** The weight of the assumed inter-arrival time, in samples. */
     private static final int PRIOR_WEIGHT = 5;
 
-    /** After so many gaps what a member tells of its pace takes the place of what is assumed of all. */
+    /** The number of samples after which a member's announced interval fully replaces the initial interval. */
     private static final int GAPS_TO_TRUST = 10;
 
-    /** The mean of fewer gaps is much a matter of chance: of a hundred observers, one would wait half as long again as the others. */
+    /** The mean of fewer samples varies widely: one of a hundred observers would wait 50 % longer than the others. */
     private static final int SETTLED_GAPS = 40;
 
     private DetectorSettings settings;
@@ -37,21 +37,21 @@ public final class PhiAccrualDetector {
     private long initialIntervalNanos;
     private final ArrivalWindows windows;
 
-    // of the members whose rhythm is known, when they were compared last
+    // the number and the mean inter-arrival time of the members with enough samples, at the last comparison
     private int compared;
     private double usualNanos;
     private boolean isComparisonWanted;
 
-    // by slot
+    // indexed by slot
     private boolean[] heard = {};
     private long[] lastSignNanos = {};
     private long[] expectedNanos = {};
-    private double[] meanNanos = {}; // as the window has it: asked far more often than gaps are recorded
+    private double[] meanNanos = {}; // cached, because it is read far more often than samples are recorded
 
     /**
-     * A detector that knows no member.
+     * Creates a detector without members.
      *
-     * @param settings threshold, window and intervals
+     * @param settings the threshold, window and intervals
      */
     public PhiAccrualDetector(DetectorSettings settings) {
         this.settings = settings;
@@ -61,7 +61,7 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * Begins with a member that was never heard. Nothing else may be asked of a slot before.
+     * Initializes the slot of a member without arrivals. It must be called before any other method for that slot.
      *
      * @param member the member's slot
      */
@@ -81,9 +81,9 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * Judges by other settings from now on. The rhythm and the last sign of life are kept.
+     * Changes the settings. The recorded samples and the last arrivals are kept.
      *
-     * @param wanted threshold, window and intervals; the rule is the caller's business
+     * @param wanted the threshold, window and intervals; the caller applies the mode
      */
     public void reconfigure(DetectorSettings wanted) {
         settings = wanted;
@@ -94,11 +94,11 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * Assumes another gap of a member before any was seen, as is due when it tells at which pace it beats. It shortens what
-     * is assumed of all, and never lengthens it.
+     * Sets the assumed inter-arrival time of a member that announces its gossip interval. This can only shorten the
+     * initial interval.
      *
      * @param member the member's slot
-     * @param gapNanos the gap, ns, above 0; {@link Long#MAX_VALUE} for what is assumed of all
+     * @param gapNanos the positive time in nanoseconds, or {@link Long#MAX_VALUE} to use the initial interval
      */
     public void expect(int member, long gapNanos) {
         if (expectedNanos[member] != gapNanos) {
@@ -108,8 +108,9 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * Finds the gap that is usual among the members; due once a round. It stands in for the gaps not seen yet of a young member that
-     * {@linkplain #expect tells its pace}, one for each member compared. That shortens its mean by a third at most, and never lengthens it.
+     * Computes the typical inter-arrival time of the cluster. Call it once per round. The result replaces the missing
+     * samples of a new member that {@linkplain #expect announces its interval}, one sample per compared member. That
+     * shortens the member's mean by at most a third, and never lengthens it.
      */
     public void compareMembers() {
         if (!isComparisonWanted) {
@@ -128,11 +129,10 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * Expects longer gaps, as is due when members are about to gossip less often: the recorded gaps grow, though not
-     * beyond the max interval. Else the old rhythm would make the new one look like silence; and without any gaps
-     * everybody would be dead.
+     * Scales the recorded samples, up to the max interval, when members are about to gossip less often. With the old
+     * samples, the new interval would look like silence, and without any samples every member would be dead.
      *
-     * @param factor how many times longer, above 1
+     * @param factor the factor, above 1
      */
     public void stretchIntervals(double factor) {
         windows.stretch(factor, maxIntervalNanos);
@@ -141,9 +141,9 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * Goes over to another clock: silence lasts as long on the new one as it did on the old one.
+     * Switches to another clock, and preserves the current silence of each member.
      *
-     * @param nanos what the new clock shows beyond the old one at this moment, ns
+     * @param nanos the amount by which the new clock is ahead of the old one, in nanoseconds
      */
     public void shiftClock(long nanos) {
         for (int member = 0; member < lastSignNanos.length; member++) {
@@ -152,10 +152,11 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * Records a sign of life. The gap since the one before joins the window unless it is longer than the max interval.
+     * Records the arrival of a heartbeat. The inter-arrival time becomes a sample unless it exceeds the max interval.
      *
      * @param member the member's slot
-     * @param nowNanos monotonic time, ns; earlier than the last sign counts as the same moment
+     * @param nowNanos the monotonic time in nanoseconds; a time before the last arrival counts as that of the last
+     *     arrival
      */
     public void signOfLife(int member, long nowNanos) {
         if (heard[member]) {
@@ -172,10 +173,11 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * Notes a sign of life that says nothing about the rhythm: it ends the silence, and no gap is recorded.
+     * Records an arrival that ends the silence but yields no sample.
      *
      * @param member the member's slot
-     * @param nowNanos monotonic time, ns; earlier than the last sign counts as the same moment
+     * @param nowNanos the monotonic time in nanoseconds; a time before the last arrival counts as that of the last
+     *     arrival
      */
     public void signOutOfRhythm(int member, long nowNanos) {
         if (!heard[member] || nowNanos - lastSignNanos[member] > 0) {
@@ -185,21 +187,21 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * The suspicion.
+     * Returns the suspicion level.
      *
      * @param member the member's slot
-     * @param nowNanos monotonic time, ns
-     * @return phi, unitless, at least 0; NaN while no gap is recorded
+     * @param nowNanos the monotonic time in nanoseconds
+     * @return phi, which is at least 0, or NaN while there is no sample
      */
     public double phi(int member, long nowNanos) {
         return phi(silenceNanos(member, nowNanos), meanNanos[member]);
     }
 
     /**
-     * Whether the member counts as live.
+     * Returns whether a member is considered live.
      *
      * @param member the member's slot
-     * @param nowNanos monotonic time, ns
+     * @param nowNanos the monotonic time in nanoseconds
      * @return whether phi is defined and at most the threshold
      */
     public boolean isLive(int member, long nowNanos) {
@@ -207,7 +209,7 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * Forgets the recorded gaps, as is due when the member was found dead; the last sign of life is kept.
+     * Discards the samples of a member that was declared dead. The time of its last arrival is kept.
      *
      * @param member the member's slot
      */
@@ -219,31 +221,31 @@ public final class PhiAccrualDetector {
     }
 
     /**
-     * The time since the last sign of life.
+     * Returns the time since the last arrival.
      *
      * @param member the member's slot
-     * @param nowNanos monotonic time, ns
-     * @return ns, at least 0; -1 if there was no sign yet
+     * @param nowNanos the monotonic time in nanoseconds
+     * @return the time in nanoseconds, or -1 if no heartbeat has arrived yet
      */
     public long silenceNanos(int member, long nowNanos) {
         return heard[member] ? Math.max(0, nowNanos - lastSignNanos[member]) : -1;
     }
 
     /**
-     * The silence that the detector bears.
+     * Returns the silence after which a member is considered dead.
      *
      * @param member the member's slot
-     * @return the silence after which the member counts as dead, ns; NaN while no gap is recorded
+     * @return the time in nanoseconds, or NaN while there is no sample
      */
     public double detectionTimeoutNanos(int member) {
         return meanNanos[member] * settings.phiThreshold();
     }
 
     /**
-     * Counts the recorded gaps.
+     * Returns the number of recorded inter-arrival times.
      *
      * @param member the member's slot
-     * @return how many, at most the sampling window
+     * @return the number of samples, which is at most the sampling window
      */
     public int samples(int member) {
         return windows.size(member);
@@ -266,7 +268,7 @@ public final class PhiAccrualDetector {
         }
     }
 
-    // The first gaps keep their patience, and twice the usual gap is no bad luck but a bad link.
+    // The first samples keep their longer timeout, and twice the typical value indicates a bad link rather than chance.
     private void drawTowardsUsual(int member, int samples, int weight) {
         double likelyNanos = Math.max(usualNanos, (double) expectedNanos[member]);
         double excessNanos = meanNanos[member] - likelyNanos;
@@ -275,19 +277,19 @@ public final class PhiAccrualDetector {
         }
     }
 
-    // Nobody knows at first how well news travels: the word of a member counts more with each gap.
+    // The propagation delay is unknown at first, so the announced interval gains weight with each sample.
     private long assumedNanos(int member, int samples) {
         long patientNanos =
                 samples < GAPS_TO_TRUST ? initialIntervalNanos * (GAPS_TO_TRUST - samples) / GAPS_TO_TRUST : 0;
         return Math.min(initialIntervalNanos, Math.max(expectedNanos[member], patientNanos));
     }
 
-    /** Mean gap with the assumed one counted {@value #PRIOR_WEIGHT} times; in the unit of its arguments. */
+    /** Returns the mean inter-arrival time, in which the assumed value counts {@value #PRIOR_WEIGHT} times. */
     static double meanNanos(double sumNanos, int samples, long initialNanos) {
         return (sumNanos + PRIOR_WEIGHT * (double) initialNanos) / (samples + PRIOR_WEIGHT);
     }
 
-    /** Phi as chitchat counts it: silence over mean gap, unitless. */
+    /** Returns phi as chitchat defines it: the silence divided by the mean inter-arrival time. */
     static double phi(long silenceNanos, double meanNanos) {
         return (double) silenceNanos / meanNanos;
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-/** Takes its own hearing for perfect, as the reference does. */
+/** A clock on which all elapsed time counts as silence, as in chitchat. */
 final class RealTimeClock implements Hearing {
     @Override
     public void roundBegan(long nowNanos, int livePeers) {}

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Who is alive: the phi-accrual failure detector and its arrival windows. Knows time only as the nanoseconds it is given.
- * Which heartbeats to believe is decided elsewhere; {@link io.gossip.core.detection.HeartbeatLedger} and {@link
- * io.gossip.core.detection.HeartbeatRelay} lend those rules to other programs.
+ * The phi accrual failure detector, its settings and its modes. It reads no clock; callers pass the time in
+ * nanoseconds.
  */
 @NullMarked
 package io.gossip.core.detection;

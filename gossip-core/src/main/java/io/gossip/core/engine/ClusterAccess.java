@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Read and write access to a node's state, for the duration of one function given to
- * {@link Gossiper#withState}. Not to be kept.
+ * Read and write access to a node's state, valid only during one function that was passed to
+ * {@link Gossiper#withState}. Do not keep a reference to it.
  *
  * <p><b>Threads:</b> confined to the thread that runs the function.
  */
@@ -21,30 +21,30 @@ public interface ClusterAccess {
     /** {@return this node's identity} */
     NodeIdentity self();
 
-    /** {@return the cluster's id} */
+    /** {@return the cluster id} */
     String clusterId();
 
-    /** {@return the version in which this node opens handshakes with live members now} */
+    /** {@return the protocol version in which this node currently starts handshakes with live members} */
     ProtocolVersion protocolVersion();
 
     /**
-     * Sets one of this node's own keys. Setting an equal plain value changes nothing.
+     * Sets one of this node's keys. Setting the same value again changes nothing, unless the current value is expiring.
      *
-     * @param key the key; may be empty
-     * @param value the value; may be empty
-     * @return what it did
-     * @throws RefusedWriteException if the write must not be accepted
+     * @param key the key, which may be empty
+     * @param value the value, which may be empty
+     * @return the outcome and the key's version
+     * @throws RefusedWriteException if the write is rejected
      */
     WriteResult set(String key, String value);
 
     /**
-     * Sets one of this node's own keys to be collected when the tombstone grace period is over. An equal value with
-     * that status changes nothing and is not prolonged.
+     * Sets one of this node's keys to a value that expires after the tombstone grace period. Setting the same expiring
+     * value again changes nothing and does not extend its life.
      *
-     * @param key the key; may be empty
-     * @param value the value; may be empty
-     * @return what it did
-     * @throws RefusedWriteException if the write must not be accepted
+     * @param key the key, which may be empty
+     * @param value the value, which may be empty
+     * @return the outcome and the key's version
+     * @throws RefusedWriteException if the write is rejected
      */
     WriteResult setWithTtl(String key, String value);
 
@@ -56,72 +56,74 @@ public interface ClusterAccess {
     default void validate(String key, String value) {}
 
     /**
-     * Deletes one of this node's own keys; a tombstone spreads the deletion. Nothing happens to an absent or deleted key.
+     * Deletes one of this node's keys, and replicates the deletion as a tombstone. Does nothing if the key is absent or
+     * already deleted.
      *
-     * @return what it did
+     * @return the outcome and the key's version
      * @throws RefusedWriteException if the key is reserved
      */
     WriteResult delete(String key);
 
     /**
-     * Marks one of this node's own keys to be collected when the tombstone grace period is over; it stays readable
-     * until then. Repeating it prolongs the time. Nothing happens to an absent or deleted key.
+     * Makes one of this node's keys expire after the tombstone grace period. The key stays readable until then, and
+     * another call restarts the period. Does nothing if the key is absent or deleted.
      *
-     * @return what it did
+     * @return the outcome and the key's version
      * @throws RefusedWriteException if the key is reserved
      */
     WriteResult deleteAfterTtl(String key);
 
     /**
-     * Gives one of this node's own keys a new version without changing its value, so that everyone hears of it again.
+     * Gives one of this node's keys a new version without changing its value, so that all members receive it again.
      *
-     * @return what it did
+     * @return the outcome and the key's version
      * @throws RefusedWriteException if the key is reserved
      */
     WriteResult touch(String key);
 
     /**
-     * Sets or deletes a key that starts with {@code gossip:}; for the layers of this product only.
+     * Sets or deletes a key that starts with {@code gossip:}. This method is meant only for the modules of this
+     * library.
      *
-     * @param value the value; empty optional to delete
-     * @return what it did
-     * @throws IllegalArgumentException if the key is not a reserved one
+     * @param value the value, or empty to delete the key
+     * @return the outcome and the key's version
+     * @throws IllegalArgumentException if the key is not reserved
      */
     WriteResult setReserved(String key, Optional<String> value);
 
     /**
-     * Reads one of this node's own keys.
+     * Reads one of this node's keys.
      *
-     * @return its value; empty if absent or deleted
+     * @return the value, or empty if the key is absent or deleted
      */
     Optional<String> get(String key);
 
     /**
-     * Reads a key of any listed member, tombstones included.
+     * Reads a key of any listed member, including tombstones.
      *
-     * @return the latest version; empty if the member or the key is unknown
+     * @return the latest entry, or empty if the member or the key is unknown
      */
     Optional<VersionedValue> getVersioned(NodeIdentity member, String key);
 
     /**
      * Reads the visible keys of a listed member that start with a prefix.
      *
-     * @param prefix may be empty
-     * @return in UTF-8 order of the keys; empty if the member is unknown
+     * @param prefix the prefix, or an empty string for all keys
+     * @return the entries in UTF-8 order of their keys, or an empty list if the member is unknown
      */
     List<KeyMutation> keys(NodeIdentity member, String prefix);
 
     /**
-     * Copies the state of one listed member.
+     * Returns a snapshot of one listed member's state.
      *
-     * @return its state; empty if unknown
+     * @return the snapshot, or empty if the member is unknown
      */
     Optional<NodeSnapshot> node(NodeIdentity member);
 
-    /** {@return the whole picture; unchanged members are shared with earlier snapshots} */
+    /** {@return a snapshot of the cluster} It shares the states of unchanged members with earlier snapshots. */
     ClusterSnapshot snapshot();
 
-    /** {@return addresses of the seed nodes, in address order} */
+    /** {@return the addresses of the seed nodes, in address order} */
     default List<GossipAddress> seedAddresses() {
         return snapshot().seedAddresses();
     }
@@ -129,39 +131,40 @@ public interface ClusterAccess {
     /** {@return this node and all live members, in identity order} */
     List<NodeIdentity> liveNodes();
 
-    /** {@return all listed members that are dead or left, in identity order} */
+    /** {@return all listed members that are dead or have left, in identity order} */
     List<NodeIdentity> deadNodes();
 
     /**
-     * {@return those of the dead nodes that are dead for more than half of the grace period, in identity order: they are
-     * still listed, but no longer passed on, and will be removed unless they are heard from again}
+     * {@return the members that have been dead for more than half of the grace period, in identity order} They are
+     * still listed but no longer relayed, and will be removed unless their heartbeats resume.
      */
     List<NodeIdentity> scheduledForDeletionNodes();
 
-    /** {@return what the failure detector thinks of each listed member but this node, in identity order} */
+    /** {@return the failure detector's values for each listed member except this node, in identity order} */
     List<MemberVitals> vitals();
 
-    /** {@return counters and gauges of the engine} */
+    /** {@return the engine's counters and gauges} */
     EngineStats stats();
 
     /**
-     * Hands in a member's state that was obtained by other means. Replaces what is known if it is newer: (last GC
-     * version, max version), compared in this order.
+     * Replaces the copy of a member's state with one that was obtained outside gossip, if that one is newer. States are
+     * compared by last GC version, and then by max version.
      *
-     * @param member whose state; not this node
-     * @param entries all entries of it, versions different and not above {@code maxVersion}. Leave out what a
-     *     snapshot taken at the state limit has above its max version
-     * @param maxVersion unsigned
-     * @param lastGcVersion unsigned
-     * @return whether it was newer and is now in place
+     * @param member the owner of the state, which must not be this node
+     * @param entries all entries of the state, with distinct versions of at most {@code maxVersion}. A snapshot that
+     *     was taken at the state limit may have entries above its max version; omit those
+     * @param maxVersion the max version, unsigned
+     * @param lastGcVersion the last GC version, unsigned
+     * @return whether the state was newer and has replaced the copy
      * @throws IllegalArgumentException if the entries are inconsistent or the member is this node
      */
     boolean resetNodeStateIfUpdate(NodeIdentity member, List<KeyMutation> entries, long maxVersion, long lastGcVersion);
 
     /**
-     * Takes a dead or left member off the list now. Its digest entry stays until it is scheduled for deletion.
+     * Removes a member that is dead or has left from the member list. Its digest entry stays until it is scheduled for
+     * deletion.
      *
-     * @return false if it is unknown, or live
+     * @return false if the member is unknown or live
      */
     boolean remove(NodeIdentity member);
 }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses settings that are out of bounds, by name and value. */
+/** Checks configuration values, and names the setting and its value in the exception. */
 final class ConfigChecks {
     private ConfigChecks() {}
 

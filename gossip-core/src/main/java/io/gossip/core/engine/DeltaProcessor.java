@@ -20,7 +20,7 @@ import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.NodeDelta;
 import java.util.List;
 
-/** Applies received deltas, node by node, from those who may bring them. */
+/** Applies received deltas, one node delta at a time, if the source is allowed to update that member. */
 final class DeltaProcessor {
 
     private static final int MOST_BYTES_PER_CHAR = 3;
@@ -88,10 +88,11 @@ final class DeltaProcessor {
         return nodeDelta.mutations().isEmpty() && nodeDelta.identity().equals(members.self.identity());
     }
 
-    // Our own identity is no member in this sense, so deltas about ourselves never get here.
+    // The local identity has no Member, so deltas about this node never get here.
     private boolean maySpeakFor(Member member, GossipAddress source, SourceTrust.Level level) {
         GossipAddress advertised = member.identity().gossipAddress();
-        // Who is behind an address translator speaks from elsewhere; who had our address before us does not speak.
+        // A member behind NAT sends from an address that it does not advertise. A predecessor at this node's own
+        // address cannot be the sender.
         return level != SourceTrust.Level.STRANGER
                 || (member.origin() == Member.Origin.RISEN
                         && !advertised.equals(members.self.identity().gossipAddress()))
@@ -108,7 +109,7 @@ final class DeltaProcessor {
         boolean grew = member.node.maxVersion() != before;
         switch (applied.verdict()) {
             case APPLY, APPLY_AFTER_RESET -> {
-                // At the limit, nothing of it may have been stored.
+                // At the state limit, possibly nothing was stored.
                 if (grew
                         || member.node.lastGcVersion() != gcBefore
                         || !applied.changes().isEmpty()) {
@@ -164,7 +165,7 @@ final class DeltaProcessor {
         }
     }
 
-    // Most are too short to be worth counting their bytes.
+    // Most entries are so short that their bytes need not be counted.
     private static boolean isLonger(KeyChange change, int bytes) {
         long chars = (long) change.key().length() + change.value().length();
         return MOST_BYTES_PER_CHAR * chars > bytes && Utf8.length(change.key()) + Utf8.length(change.value()) > bytes;

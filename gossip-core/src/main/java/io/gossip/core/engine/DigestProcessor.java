@@ -17,7 +17,7 @@ import io.gossip.core.internal.receipts.ReceiptTracker;
 import io.gossip.core.reconcile.Digest;
 import org.jspecify.annotations.Nullable;
 
-/** Takes from a received digest what it tells of heartbeats: the only use of a digest but for deltas. */
+/** Extracts the heartbeats from a received digest, and admits the unknown members that it lists. */
 final class DigestProcessor {
     private final MemberRegistry members;
     private final MemberAdmission admission;
@@ -28,8 +28,8 @@ final class DigestProcessor {
     private boolean cameFromLiveMember;
 
     /**
-     * Who speaks, and when: the same for all entries of a digest. So is the time on the clock of {@link MemberRegistry#hearing}.
-     * Its hearsay is entered when it has ended.
+     * The context that all entries of one digest share. {@code listenedNanos} is the time on the clock of
+     * {@link MemberRegistry#hearing()}. The batch of relayed heartbeats is applied after the last entry.
      */
     private record Speaker(
             GossipAddress address,
@@ -56,7 +56,7 @@ final class DigestProcessor {
         this.receipts = receipts;
     }
 
-    /** Takes in a digest; {@code reading} is what its buckets tell beside it, null before version 2. */
+    /** Processes a digest. {@code reading} holds the content of its V2 buckets, and is null for V0 and V1. */
     void take(Digest digest, @Nullable ResolvedDigest reading, GossipAddress source, long nowNanos) {
         members.index.expectLookups(digest.size());
         members.index.digestBegins();
@@ -75,7 +75,9 @@ final class DigestProcessor {
                 members.hearing().listenedNanos(nowNanos),
                 RelayedHeartbeatBatch.begin(members.index.size()));
         if (reading != null) {
-            takeBuckets(reading, speaker); // first: whom an entry introduces may get the slot of a stranger
+            takeBuckets(
+                    reading,
+                    speaker); // first, because a member that an entry admits may reuse an evicted member's slot
         }
         takeEntries(digest, speaker);
         speaker.hearsay()
@@ -86,7 +88,9 @@ final class DigestProcessor {
                         (slot, heartbeat) -> weigh(slot, heartbeat, speaker));
     }
 
-    /** Whether the last digest showed that a live member has sent it. That spares a lookup; false proves nothing. */
+    /**
+     * Returns whether the last digest showed that a live member sent it, which saves a lookup. False proves nothing.
+     */
     boolean cameFromLiveMember() {
         return cameFromLiveMember;
     }
@@ -105,7 +109,10 @@ final class DigestProcessor {
         }
     }
 
-    /** Up to the first that has to be weighed, which it returns. Apart, for a loop without calls keeps its tables in registers. */
+    /**
+     * Batches heartbeats up to the first that needs validation, and returns its index. This is a separate method
+     * because a loop without calls keeps its tables in registers.
+     */
     private int collect(ResolvedDigest reading, int from, Speaker speaker) {
         int i = from;
         for (int end = reading.heard(); i < end && goesWithHearsay(reading.slot(i), speaker); i++) {
@@ -116,7 +123,7 @@ final class DigestProcessor {
         return i;
     }
 
-    // Where nobody can forge, it is not worth finding the sender among the members of a bucket.
+    // With authenticated senders, finding the sender among the members of a bucket is not worth the time.
     private boolean goesWithHearsay(int slot, Speaker speaker) {
         return speaker.isAuthenticated() ? members.index.isOrdinary(slot) : isHearsay(slot, speaker);
     }
@@ -127,7 +134,7 @@ final class DigestProcessor {
                 && !members.index.mayBeAt(slot, speaker.address());
     }
 
-    /** From last to first, because the last of two about one identity counts. */
+    /** Iterates backwards, because the last of two entries for one identity takes precedence. */
     private void takeEntries(Digest digest, Speaker speaker) {
         NodeIdentity self = members.self.identity();
         boolean selfSeen = false;
@@ -192,7 +199,7 @@ final class DigestProcessor {
 
     private boolean isHearsayHeard(int slot, boolean ordinary, long heartbeat, SourceTrust.Level level) {
         if (members.heartbeats.isBelieved(slot, heartbeat)) {
-            return false; // most of what is heard: nothing would come of it
+            return false; // the common case: the heartbeat is already known
         }
         if (ordinary) {
             return level != SourceTrust.Level.STRANGER;
@@ -201,7 +208,7 @@ final class DigestProcessor {
         if (level == SourceTrust.Level.STRANGER && !member.isStranger()) {
             return false;
         }
-        // As for who is remembered: what lags behind is no news of someone who was removed.
+        // As for members that were removed after the grace period, only a greater heartbeat counts.
         return !member.isUnlisted() || Long.compareUnsigned(heartbeat, members.heartbeats.believed(slot)) > 0;
     }
 
@@ -255,7 +262,7 @@ final class DigestProcessor {
         }
     }
 
-    /** Whoever still rises so long after its end lives. */
+    /** Returns whether a reported end is so long ago that a rising heartbeat disproves it. */
     private boolean isOld(long endNanos, long nowNanos) {
         long intervalNanos = members.config().gossipInterval().toNanos();
         return nowNanos - endNanos > Math.max(10_000_000_000L, 10 * intervalNanos);

@@ -9,47 +9,54 @@ import io.gossip.core.wire.Malformed;
 import java.util.List;
 import java.util.Set;
 
-/** Something the shell must do, in the order in which the engine hands it out. */
+/**
+ * An action that the engine's driver must perform. Effects must be performed in the order in which they are returned.
+ */
 public sealed interface Effect {
     /**
-     * Send a datagram.
+     * Sends a datagram.
      *
-     * @param datagram its bytes; never changed by anyone from now on, several effects may share them
-     * @param target where to
-     * @param purpose why, for logs and counters
-     * @param type what it is
+     * @param datagram the bytes, which must not be modified because several effects may share them
+     * @param target the destination address
+     * @param purpose the reason for sending, for logs and counters
+     * @param type the message type
      */
     record Send(byte[] datagram, GossipAddress target, Purpose purpose, EngineStats.DatagramType type)
             implements Effect {}
 
-    /** Why a datagram is sent. */
+    /** The reason for sending a datagram. */
     enum Purpose {
-        /** A SYN to a live member (or to any known one while none is live). */
+        /** A SYN or a catch-up request to a live member, or a SYN to any known member while none is live. */
         LIVE,
-        /** A SYN to a dead member, to notice its return. */
+        /** A SYN to a dead member, to detect its return. */
         DEAD,
         /** A SYN to a seed node. */
         SEED,
-        /** A SYN that was asked for. */
+        /**
+         * A SYN outside the rounds: after {@link Input.GossipRequested}, or in return for a SYN of a peer that is not
+         * live.
+         */
         REQUESTED,
-        /** A SYN that says goodbye. */
+        /** A SYN that announces a graceful leave. */
         FAREWELL,
-        /** An answer to a received message. */
+        /** A response to a received message. */
         REPLY,
-        /** An ACK that nobody asked for, with news. Only sent when {@link GossipConfig#pushPause} is above 0. */
+        /**
+         * An unsolicited ACK with updates (eager push). It is sent only if {@link GossipConfig#pushPause} is positive.
+         */
         PUSH,
-        /** An ACK that asks how far its receiver knows us, or says how far we know it. */
+        /** An ACK that requests or confirms the version up to which a member's state was received. */
         RECEIPT
     }
 
-    /** The cluster changed. */
+    /** Reports a change of membership or keys. */
     record Changed(ClusterEvent event) implements Effect {}
 
     /**
-     * The set of live members or one of their max versions changed. Only produced once {@link Input.LiveNodesWatched}
-     * came in.
+     * Reports that the set of live members, or the max version of one of them, has changed. It is produced only after
+     * {@link Input.LiveNodesWatched}.
      *
-     * @param liveNodes states of all live nodes that pass the extra liveness predicate, in identity order
+     * @param liveNodes the states of all live nodes that pass the extra liveness predicate, in identity order
      */
     record LiveNodesChanged(List<NodeSnapshot> liveNodes) implements Effect {
         public LiveNodesChanged {
@@ -58,19 +65,19 @@ public sealed interface Effect {
     }
 
     /**
-     * Something is to be done later: hand in {@link Input.Woken} after a time. Only produced when {@link
-     * GossipConfig#pushPause} is above 0, for a {@link GossipConfig#quickStart}, by an {@link GossipConfig#adaptive} engine,
-     * where signatures are required, or for an {@link Input.KnowledgeAwaited}.
+     * Requests an {@link Input.Woken} after a delay. It is produced only for eager push
+     * ({@link GossipConfig#pushPause}), {@link GossipConfig#quickStart}, {@link GossipConfig#adaptive} catch-up,
+     * required signatures, and {@link Input.KnowledgeAwaited}.
      *
-     * @param delayNanos the time, ns, above 0
+     * @param delayNanos the delay in nanoseconds, which is positive
      */
     record WakeLater(long delayNanos) implements Effect {}
 
     /**
-     * An {@link Input.KnowledgeAwaited} is over.
+     * Completes an {@link Input.KnowledgeAwaited}.
      *
-     * @param id which
-     * @param missing the members that are live and did not confirm in time
+     * @param id the id of that input
+     * @param missing the live members that did not confirm the version before the timeout
      */
     record KnowledgeSettled(long id, Set<NodeIdentity> missing) implements Effect {
         public KnowledgeSettled {
@@ -78,50 +85,56 @@ public sealed interface Effect {
         }
     }
 
-    /** A delta reset a node state: this node is far behind and may want to catch up by other means. */
+    /** Reports that a delta has reset a node state. This node is far behind, and may catch up by other means. */
     record CatchUpSuggested() implements Effect {}
 
     /**
-     * A datagram was refused; already counted, to be logged at a limited rate.
+     * Reports a malformed datagram. It has already been counted, and should be logged at a limited rate.
      *
-     * @param malformed why
-     * @param source where it came from
-     * @param bytes its length
+     * @param malformed the decoding error
+     * @param source the source address
+     * @param bytes the length of the datagram
      */
     record Refused(Malformed malformed, GossipAddress source, int bytes) implements Effect {}
 
     /**
-     * Something an operator should know; once per change of state, address or name, not per round or datagram. Of each
-     * kind at most five are handed out per minute; the fifth says that those of the next minute are only counted
-     * ({@link EngineStats#noticesWithheld()}).
+     * A message for operators. It is produced once per change of state, address or name, and not per round or datagram.
+     * At most five of each kind are produced per minute. The fifth says that those of the next minute are only counted
+     * in {@link EngineStats#noticesWithheld()}.
      *
-     * @param kind what it is about
+     * @param kind the subject of the notice
      * @param text one line for the log
      */
     record Notice(Kind kind, String text) implements Effect {
-        /** What a notice is about. */
+        /** The subject of a notice. */
         public enum Kind {
-            /** A peer belongs to another cluster, or says that we do. */
+            /** A peer has a different cluster id, or has rejected this node's. */
             BAD_CLUSTER,
-            /** The digest takes more than 70 % of a datagram, or no longer fits and is sent in part. */
+            /**
+             * The digest takes at least 70 % of a datagram or is truncated, or V2 digests have long needed full
+             * identities.
+             */
             DIGEST_SIZE,
-            /** The cap on known members was reached. */
+            /** The maximum number of members was reached. */
             MEMBERS_CAPPED,
             /** The state limit was reached, and data of other members is not stored. */
             STATE_CAPPED,
             /** Two addresses claim the same node id and generation. */
             DUPLICATE_GENERATION,
-            /** A greater generation of our own node id is live, or no longer is. */
+            /** A greater generation of this node's id has become live, or has ceased to be live. */
             SUPERSEDED,
-            /** Peers knew more of us than we do; our versions moved past theirs. */
+            /** Peers held a newer state of this node than it has itself, so it has moved its versions past theirs. */
             OWN_STATE_RENUMBERED,
-            /** A member claimed something that cannot be believed (heartbeat or version jump). */
+            /** A peer reported an implausible jump of a heartbeat or version. */
             IMPLAUSIBLE_CLAIM,
-            /** The user's extra liveness predicate threw; the node counts as not passing. */
+            /** The extra liveness predicate threw an exception. The node is treated as failing the predicate. */
             PREDICATE_FAILED,
-            /** The state of a live member lacks the fitting signature of a trusted signer. */
+            /** The state of a live member has no valid signature from a trusted signer. */
             NOT_BELIEVED,
-            /** An entry is too long for our datagrams, or for the network path to a peer, and holds up its owner's later keys. */
+            /**
+             * An entry is too long for this node's datagrams or for the path to a peer, and blocks its owner's later
+             * keys.
+             */
             ENTRY_TOO_LONG
         }
     }

@@ -24,7 +24,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The engine's state for the time of one function, at one moment. */
+/** The implementation of {@link ClusterAccess} for one function call, at one point in time. */
 final class EngineAccess implements ClusterAccess {
     private final MemberRegistry members;
     private final LocalState ownState;
@@ -243,11 +243,11 @@ final class EngineAccess implements ClusterAccess {
                 return false;
             }
             new NodeState(identity)
-                    .replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos); // throws before we act
+                    .replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos); // validates before any change
             member = members.admit(identity, Member.Origin.PROVEN, 0, nowNanos);
         }
         if (member.isEvicted()) {
-            new NodeState(identity).replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos); // throws likewise
+            new NodeState(identity).replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos); // validates first
             members.evicted.release(member);
         }
         Optional<AppliedDelta> applied = member.node.replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos);

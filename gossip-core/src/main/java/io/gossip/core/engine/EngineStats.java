@@ -5,41 +5,42 @@ import io.gossip.core.wire.DecodeError;
 import java.util.Map;
 
 /**
- * Counters (since start) and gauges (now) of one engine.
+ * The counters and gauges of one engine. Counters are totals since the start, and gauges are current values.
  *
- * @param rounds gossip rounds begun
- * @param received datagrams and bytes received, by type; types that never occurred are absent
- * @param sent datagrams and bytes handed out for sending, by type
- * @param refused datagrams refused, by error code
- * @param badClusters SYNs of another cluster, and BadCluster answers
- * @param members listed members by state, this node included
- * @param hearsay identities heard of and not admitted
- * @param membersCapped identities not admitted because there was no room: the cap on members, or the rate at which
- *     strangers may replace strangers
- * @param revivals times a member became live again that had been live before and was found dead, or had said goodbye
- * @param deltaEntriesSent key-values sent
- * @param deltaEntriesApplied key-values stored from deltas
- * @param deltaEntriesRejected key-values in the rejected node deltas
- * @param nodeDeltasRejected node deltas judged not applicable
- * @param nodeDeltasIgnored node deltas ignored: about ourselves, about a member not admitted or evicted, beyond the room of a
- *     newcomer, or from a source that may not speak for it
- * @param stateCapped node deltas that were not stored in full because of the state limit
- * @param resets node states dropped before a delta was applied
- * @param digestBytes encoded length of our digest when it was last sent, bytes
- * @param digestsPartial messages sent with a part of the digest
- * @param keys visible keys of all listed members
- * @param stateBytes UTF-8 bytes of all keys and values held, tombstones included
- * @param repliesLimited answers that the reply limit really cut, or withheld
- * @param heartbeatJumps heartbeats that rose implausibly far and were not believed at once
- * @param implausibleClaims claims about our own state beyond belief
- * @param oversizedNodeIds times an identity was refused because its node id is longer than 1,024 bytes
- * @param renumberings times our own versions moved past what peers held of us
- * @param harmfulKeysHeld key-values not passed on because they would stop Rust peers
- * @param noticesWithheld notices not handed out because there were too many of their kind
- * @param superseded whether a live member has our node id with a greater generation
- * @param answered whether any peer has answered us or opened a handshake with us since the start
- * @param evictions times the keys of a member that was not live were dropped, or not fetched, because of the state limit
- * @param incompleteMembers live members of which this node lacks keys because of the state limit
+ * @param rounds the gossip rounds started
+ * @param received the datagrams and bytes received, by type; types that never occurred are absent
+ * @param sent the datagrams and bytes returned for sending, by type
+ * @param refused the malformed datagrams, by error code
+ * @param badClusters the SYNs with a different cluster id, and the BadCluster responses received
+ * @param members the listed members by state, including this node
+ * @param hearsay the identities that only unverified senders have listed, and that are not admitted yet
+ * @param membersCapped the identities that were not admitted because of the member limit, or of the rate at which
+ *     unverified members may replace each other
+ * @param revivals the times that a member became live again after it had been declared dead or had left
+ * @param deltaEntriesSent the key-values sent
+ * @param deltaEntriesApplied the key-values stored from deltas
+ * @param deltaEntriesRejected the key-values in rejected node deltas
+ * @param nodeDeltasRejected the node deltas that could not be applied
+ * @param nodeDeltasIgnored the node deltas that were about this node or an unknown or evicted member, exceeded the
+ *     capacity of an unverified member, or came from a source that may not update the member
+ * @param stateCapped the node deltas that were not stored in full because of the state limit
+ * @param resets the copies that were discarded before a delta was applied
+ * @param digestBytes the encoded length of the last digest sent, in bytes
+ * @param digestsPartial the messages sent with a partial digest
+ * @param keys the visible keys of all listed members
+ * @param stateBytes the UTF-8 bytes of all stored keys and values, including tombstones
+ * @param repliesLimited the responses that the reply limit truncated or suppressed
+ * @param heartbeatJumps the heartbeats that rose implausibly far and were not accepted immediately
+ * @param implausibleClaims the implausible claims about this node's own state
+ * @param oversizedNodeIds the times that an identity was rejected because its node id exceeds 1,024 bytes
+ * @param renumberings the times that this node moved its versions past those that peers held
+ * @param harmfulKeysHeld the key-values that were not relayed because they would stop Rust members
+ * @param noticesWithheld the notices that the rate limit suppressed
+ * @param superseded whether a live member has this node's id with a greater generation
+ * @param answered whether any peer has responded to this node or started a handshake with it
+ * @param evictions the times that the keys of a member that was not live were dropped, or not fetched, because of the
+ *     state limit
+ * @param incompleteMembers the live members of which this node lacks keys because of the state limit
  */
 public record EngineStats(
         long rounds,
@@ -144,32 +145,32 @@ public record EngineStats(
                 0);
     }
 
-    /** The types of datagrams as counters know them. */
+    /** The message types by which traffic is counted. */
     public enum DatagramType {
         /** Opens a handshake. */
         SYN,
-        /** Answers a SYN. */
+        /** Responds to a SYN. */
         SYN_ACK,
         /** Ends a handshake. */
         ACK,
-        /** Refuses a SYN of another cluster. */
+        /** Rejects a SYN with a different cluster id. */
         BAD_CLUSTER
     }
 
     /**
-     * What went one way.
+     * The traffic in one direction.
      *
-     * @param datagrams how many
+     * @param datagrams the number of datagrams
      * @param bytes their total length
      */
     public record Traffic(long datagrams, long bytes) {}
 
     /**
-     * Listed members by state.
+     * The number of listed members in each state.
      *
-     * @param live including this node
-     * @param dead silent or retired
-     * @param left said goodbye
+     * @param live the live members, including this node
+     * @param dead the members that are considered failed or are retired
+     * @param left the members that left gracefully
      */
     public record Members(int live, int dead, int left) {}
 }

@@ -7,7 +7,7 @@ import io.gossip.core.internal.failuredetection.LivenessSweep;
 import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
 
-/** Brings the engine's counters and gauges together. Costs one pass over the members, so it is made on demand. */
+/** Collects the engine's counters and gauges. This takes one pass over the members, so it is done on demand. */
 final class EngineStatsCollector {
     private final MemberRegistry members;
     private final MemberAdmission admission;

@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one node takes part: who it is, its rhythm, its detector and its limits. Built by {@link #builder}; every value
- * is checked there, so that no setting can fail at run time.
+ * The configuration of one engine: its identity, gossip interval, failure detector and limits. The {@link #builder}
+ * validates every value, so that no setting can fail at run time.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -31,10 +31,12 @@ public final class GossipConfig {
     }
 
     /**
-     * Starts from the defaults.
+     * Returns a builder with the default settings.
      *
      * @param self this node's identity
-     * @param clusterId the cluster it belongs to, compared byte for byte
+     * @param clusterId the id of the cluster, which is compared byte for byte
+     * @throws IllegalArgumentException if an id exceeds 1,024 bytes, the cluster id is not valid Unicode, or the
+     *     address is not a unicast address
      */
     public static Builder builder(NodeIdentity self, String clusterId) {
         return new Builder(self, clusterId);
@@ -46,11 +48,11 @@ public final class GossipConfig {
     }
 
     /**
-     * Checks that a running engine can go over to another configuration: identity, cluster id, profile, max datagram
-     * bytes, solicited answers only, liveness predicate, shared instances, the form of signatures and whether they are
-     * required are for life.
+     * Checks that a running engine can switch to another configuration. The following cannot change: the identity,
+     * cluster id, profile, max datagram bytes, solicited answers only, liveness predicate, shared instances, the
+     * signature form, and whether signatures are required.
      *
-     * @throws IllegalArgumentException naming the first setting that differs
+     * @throws IllegalArgumentException if one of them differs; the message names the first
      */
     public void requireSameForLife(GossipConfig wanted) {
         requireSame("self", self(), wanted.self());
@@ -66,9 +68,9 @@ public final class GossipConfig {
     }
 
     /**
-     * Checks that a node of this configuration may set one of its keys.
+     * Checks that a node with this configuration may set a key to a value. The state limit is not checked.
      *
-     * @throws RefusedWriteException if it must not
+     * @throws RefusedWriteException if the write would be rejected
      */
     public void requireWritable(String key, String value) {
         WriteValidator.checkUserKey(key, this);
@@ -80,58 +82,61 @@ public final class GossipConfig {
         return settings.self;
     }
 
-    /** {@return the cluster this node belongs to} */
+    /** {@return the id of the cluster that this node belongs to} */
     public String clusterId() {
         return settings.clusterId;
     }
 
-    /** {@return in which version this node opens handshakes; answers echo the peer's} */
+    /** {@return how this node chooses the protocol version of its SYNs} Responses use the version of the request. */
     public ProtocolChoice protocolVersion() {
         return settings.protocolVersion;
     }
 
-    /** {@return which peers the cluster may hold} */
+    /** {@return which implementations the cluster may contain} */
     public Profile profile() {
         return settings.profile;
     }
 
-    /** {@return time between two rounds} */
+    /** {@return the time between two gossip rounds} */
     public Duration gossipInterval() {
         return settings.gossipInterval;
     }
 
-    /** {@return live members gossiped with in each round} */
+    /** {@return the number of live members that are contacted in each round} */
     public int fanout() {
         return settings.fanout;
     }
 
-    /** {@return shortest time between two pushes of news; zero: news waits for the rounds} */
+    /** {@return the minimum time between two eager pushes, or zero if updates wait for the rounds} */
     public Duration pushPause() {
         return settings.pushPause;
     }
 
-    /** {@return what a member of this configuration should say in {@link ReservedKeys#CAN}, which the engine then keeps current} */
+    /**
+     * {@return the capabilities that a member with this configuration should announce in {@link ReservedKeys#CAN}} Once
+     * that key is set, the engine keeps it current.
+     */
     public String abilities() {
         boolean pushes = !settings.pushPause.isZero();
         long intervalMillis = Math.max(1, settings.gossipInterval.toMillis());
         return new MemberCapabilities(pushes, pushes, settings.quickStart ? intervalMillis : 0).toString();
     }
 
-    /** {@return whether this node does more than usual to join soon, and has others join soon} */
+    /** {@return whether this node uses faster first rounds and additional SYNs, so that it and others join sooner} */
     public boolean quickStart() {
         return settings.quickStart;
     }
 
     /**
-     * {@return whether the engine adapts to packet loss} It then limits the size of its deltas for each peer to what arrives there,
-     * and repeats catch-up requests after the measured round-trip time, for which it needs {@link Effect.WakeLater}. Off by default,
-     * as in chitchat; a node turns it on.
+     * {@return whether the engine adapts to packet loss} It then limits its deltas for each peer to the size that
+     * arrives there, and repeats catch-up requests after the measured round-trip time, for which it needs
+     * {@link Effect.WakeLater}. This is off by default, as in chitchat, and a node turns it on.
      */
     public boolean adaptive() {
         return settings.adaptive;
     }
 
-    /** {@return settings of the failure detector} */
+    /** {@return the settings of the failure detector} */
     public DetectorSettings detector() {
         return settings.detector;
     }
@@ -141,28 +146,28 @@ public final class GossipConfig {
         return settings.tombstoneGrace;
     }
 
-    /** {@return how long dead members are listed; after half of it they are no longer gossiped on} */
+    /** {@return how long dead members stay listed} After half of this period, they are no longer relayed. */
     public Duration deadNodeGrace() {
         return settings.deadNodeGrace;
     }
 
-    /** {@return shortest time between two collections of our own tombstones} */
+    /** {@return the minimum time between two garbage collections of this node's own tombstones} */
     public Duration ownCollectionInterval() {
         Duration most = Duration.ofSeconds(60);
         return settings.tombstoneGrace.compareTo(most) < 0 ? settings.tombstoneGrace : most;
     }
 
-    /** {@return most members listed, this node included} */
+    /** {@return the maximum number of listed members, including this node} */
     public int maxMembers() {
         return settings.maxMembers;
     }
 
-    /** {@return most bytes of key and value together that this node accepts to write} */
+    /** {@return the maximum size of a key and its value that this node writes, in bytes} */
     public int maxEntryBytes() {
         return settings.maxEntryBytes;
     }
 
-    /** {@return most bytes that one compressed stream of a message may expand to} */
+    /** {@return the maximum decompressed size of one stream in a message, in bytes} */
     public int maxStreamBytes() {
         return settings.maxStreamBytes;
     }
@@ -175,47 +180,51 @@ public final class GossipConfig {
         return settings.maxStateBytes;
     }
 
-    /** {@return most bytes of a datagram that this node sends} */
+    /** {@return the maximum size of a datagram that this node sends, in bytes} */
     public int maxDatagramBytes() {
         return settings.maxDatagramBytes;
     }
 
-    /** {@return bytes per second for large answers to strangers; 0 means no limit} */
+    /** {@return the bytes per second for large responses to senders that are not live members, or 0 for no limit} */
     public long replyLimitBytes() {
         return settings.replyLimitBytes;
     }
 
-    /** {@return identities remembered after their removal} */
+    /** {@return the number of removed members whose identity and last heartbeat are kept} */
     public int deadNodeMemory() {
         return settings.deadNodeMemory;
     }
 
-    /** {@return whether SYN-ACK and ACK are taken only from addresses that were sent a SYN or SYN-ACK lately} */
+    /** {@return whether a SYN-ACK or ACK is accepted only from an address that was recently sent a SYN or SYN-ACK} */
     public boolean solicitedAnswersOnly() {
         return settings.solicitedAnswersOnly;
     }
 
-    /** {@return whether only members can reach the engine, so that nobody is a stranger} */
+    /** {@return whether the transport authenticates datagrams, so that there are no unverified senders} */
     public boolean authenticated() {
         return settings.authenticated;
     }
 
-    /** {@return the extra condition for a live node to be published; null for none} */
+    /** {@return the extra condition for publishing a live node in {@link Effect.LiveNodesChanged}, or null for none} */
     public @Nullable Predicate<NodeSnapshot> livenessPredicate() {
         return settings.livenessPredicate;
     }
 
-    /** {@return where to look for instances that other nodes of this JVM keep already; null if it is alone} */
+    /** {@return the pool through which the nodes of this JVM share equal objects, or null if nothing is shared} */
     public @Nullable SharedInstances sharedInstances() {
         return settings.sharedInstances;
     }
 
-    /** {@return how state is signed, and whose is believed} */
+    /** {@return the signature form and the trusted signers} */
     public SignatureRules signatures() {
         return settings.signatures;
     }
 
-    /** Collects settings. <b>Threads:</b> confined. */
+    /**
+     * A builder of configurations. Setters throw {@link IllegalArgumentException} for a value outside the stated range.
+     *
+     * <p><b>Threads:</b> confined to one thread.
+     */
     public static final class Builder implements Cloneable {
         private final NodeIdentity self;
         private final String clusterId;
@@ -260,38 +269,44 @@ public final class GossipConfig {
             }
         }
 
-        /** Version in which this node opens handshakes; default V0. */
+        /** Sets the protocol version in which this node starts handshakes. The default is V0. */
         public Builder protocolVersion(ProtocolVersion value) {
             return protocolVersion(ProtocolChoice.always(value));
         }
 
-        /** How the version in which this node opens handshakes is chosen; default V0. */
+        /** Sets how this node chooses the protocol version in which it starts handshakes. The default is V0. */
         public Builder protocolVersion(ProtocolChoice value) {
             protocolVersion = value;
             return this;
         }
 
-        /** Which peers the cluster may hold; default {@link Profile#INTEROP}. */
+        /** Sets which implementations the cluster may contain. The default is {@link Profile#INTEROP}. */
         public Builder profile(Profile value) {
             profile = value;
             return this;
         }
 
-        /** Time between two rounds, 1 ms to 1 h; default 1 s. */
+        /**
+         * Sets the time between two rounds, from 1 ms to 1 h. The default is 1 s. A shorter interval detects failures
+         * sooner and costs more traffic.
+         */
         public Builder gossipInterval(Duration value) {
             gossipInterval = between("gossip interval", value, Duration.ofMillis(1), Duration.ofHours(1));
             return this;
         }
 
-        /** Live members gossiped with in each round, 1 to 64; default 3. */
+        /**
+         * Sets the number of live members that are contacted in each round, from 1 to 64. The default is 3. A higher
+         * fanout spreads updates in fewer rounds and costs more traffic.
+         */
         public Builder fanout(int value) {
             fanout = (int) between("fanout", value, 1, 64);
             return this;
         }
 
         /**
-         * Shortest time between two pushes of news, up to 1 min; zero for none, which is the default: whoever drives
-         * the engine then has to obey {@link Effect.WakeLater}. 20 ms is sensible.
+         * Sets the minimum time between two eager pushes, up to 1 min. A typical value is 20 ms. The default is zero,
+         * which disables eager push, because it requires the driver to handle {@link Effect.WakeLater}.
          */
         public Builder pushPause(Duration value) {
             pushPause = between("push pause", value, Duration.ZERO, Duration.ofMinutes(1));
@@ -299,8 +314,8 @@ public final class GossipConfig {
         }
 
         /**
-         * Whether this node does more than usual to join soon, and has others join soon; default false, for whoever
-         * drives the engine then has to ask {@link Gossiper#nextRoundNanos} when the next round is due.
+         * Sets {@link GossipConfig#quickStart()}. The default is false, because it requires the driver to schedule each
+         * round by {@link Gossiper#nextRoundNanos}.
          */
         public Builder quickStart(boolean value) {
             quickStart = value;
@@ -313,100 +328,121 @@ public final class GossipConfig {
             return this;
         }
 
-        /** Settings of the failure detector. */
+        /** Sets the settings of the failure detector. The default is {@link DetectorSettings#DEFAULT}. */
         public Builder detector(DetectorSettings value) {
             detector = value;
             return this;
         }
 
-        /** How long tombstones are kept, 1 ms to 365 days; default 10 min. */
+        /**
+         * Sets how long tombstones and expiring values are kept, from 1 ms to 365 days. The default is 10 min. A member
+         * that is unreachable for longer may have to fetch whole states again.
+         */
         public Builder tombstoneGrace(Duration value) {
             tombstoneGrace = between("tombstone grace period", value, Duration.ofMillis(1), Duration.ofDays(365));
             return this;
         }
 
-        /** How long dead members are listed, 1 ms to 365 days; default 24 h. */
+        /**
+         * Sets how long dead members stay listed, from 1 ms to 365 days. The default is 24 h. A longer period makes
+         * digests larger in a cluster with many restarts.
+         */
         public Builder deadNodeGrace(Duration value) {
             deadNodeGrace = between("dead node grace period", value, Duration.ofMillis(1), Duration.ofDays(365));
             return this;
         }
 
-        /** Most members listed, 1 to 1,000,000; default 10,000. */
+        /** Sets the maximum number of listed members, from 1 to 1,000,000. The default is 10,000. */
         public Builder maxMembers(int value) {
             maxMembers = (int) between("max members", value, 1, 1_000_000);
             return this;
         }
 
-        /** Most bytes of key and value that this node accepts to write, 1 to 60,000; default 32,768. */
+        /** Sets the maximum bytes of a key and its value in a local write, from 1 to 60,000. The default is 32,768. */
         public Builder maxEntryBytes(int value) {
             maxEntryBytes = (int) between("max entry bytes", value, 1, 60_000);
             return this;
         }
 
-        /** Most bytes one stream may expand to, 65,535 to 1 GiB; default 16 MiB. */
+        /** Sets the maximum decompressed bytes of one stream, from 65,535 to 1 GiB. The default is 16 MiB. */
         public Builder maxStreamBytes(int value) {
             maxStreamBytes = (int) between("max stream bytes", value, 65_535, 1 << 30);
             return this;
         }
 
-        /** Most bytes held of all members: keys, values and 128 per entry, 1 MiB to 1 TiB; default 1 GiB. */
+        /**
+         * Sets the {@linkplain GossipConfig#maxStateBytes() state limit}, from 1 MiB to 1 TiB. The default is 1 GiB.
+         */
         public Builder maxStateBytes(long value) {
             maxStateBytes = between("max state bytes", value, 1L << 20, 1L << 40);
             return this;
         }
 
-        /** Most bytes of a datagram sent, 512 to 65,507; default 65,507. */
+        /**
+         * Sets the maximum bytes of a sent datagram, from 512 to 65,507. The default is 65,507. Datagrams above the
+         * path MTU are fragmented, and smaller ones need more round trips for a large state.
+         */
         public Builder maxDatagramBytes(int value) {
             maxDatagramBytes = (int) between("max datagram bytes", value, 512, 65_507);
             return this;
         }
 
-        /** Bytes per second for large answers to strangers, 0 = no limit; default 1 MiB. */
+        /**
+         * Sets the bytes per second for large responses to senders that are not live members, or 0 for no limit. The
+         * default is 1 MiB. The limit bounds traffic amplification with forged source addresses.
+         */
         public Builder replyLimitBytes(long value) {
             replyLimitBytes = between("reply limit", value, 0, 1L << 40);
             return this;
         }
 
-        /** Identities remembered after their removal, 0 to 1,000,000; default 5,000. */
+        /** Sets the number of removed members that are remembered, from 0 to 1,000,000. The default is 5,000. */
         public Builder deadNodeMemory(int value) {
             deadNodeMemory = (int) between("dead node memory", value, 0, 1_000_000);
             return this;
         }
 
-        /** Whether answers are taken only from addresses asked lately; default false. */
+        /** Sets {@link GossipConfig#solicitedAnswersOnly()}. The default is false. */
         public Builder solicitedAnswersOnly(boolean value) {
             solicitedAnswersOnly = value;
             return this;
         }
 
-        /** Whether the transport proves sender and source of each datagram; default false. No rule for strangers holds then. */
+        /**
+         * Sets whether the transport authenticates the sender and the source address of each datagram. If it does, the
+         * limits for unverified senders do not apply. The default is false.
+         */
         public Builder authenticated(boolean value) {
             authenticated = value;
             return this;
         }
 
-        /** Extra condition for a live node to be published; null for none. */
+        /** Sets the extra condition for publishing a live node, or null for none, which is the default. */
         public Builder livenessPredicate(@Nullable Predicate<NodeSnapshot> value) {
             livenessPredicate = value;
             return this;
         }
 
         /**
-         * Where to look for instances that other nodes of this JVM keep already: give them all the same one. Default:
-         * null, for none but its own.
+         * Sets the pool through which the nodes of this JVM share equal objects. Pass the same pool to all of them. The
+         * default is null, which shares nothing.
          */
         public Builder sharedInstances(@Nullable SharedInstances value) {
             sharedInstances = value;
             return this;
         }
 
-        /** How state is signed, and whose is believed; default: everybody's. */
+        /** Sets the signature form and the trusted signers. By default, all state is accepted, signed or not. */
         public Builder signatures(SignatureRules value) {
             signatures = value;
             return this;
         }
 
-        /** {@return the configuration} */
+        /**
+         * {@return the configuration}
+         *
+         * @throws IllegalArgumentException if the maximum datagram is too small for the node id and the cluster id
+         */
         public GossipConfig build() {
             int needed = 2 * self.wireLength() + Utf8.length(clusterId) + 128;
             require(

@@ -31,19 +31,24 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One gossip round: choose targets, beat, collect what is old, send SYNs, judge who is alive. */
+/**
+ * Runs gossip rounds: selects the targets, increments the heartbeat, collects garbage, sends SYNs and evaluates
+ * liveness.
+ */
 final class GossipRounds {
     private static final int MAX_ACK_BEATS_PER_ROUND = 128;
 
-    /** The first rounds come ten times as fast, for most of them find out who there is. */
+    /** The first rounds run ten times as fast, because they mostly serve to discover the members. */
     private static final int QUICK_ROUNDS = 10;
 
     private static final int TIMES_AS_FAST = 10;
 
-    /** The clock on which silence is measured may stand still. */
+    /**
+     * Bounds the liveness checks between two rounds, because the clock on which silence is measured may stand still.
+     */
     private static final double MOST_LOOKS_PER_ROUND = 10;
 
-    /** Faster rounds bring nothing but datagrams. */
+    /** Faster rounds would only add traffic. */
     private static final long SHORTEST_QUICK_NANOS = 100_000_000;
 
     private final MemberRegistry members;
@@ -62,7 +67,7 @@ final class GossipRounds {
     private final JoinAnnouncer greetings;
     private final RandomGenerator random;
     private final PeerSelector selector = new PeerSelector();
-    /** Nothing changes between the SYNs of one round. */
+    /** The encoded SYNs of the current round. They can be shared, because nothing changes between them. */
     private final Map<ProtocolVersion, byte[]> syns = new EnumMap<>(ProtocolVersion.class);
 
     private Set<GossipAddress> seedNodes = Set.of();
@@ -105,7 +110,7 @@ final class GossipRounds {
     }
 
     void seedNodes(Set<GossipAddress> addresses) {
-        seedNodes = new TreeSet<>(addresses); // an order of its own: a set's would change from run to run
+        seedNodes = new TreeSet<>(addresses); // sorted, because the order of a hash set can differ between runs
         seedNodes.remove(members.config().self().gossipAddress());
         members.trust.seedNodes(Set.copyOf(seedNodes));
         peers = null;
@@ -140,8 +145,9 @@ final class GossipRounds {
     }
 
     /**
-     * Raises our heartbeat for a message, but not for each of the many answers to our greetings. It would leap by hundreds, which
-     * others pass on in small steps only: for many seconds we would be heard of rarely, and our crash noticed late.
+     * Increments the heartbeat for a message, but not for each of the many responses that a joining node receives. A
+     * jump by hundreds is relayed only in small steps, so peers would receive few new heartbeats for many seconds, and
+     * would detect a crash late.
      */
     void beatForMessage() {
         if (++messagesInRound <= usualMessages() || counters.rounds > greetsUntilRound) {
@@ -149,7 +155,7 @@ final class GossipRounds {
         }
     }
 
-    /** Raises our heartbeat for an ACK, but not for each of the thousands that a transfer in small datagrams brings. */
+    /** Increments the heartbeat for an ACK, but not for each of the thousands in a transfer with small datagrams. */
     void beatForAck() {
         if (++acksInRound <= MAX_ACK_BEATS_PER_ROUND || !members.config().adaptive()) {
             beatForMessage();
@@ -160,7 +166,10 @@ final class GossipRounds {
         return 2 * Math.max(1, members.config().fanout());
     }
 
-    /** A silence may end between two rounds: then the verdict does not wait for the next. */
+    /**
+     * Evaluates liveness. If a member's timeout ends before the next round, another evaluation is scheduled for that
+     * time.
+     */
     private void judge(long nowNanos) {
         liveness.run(nowNanos);
         long nextNanos = nextNanos();
@@ -172,7 +181,7 @@ final class GossipRounds {
         }
     }
 
-    /** The time that we asked for may be over. */
+    /** Evaluates liveness if the scheduled time has come. */
     void due(long nowNanos) {
         if (isVerdictAwaited && nowNanos - verdictAtNanos >= 0) {
             judge(nowNanos);
@@ -196,7 +205,7 @@ final class GossipRounds {
         liveNodes.begin();
     }
 
-    /** Says goodbye to as many members as a round would reach. */
+    /** Announces the graceful leave to as many members as a round would contact. */
     void farewell(long nowNanos) {
         PeerSelection targets = selector.select(peers(), members.config().fanout(), random);
         syns.clear();
@@ -236,7 +245,9 @@ final class GossipRounds {
         }
     }
 
-    /** In the round that finds them: where a silence of four rounds is too long, the next one may come after the verdict. */
+    /**
+     * Probes suspects in the round that finds them. With a timeout of four rounds, the next round could be too late.
+     */
     private void askSuspects(PeerSelection targets, long nowNanos) {
         for (Member suspect : suspects.toAsk()) {
             GossipAddress target = suspect.identity().gossipAddress();
@@ -262,7 +273,7 @@ final class GossipRounds {
     private void greet(List<GossipAddress> written, long nowNanos) {
         List<GossipAddress> due = greetings.due(isQuick(), written);
         if (due.size() > usualMessages()) {
-            // A JVM that has just started takes several quick rounds to read the answers.
+            // A JVM that has just started needs several fast rounds to read the responses.
             greetsUntilRound = Math.max(counters.rounds, QUICK_ROUNDS);
         }
         for (GossipAddress address : due) {
@@ -286,7 +297,7 @@ final class GossipRounds {
         effects.send(new Effect.Send(syn, target, purpose, EngineStats.DatagramType.SYN));
     }
 
-    /** Whom to choose from; collected anew when someone came, went, lived or died. */
+    /** Returns the candidates for peer selection. They are rebuilt after a change of membership or liveness. */
     private Peers peers() {
         if (peers == null || peersVersion != members.peersVersion()) {
             peersVersion = members.peersVersion();
@@ -306,7 +317,7 @@ final class GossipRounds {
                 (member.isLive() ? live : dead).add(address);
             }
         }
-        dead.removeAll(live); // an older generation at a live member's address needs no SYN of its own
+        dead.removeAll(live); // a predecessor at a live member's address needs no SYN of its own
         return new Peers(
                 new ArrayList<>(known), new ArrayList<>(live), new ArrayList<>(dead), new ArrayList<>(seedNodes));
     }

@@ -33,19 +33,22 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's gossip protocol: Scuttlebutt reconciliation with a phi-accrual failure detector, as chitchat speaks it.
+ * The gossip protocol of one node: Scuttlebutt reconciliation with a phi accrual failure detector, compatible with
+ * chitchat.
  *
- * <p>A pure state machine. Inputs and the time go in, effects come out in order; the same configuration, inputs, times and
- * random generator give the same effects, bit for bit. It opens no socket, reads no clock, starts no thread and never
- * calls out, but for the function given to {@link #withState} and the configured liveness predicate.
+ * <p>This is a pure state machine. Its <i>driver</i> passes in inputs and the current time, and performs the returned
+ * effects in order. The same configuration, inputs, times and random generator produce the same effects, bit for bit.
+ * It opens no socket, reads no clock and starts no thread. It calls no application code except the function passed to
+ * {@link #withState} and the configured liveness predicate.
  *
- * <p>Datagrams go in and come out as bytes: identities are recognised by their bytes, our digest is a prepared image,
- * and an answer is budgeted in the version it is really sent in, all of which a message passed as a value would undo.
+ * <p>Datagrams go in and come out as bytes. This lets the engine recognize identities by their encoding, keep its
+ * digest encoded, and budget a response in the protocol version in which it is sent. Passing message objects would
+ * prevent all three.
  *
- * <p><b>Threads:</b> confined to one thread at a time; no method may be called from within another.
+ * <p><b>Threads:</b> confined to one thread at a time, and not reentrant.
  *
- * <p><b>Source:</b> van Renesse et al., <i>Efficient Reconciliation and Flow Control for Anti-Entropy Protocols</i>, 2008;
- * Hayashibara et al., <i>The φ Accrual Failure Detector</i>, 2004; chitchat 0.13.0.
+ * <p><b>Source:</b> van Renesse et al., <i>Efficient Reconciliation and Flow Control for Anti-Entropy Protocols</i>,
+ * 2008; Hayashibara et al., <i>The φ Accrual Failure Detector</i>, 2004; chitchat 0.13.0.
  */
 public final class Gossiper {
     private static final long RECOGNISE_PAUSE_NANOS = 100_000_000;
@@ -71,23 +74,24 @@ public final class Gossiper {
     private long identitiesAtNanos;
 
     /**
-     * A node that knows only itself.
+     * Creates an engine that knows no other member.
      *
-     * @param config how it takes part
-     * @param initialKeyValues its first keys, versions 1, 2, 3 … in iteration order
+     * @param config the configuration
+     * @param initialKeyValues the initial keys, which get the versions 1, 2, 3 and so on in iteration order
      * @param random the only source of randomness
-     * @param nowNanos monotonic time, ns, of any origin
-     * @throws RefusedWriteException if an initial key must not be accepted
+     * @param nowNanos the monotonic time in nanoseconds, with any origin
+     * @throws RefusedWriteException if an initial key is rejected
      */
     public Gossiper(GossipConfig config, Map<String, String> initialKeyValues, RandomGenerator random, long nowNanos) {
         this(config, null, initialKeyValues, random, nowNanos);
     }
 
     /**
-     * A node that signs its state; else as {@link #Gossiper(GossipConfig, Map, RandomGenerator, long)}.
+     * Creates an engine that signs its state. The other parameters are those of {@link #Gossiper(GossipConfig, Map,
+     * RandomGenerator, long)}.
      *
-     * @param identityKey a pair of Ed25519; null to sign nothing
-     * @throws IllegalArgumentException if it is of another kind
+     * @param identityKey an Ed25519 key pair, or null to sign nothing
+     * @throws IllegalArgumentException if the key pair is not an Ed25519 one
      */
     public Gossiper(
             GossipConfig config,
@@ -130,17 +134,17 @@ public final class Gossiper {
         announceVersions(nowNanos);
         signature.renew(nowNanos);
         ownState.beat();
-        effects.drain(); // nobody could have read what these changes replace
+        effects.drain(); // no observer can have seen the state before these changes
     }
 
-    /** {@return the configuration in force} */
+    /** {@return the current configuration} */
     public GossipConfig config() {
         return members.config();
     }
 
     /**
-     * {@return the time between the last round and the next, ns: the gossip interval, and less in the first rounds of a {@link
-     * GossipConfig#quickStart}}
+     * {@return the time from the last round to the next, in nanoseconds} This is the gossip interval, or less during
+     * the first rounds of a {@link GossipConfig#quickStart}.
      */
     public long nextRoundNanos() {
         return rounds.nextNanos();
@@ -149,9 +153,9 @@ public final class Gossiper {
     /**
      * Handles one input.
      *
-     * @param input what happened
-     * @param nowNanos monotonic time, ns, not earlier than in the previous call
-     * @return what the shell must do, in this order
+     * @param input the input
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @return the effects that the driver must perform, in order
      */
     public List<Effect> handle(Input input, long nowNanos) {
         effects.begin(nowNanos);
@@ -190,12 +194,12 @@ public final class Gossiper {
     }
 
     /**
-     * Runs a function with the state.
+     * Runs a function with access to the state.
      *
-     * @param function gets access for the time of the call; what it throws is returned in the step
-     * @param nowNanos monotonic time, ns, not earlier than in the previous call
-     * @param <T> what it returns
-     * @return its result and what the shell must do
+     * @param function the function; a runtime exception that it throws is returned in the step
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @param <T> the result type
+     * @return the function's result and the effects that the driver must perform
      */
     public <T> Step<T> withState(Function<? super ClusterAccess, ? extends T> function, long nowNanos) {
         effects.begin(nowNanos);
@@ -209,14 +213,15 @@ public final class Gossiper {
     }
 
     /**
-     * Sets an own key that was persisted by an earlier run. Like the initial keys, it is accepted even beyond {@link
-     * GossipConfig#maxStateBytes()}, so that a lower limit loses nothing.
+     * Sets a local key that was persisted by an earlier run. Like the initial keys, it is accepted even beyond
+     * {@link GossipConfig#maxStateBytes()}, so that a lower limit loses nothing.
      *
-     * @param key the key; not a reserved one
+     * @param key the key, which must not be reserved
      * @param value the value
      * @param withTtl whether to set it as {@link ClusterAccess#setWithTtl} does
-     * @param nowNanos monotonic time, ns, not earlier than in the previous call
-     * @return the result, or a {@link RefusedWriteException} as the failure, and what the shell must do
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @return the result, or a {@link RefusedWriteException} as the failure, and the effects that the driver must
+     *     perform
      */
     public Step<WriteResult> restore(String key, String value, boolean withTtl, long nowNanos) {
         return withState(access -> ownState.restore(key, value, withTtl, nowNanos), nowNanos);
@@ -235,13 +240,13 @@ public final class Gossiper {
     }
 
     /**
-     * Runs a function with the state of a node that is closed: nobody would hear of what it writes.
+     * Runs a function with read access to the state of a closed node. Writes throw {@link IllegalStateException},
+     * because they would never be replicated.
      *
-     * @param function gets access for the time of the call, whose writes throw {@link IllegalStateException}; what it throws
-     *     comes through
-     * @param nowNanos monotonic time, ns, not earlier than in the previous call
-     * @param <T> what it returns
-     * @return its result
+     * @param function the function; its exceptions propagate to the caller
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @param <T> the result type
+     * @return the function's result
      */
     public <T extends @Nullable Object> T readClosed(Function<? super ClusterAccess, T> function, long nowNanos) {
         return function.apply(access(nowNanos, true));
@@ -265,7 +270,7 @@ public final class Gossiper {
         }
     }
 
-    // With any other choice it is left to the shell, and an engine by itself writes no key.
+    // With any other choice, the driver announces the versions, so that a bare engine writes no key of its own.
     private void announceVersions(long nowNanos) {
         if (config().protocolVersion() == ProtocolChoice.V2) {
             ownState.announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes(), nowNanos);
@@ -276,8 +281,8 @@ public final class Gossiper {
         recogniseMembers(nowNanos);
         Decoded decoded = codec.decodeInPassing(datagram);
         if (decoded instanceof Envelope envelope) {
-            // Pushes are ACKs, too, and heartbeats must not race with the writes.
-            // Nor with the thousands of requests of a transfer in small datagrams: others would not believe the leap.
+            // Eager pushes are ACKs too, and the heartbeat must not rise with the write rate. Nor may it rise with the
+            // thousands of requests of a transfer in small datagrams, because peers would reject the jump.
             if (!outgoing.isStreamingTo(source)) {
                 if (!(envelope.message() instanceof Message.Ack)) {
                     rounds.beatForMessage();
@@ -292,7 +297,8 @@ public final class Gossiper {
         }
     }
 
-    // The table only saves allocations, so it may lag: else strangers who come and go would have it rebuilt each time.
+    // The table only saves allocations, so it may lag. Otherwise a churn of unverified members would rebuild it
+    // constantly.
     private void recogniseMembers(long nowNanos) {
         boolean stale = identitiesVersion != members.cluster.membershipVersion();
         if (stale && (identitiesVersion < 0 || nowNanos - identitiesAtNanos >= RECOGNISE_PAUSE_NANOS)) {

@@ -19,7 +19,7 @@ import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.ProtocolVersion;
 import org.jspecify.annotations.Nullable;
 
-/** The handshake: what a message does here, and the answer to it. */
+/** Handles the messages of the three-way handshake (SYN, SYN-ACK, ACK), and sends the responses. */
 final class HandshakeHandler {
     private final MemberRegistry members;
     private final DigestProcessor digests;
@@ -57,7 +57,7 @@ final class HandshakeHandler {
     }
 
     void handle(Envelope envelope, int requestBytes, GossipAddress source, long nowNanos) {
-        // A forged source must not make us write to ourselves, or to where nothing can be sent.
+        // A forged source address must not make this node send to itself or to an invalid address.
         if (!members.canBeElsewhere(source)) {
             return;
         }
@@ -113,8 +113,8 @@ final class HandshakeHandler {
     }
 
     /**
-     * Asks who asked and is not live: it answers with a greater heartbeat, and that is a sign of life. The source may be
-     * forged, so this shares the allowance of long answers, and each address is asked once per round.
+     * Sends a SYN in return to an initiator that is not live. Its response has a greater heartbeat, which makes it live
+     * sooner. The source may be forged, so this counts against the reply limit, and happens once per address and round.
      */
     private void askBack(ProtocolVersion version, GossipAddress source, long nowNanos) {
         if (!members.config().quickStart() || members.trust.isLiveMember(source) || !askedBack.add(source)) {
@@ -174,13 +174,13 @@ final class HandshakeHandler {
 
     private void ack(byte[] ack, int requestBytes, int most, GossipAddress target, long nowNanos) {
         charge(ack.length, requestBytes, most, target, nowNanos);
-        // Nobody waits for an empty one, and a third of all datagrams would be such.
+        // No member waits for an empty ACK, and those would be a third of all datagrams.
         if (!outgoing.toldNothing() || members.config().pushPause().isZero()) {
             reply(ack, DatagramType.ACK, target, nowNanos);
         }
     }
 
-    /** Returns how it was read if it is of version 2. */
+    /** Processes a digest, and returns its resolved form for V2, or null for other versions. */
     private @Nullable ResolvedDigest take(Digest digest, ProtocolVersion version, GossipAddress source, long nowNanos) {
         ResolvedDigest reading = version == ProtocolVersion.V2 ? outgoing.read(digest) : null;
         digests.take(reading == null ? digest : reading.numbered(), reading, source, nowNanos);

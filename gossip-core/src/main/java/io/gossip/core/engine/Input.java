@@ -5,29 +5,30 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Set;
 
-/** Something that happened outside the engine. */
+/** An event outside the engine that its driver passes to {@link Gossiper#handle}. */
 public sealed interface Input {
     /**
-     * A datagram arrived.
+     * A datagram has arrived.
      *
-     * @param datagram its bytes; not changed, not kept
-     * @param source where it came from; answers go there
+     * @param datagram the bytes, which the engine neither modifies nor keeps
+     * @param source the source address, to which responses are sent
      */
     record Received(byte[] datagram, GossipAddress source) implements Input {}
 
-    /** The gossip interval is over (or the node has just started): one round is due. */
+    /** A gossip round is due, because the gossip interval has passed or the node has just started. */
     record RoundDue() implements Input {}
 
-    /** The time of an {@link Effect.WakeLater} is over. */
+    /** The delay of an {@link Effect.WakeLater} has passed. */
     record Woken() implements Input {}
 
     /**
-     * Someone waits until others know this node's own state up to a version. An {@link Effect.KnowledgeSettled} ends it.
+     * A caller waits until other members have received this node's state up to a version. An
+     * {@link Effect.KnowledgeSettled} completes the wait.
      *
-     * @param id names it in that effect
-     * @param version a version of this node's own state, unsigned
-     * @param members for whom to wait; empty for all that are live now
-     * @param patienceNanos how long at most, ns, above 0
+     * @param id the id that identifies the wait in that effect
+     * @param version a version of this node's state, unsigned
+     * @param members the members to wait for, or an empty set for all that are live now
+     * @param patienceNanos the timeout in nanoseconds, which must be positive
      */
     record KnowledgeAwaited(long id, long version, Set<NodeIdentity> members, long patienceNanos) implements Input {
         public KnowledgeAwaited {
@@ -52,24 +53,25 @@ public sealed interface Input {
     }
 
     /**
-     * Someone asks for a handshake with an address now.
+     * A caller requests an immediate handshake.
      *
-     * @param target where to send a SYN
+     * @param target the address to which a SYN is sent
      */
     record GossipRequested(GossipAddress target) implements Input {}
 
     /**
-     * The process of a member is known to have ended, by more than its silence. The member counts as dead at once, and is
-     * live again when it speaks for itself; what others still tell of it does not suffice.
+     * The process of a member is known to have ended, from evidence other than missing heartbeats. The member is
+     * declared dead immediately. A direct heartbeat makes it live again. Relayed heartbeats do so only if they are
+     * still rising after 10 s or 10 gossip intervals, whichever is longer.
      *
-     * @param member whose it was; nothing happens if it is not listed, or has left
+     * @param member the member; nothing happens if it is unknown or has left
      */
     record ProcessGone(NodeIdentity member) implements Input {}
 
     /**
-     * The seed nodes were resolved.
+     * The names of the seed nodes have been resolved.
      *
-     * @param addresses all addresses of all seed nodes; replaces the former set
+     * @param addresses all addresses of all seed nodes, which replace the previous ones
      */
     record SeedNodesResolved(Set<GossipAddress> addresses) implements Input {
         public SeedNodesResolved {
@@ -77,17 +79,19 @@ public sealed interface Input {
         }
     }
 
-    /** Someone wants to follow the live nodes: hand out what they are now, and every change from now on. */
+    /**
+     * A caller subscribes to {@link Effect.LiveNodesChanged}, for the current live nodes and for every later change.
+     */
     record LiveNodesWatched() implements Input {}
 
     /**
-     * The node is to take part in another way from now on. Nobody is found dead, and nothing is dropped, because of the
-     * change alone: what is held beyond a lower limit stays until it goes by itself.
+     * The configuration has changed. The change alone causes no member to be declared dead and no data to be dropped.
+     * Members and data beyond a lowered limit stay until they are removed for other reasons.
      *
-     * @param config the whole configuration; what {@link GossipConfig#requireSameForLife} names must be as before
+     * @param config the whole configuration, which must pass {@link GossipConfig#requireSameForLife}
      */
     record Reconfigured(GossipConfig config) implements Input {}
 
-    /** The node is about to close: tell the others. SYN-ACKs that arrive afterwards should still be handed in. */
+    /** The node is about to close, and announces a graceful leave. The driver should still pass in the responses. */
     record LeaveRequested() implements Input {}
 }

@@ -10,19 +10,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whom a newcomer writes to besides the targets of its rounds: once to each member of a cluster that ran before it came, for else
- * each would have to hear of it from others. Members that all start together meet in the rounds.
+ * Selects the members that a joining node contacts in addition to its round targets. It contacts each member of a
+ * running cluster once, because each would otherwise have to learn of it through gossip. Members that start together
+ * meet in the ordinary rounds.
  */
 final class JoinAnnouncer {
     /**
-     * Whose heartbeat is beyond this was there before us. Quick rounds bring a member to about a hundred, so a cluster that
-     * takes seconds to start does not greet itself: that would be a storm when there is the least time for it.
+     * The heartbeat above which a member is considered older than this node. The fast first rounds bring a member to
+     * about a hundred. The members of a cluster that takes seconds to start therefore do not all contact each other,
+     * which would cause a message storm at the busiest time.
      */
     private static final int HEARTBEATS_OF_A_START = 130;
 
     private static final int MOST_PER_ROUND = 50;
 
-    /** So many, or one member in so many. */
+    /** The number of other new members that still counts as few: this many, or one member in this many. */
     private static final int FEW_NEWCOMERS = 10;
 
     private final MemberRegistry members;
@@ -34,13 +36,16 @@ final class JoinAnnouncer {
         this.versions = versions;
     }
 
-    /** Whom to greet in a round that has written to some already; {@code isNew} in the first rounds. */
+    /**
+     * Returns the addresses to contact in addition to those in {@code written}. {@code isNew} is true in the first
+     * rounds.
+     */
     List<GossipAddress> due(boolean isNew, List<GossipAddress> written) {
         if (!isNew && last.isEmpty()) {
             return last;
         }
         List<GossipAddress> due = new ArrayList<>(last);
-        // A question in version 2 names nobody: who was greeted so may have seen no rise of our heartbeat yet.
+        // A V2 SYN lists no identities, so its receiver may not have seen this node's heartbeat rise yet.
         due.removeIf(address -> versions.towards(address) != ProtocolVersion.V2);
         last = isNew && isOneOfFewNewcomers() ? next() : List.of();
         due.addAll(last);
@@ -63,7 +68,10 @@ final class JoinAnnouncer {
         return next;
     }
 
-    /** A greeting raises a heartbeat. Where hundreds come at once, all would soon look older, and each would greet each. */
+    /**
+     * Each contact raises a heartbeat. If hundreds joined at once, all would soon look old, and each would contact
+     * every other.
+     */
     private boolean isOneOfFewNewcomers() {
         List<Member> all = members.inOrder();
         long young = all.stream().filter(member -> !isOlder(member)).count();

@@ -16,18 +16,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's own state: the only one that it writes, and that nobody else may.
+ * The state of the local node, which only this node writes.
  *
- * <p>When a live member shows more of us than we have (the same generation was started twice, or our state was lost),
- * our versions move past everything that peers hold, so that they reset to what we have. To adopt what they hold would
- * bring deleted keys back; to go on above it without a reset would leave them old keys for ever. Our heartbeat
- * overtakes a greater one that they show, which heals even peers that believe whatever is greatest.
+ * <p>A live member may report more of this state than the node has, if the same generation was started twice or its
+ * state was lost. The node then moves its versions past everything that peers hold, so that they reset their copies.
+ * Adopting their state would bring deleted keys back, and continuing above it without a reset would leave them with old
+ * keys forever. The node also moves its heartbeat past a greater one that peers report, which repairs even peers that
+ * always accept the greatest.
  */
 final class LocalState {
-    /** Claims about ourselves further above what we know are not believed. */
+    /** Claims about this node that exceed its own value by more than this are ignored. */
     private static final long BELIEVABLE_GAP = 1L << 32;
 
-    /** Room between what peers hold and our new versions: nothing on the way to them can reach across it. */
+    /**
+     * The distance between the versions that peers hold and the new ones, so that no delta in transit can bridge it.
+     */
     private static final long RENUMBER_STEP = 1L << 20;
 
     private static final long RENUMBER_PAUSE_NANOS = 60_000_000_000L;
@@ -86,7 +89,7 @@ final class LocalState {
         return write(key, () -> withTtl ? node.setWithTtl(key, value, nowNanos) : node.set(key, value, nowNanos));
     }
 
-    /** Sets one of the engine's own few short keys, which must never fail. */
+    /** Sets one of the engine's few short keys, without checks, because this must never fail. */
     void announce(String key, String value, long nowNanos) {
         node.set(key, value, nowNanos).ifPresent(this::written);
     }
@@ -154,7 +157,7 @@ final class LocalState {
                 new ClusterEvent.KeysChanged(node.identity(), reset, node.maxVersion(), node.lastGcVersion(), changes));
     }
 
-    /** A live member's digest tells what it holds of us. */
+    /** Compares what a trusted peer's digest shows of this node with the actual state. */
     void heardOfSelf(long heartbeat, long lastGcVersion, long maxVersion, long nowNanos) {
         boolean beatsAhead = isAhead(heartbeat, node.heartbeat());
         boolean versionsAhead = isAhead(maxVersion, node.maxVersion());

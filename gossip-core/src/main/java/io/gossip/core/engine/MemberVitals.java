@@ -8,17 +8,19 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * What the failure detector thinks of a member.
+ * The failure detector's current values for one member.
  *
  * @param identity the member
- * @param state live, dead or left
- * @param phi suspicion now, unitless; empty until two signs of life were seen
- * @param silenceNanos time since the last sign of life that counts as silence by the detector's rule, ns; empty if there
- *     was none
- * @param detectionTimeoutNanos silence after which the member counts as dead, ns; empty while phi is
- * @param removedInNanos time until a dead member is no longer listed, ns; empty for live ones
- * @param heartbeat greatest believed heartbeat, unsigned
- * @param notBelieved why the latest state of a live member has not been believed for ten rounds, where signatures are required
+ * @param state whether it is live, dead or has left
+ * @param phi the suspicion level, or empty until an inter-arrival time has been recorded
+ * @param silenceNanos the time since the last heartbeat as the detector mode counts it, in nanoseconds, or empty if
+ *     none has arrived
+ * @param detectionTimeoutNanos the silence after which the member is declared dead, in nanoseconds, or empty while phi
+ *     is empty
+ * @param removedInNanos the time until a dead member is removed, in nanoseconds, or empty for a live member
+ * @param heartbeat the accepted heartbeat, unsigned
+ * @param notBelieved the reason why the latest state of a live member has failed signature verification for ten rounds,
+ *     or empty
  */
 public record MemberVitals(
         NodeIdentity identity,
@@ -29,7 +31,7 @@ public record MemberVitals(
         OptionalLong removedInNanos,
         long heartbeat,
         Optional<String> notBelieved) {
-    /** Those of a member whose state is not in doubt. */
+    /** Creates the values of a member without a verification failure. */
     public MemberVitals(
             NodeIdentity identity,
             MemberState state,

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
-/** Which peers the cluster may hold. */
+/** The implementations that a cluster may contain. */
 public enum Profile {
-    /** Rust peers may be members: what would harm them is refused at write time and never passed on. */
+    /** Rust members are allowed. Keys that would stop them are rejected when written, and are never relayed. */
     INTEROP,
     /** Java members only. */
     JVM

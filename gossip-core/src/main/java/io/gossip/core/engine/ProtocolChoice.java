@@ -4,25 +4,30 @@ package io.gossip.core.engine;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.Locale;
 
-/** How a node decides in which {@link ProtocolVersion} it opens handshakes. Answers always come in that of the question. */
+/**
+ * The way in which a node chooses the {@link ProtocolVersion} of its SYNs. Responses use the version of the request.
+ */
 public enum ProtocolChoice {
-    /** Always in V0, which every member can read. */
+    /** Always V0, which every member supports. */
     V0,
 
-    /** Always in V1. */
+    /** Always V1. */
     V1,
 
-    /** With each peer in the best version that it reads; V2 if both announce it in {@link ReservedKeys#PROTOCOL}. */
+    /**
+     * The highest version that each peer supports. V2 is used if both sides announce it in
+     * {@link ReservedKeys#PROTOCOL}.
+     */
     AUTO,
-    /** In V2 with each peer that announces it, in V0 with the others. */
+    /** V2 with each peer that announces it, and V0 with the others. */
     V2;
 
-    /** {@return the choice's name in options and files: {@code v0}, {@code v1}, {@code v2}, {@code auto}} */
+    /** {@return the name in options and files: {@code v0}, {@code v1}, {@code v2} or {@code auto}} */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The choice that is named after a version. */
+    /** Returns the choice that has the same name as a version. */
     public static ProtocolChoice always(ProtocolVersion version) {
         return switch (version) {
             case V0 -> V0;

@@ -5,7 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The last few addresses something was noticed about, so that it is said once and not per datagram. */
+/** A bounded set of recently seen addresses, used to act once per address instead of once per datagram. */
 final class RecentAddresses {
     private final Map<GossipAddress, Boolean> addresses = new LinkedHashMap<>();
     private final int capacity;
@@ -14,7 +14,7 @@ final class RecentAddresses {
         this.capacity = capacity;
     }
 
-    /** Returns whether the address was not among them; it is now. */
+    /** Adds an address, and returns whether it was absent. */
     boolean add(GossipAddress address) {
         if (addresses.putIfAbsent(address, Boolean.TRUE) != null) {
             return false;

@@ -1,25 +1,27 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
-/** A write that this node must not accept. The message names key, value found and bound. */
+/**
+ * Thrown when a local write is rejected. The message names the key and, for a limit, the actual and the allowed size.
+ */
 public final class RefusedWriteException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    /** Why a write is refused. */
+    /** The reason why a write was rejected. */
     public enum Reason {
-        /** Key or value holds an unpaired surrogate and has no UTF-8 form. */
+        /** The key or value contains an unpaired surrogate, and cannot be encoded in UTF-8. */
         NOT_TEXT,
-        /** Key and value together exceed the configured maximum, and might never fit a datagram. */
+        /** The key and value together exceed the configured maximum, or might not fit into a datagram. */
         TOO_LARGE,
-        /** The key would stop Rust peers; profile {@code jvm} lifts this. */
+        /** The key would stop Rust members. The profile {@code jvm} allows it. */
         HARMS_PEERS,
-        /** The key starts with {@code gossip:}, which belongs to the product. */
+        /** The key starts with {@code gossip:} or holds the node's signature, and only the library may write it. */
         RESERVED,
         /** The write would grow the cluster state beyond {@link GossipConfig#maxStateBytes()}. Deleting keys frees capacity. */
         STATE_FULL
     }
 
-    /** Why it was refused. */
+    /** The reason for the rejection. */
     private final Reason reason;
 
     RefusedWriteException(Reason reason, String message) {
@@ -27,7 +29,7 @@ public final class RefusedWriteException extends IllegalArgumentException {
         this.reason = reason;
     }
 
-    /** {@return why the write was refused} */
+    /** {@return the reason why the write was rejected} */
     public Reason reason() {
         return reason;
     }

@@ -5,70 +5,73 @@ import io.gossip.core.identity.Zones;
 import io.gossip.core.state.KeyChange;
 import java.util.List;
 
-/** Keys that belong to the product. Rust peers carry them like any other. */
+/** The keys that the library itself writes. Rust members replicate them like any other key. */
 public final class ReservedKeys {
-    /** What every reserved key starts with. */
+    /** The prefix of every reserved key. */
     public static final String PREFIX = "gossip:";
 
-    /** What a member is about to do: {@link #LEAVING}, or absent. */
+    /** The lifecycle state that a member announces: {@link #LEAVING}, or absent. */
     public static final String STATE = PREFIX + "state";
 
-    /** Where a member serves HTTP: {@code host:port}, or {@code https://host:port} where it speaks TLS. */
+    /** The address of a member's HTTP server: {@code host:port}, or {@code https://host:port} with TLS. */
     public static final String HTTP = PREFIX + "http";
 
-    /** The protocol versions that a member speaks, as numbers with commas between them. */
+    /** The protocol versions that a member supports, as comma-separated numbers. */
     public static final String PROTOCOL = PREFIX + "protocol";
 
     /** The failure domain of a member, such as an availability zone. Absent if the member has none. */
     public static final String ZONE = Zones.KEY;
 
-    /** How a member takes messages of others. */
+    /** The settings with which a member receives direct messages. */
     public static final String MESSAGES = PREFIX + "messages";
 
-    /** The TCP port of a member's life line, at the host of its gossip address. */
+    /** The TCP port of a member's life line (its liveness connection), on the host of its gossip address. */
     public static final String LIFE_LINE = PREFIX + "life-line";
 
     /** The TCP peer port of a member that has one but no {@link #LIFE_LINE}. */
     public static final String PEER_PORT = PREFIX + "peer-port";
 
-    /** The members whose processes a member has lately found gone: a JSON list of {@code generation/node-id}. */
+    /** The members whose processes a member has recently seen end, as a JSON list of {@code generation/node-id}. */
     public static final String GONE = PREFIX + "gone";
 
-    /** What a member can beyond the reference, in words with commas between them, see {@link GossipConfig#abilities()}. */
+    /** The comma-separated capabilities that a member has beyond chitchat's. See {@link GossipConfig#abilities()}. */
     public static final String CAN = PREFIX + "can";
 
     /**
-     * By which secrets a member seals and opens datagrams: their names with commas between them, first the one that seals; then, if
-     * it takes plain ones, {@code plain=accept}, or {@code plain=send} if it sends them. Absent for who seals nothing.
+     * The comma-separated names of a member's secrets, starting with the one that encrypts. They are followed by
+     * {@code plain=accept} if the member accepts plaintext datagrams, or {@code plain=send} if it sends them. The key
+     * is absent if the member encrypts nothing.
      */
     public static final String SECRETS = PREFIX + "secrets";
 
-    /** The serial numbers of the certificates that a member's secrets give its key for TLS, with commas between them. */
+    /**
+     * The comma-separated serial numbers of the TLS certificates that are derived from a member's secrets for its key.
+     */
     public static final String CERTIFICATES = PREFIX + "certificates";
 
-    /** The value of {@link #STATE} of a member that says goodbye. */
+    /** The value of {@link #STATE} while a member leaves gracefully. */
     public static final String LEAVING = "leaving";
 
-    /** Where members are on the clustered event bus, and, with more behind it, who listens to which address there. */
+    /** A member's address on the clustered event bus, and the prefix of the keys that hold its subscriptions. */
     public static final String BUS = PREFIX + "bus";
 
-    /** The TCP port at which a member takes part in consistent data, and, behind a space, its group and what it does there. */
+    /** The TCP port of a member's Raft traffic, followed by a space, its Raft group and its role in that group. */
     public static final String GROUP = PREFIX + "group";
 
     /** The prefix of a member's state for each cluster singleton that it has deployed. The name of the singleton follows. */
     public static final String SINGLETONS = PREFIX + "singleton/";
 
-    /** What each entry of a shared map begins with; sessions of web sites are among them. */
+    /** The prefix of the entries of shared maps, which include web sessions. */
     public static final String MAPS = PREFIX + "map/";
 
     private ReservedKeys() {}
 
-    /** Tells whether users may not write a key. */
+    /** Returns whether a key is reserved, so that applications cannot write it. */
     public static boolean isReserved(String key) {
         return key.startsWith(PREFIX);
     }
 
-    /** Tells whether one of some changes is of a reserved key. */
+    /** Returns whether any of the changes concerns a reserved key. */
     public static boolean anyIn(List<KeyChange> changes) {
         for (KeyChange change : changes) {
             if (isReserved(change.key())) {
@@ -79,8 +82,8 @@ public final class ReservedKeys {
     }
 
     /**
-     * Tells whether only the cluster manager may read a key. Who shows, publishes or logs keys leaves these out,
-     * whoever asks; that their member's version rises may be seen.
+     * Returns whether only the cluster manager may read a key. Code that displays, publishes or logs keys must omit
+     * these for every caller. The increase of their owner's version may be visible.
      */
     public static boolean isSecret(String key) {
         return key.startsWith(BUS) || key.startsWith(MAPS);

@@ -5,13 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a function that ran with the state, and what the shell must do because of it, even if it failed.
+ * The result of a function that had access to the state, and its effects. The driver must perform the effects even if
+ * the function failed.
  *
- * @param value what the function returned; null if it returned null or failed
- * @param failure what it threw; null if it succeeded
- * @param effects what to carry out, in order
- * @param wroteKeys whether it wrote one of the node's own keys that are not reserved, or found it to be so already
- * @param <T> what the function returns
+ * @param value the function's result, or null if it returned null or failed
+ * @param failure the exception that it threw, or null if it succeeded
+ * @param effects the effects to perform, in order
+ * @param wroteKeys whether it attempted to write a local key that is not reserved, even if nothing changed
+ * @param <T> the result type
  */
 public record Step<T>(@Nullable T value, @Nullable RuntimeException failure, List<Effect> effects, boolean wroteKeys) {
     public Step {
@@ -19,11 +20,11 @@ public record Step<T>(@Nullable T value, @Nullable RuntimeException failure, Lis
     }
 
     /**
-     * A step that wrote no key.
+     * Creates a step that wrote no key.
      *
-     * @param value what the function returned
-     * @param failure what it threw
-     * @param effects what to carry out, in order
+     * @param value the function's result
+     * @param failure the exception that it threw
+     * @param effects the effects to perform, in order
      */
     public Step(@Nullable T value, @Nullable RuntimeException failure, List<Effect> effects) {
         this(value, failure, effects, false);

@@ -2,17 +2,17 @@
 package io.gossip.core.engine;
 
 /**
- * What a write of this node's own state did.
+ * The result of a local write.
  *
- * @param outcome what happened
- * @param version the key's version after it, unsigned; 0 if the key is absent
+ * @param outcome the effect on the key
+ * @param version the key's version after the write, unsigned, or 0 if the key is absent
  */
 public record WriteResult(Outcome outcome, long version) {
-    /** What a write did. */
+    /** The effect of a write on its key. */
     public enum Outcome {
-        /** The key was not visible before; it has a new version now. */
+        /** The key was not visible before, and now has a new version. */
         CREATED,
-        /** The visible key has a new version (also: was deleted, was marked). */
+        /** The key was visible and has a new version. This includes deleting it and making it expire. */
         UPDATED,
         /** The write changed nothing. */
         UNCHANGED,

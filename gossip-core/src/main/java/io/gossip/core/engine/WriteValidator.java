@@ -6,9 +6,10 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.sending.MemberDeltaPolicy;
 
-/** What this node refuses to write, so that nothing it holds can fail to spread or harm a peer. */
+/** Rejects local writes that could not be replicated or would stop a Rust member. */
 final class WriteValidator {
-    // Header, end of stream, three block heads, node op and key-value op beside their texts.
+    // The header, the end of the stream, three block headers, and the node and key-value operations without their
+    // strings.
     private static final int OVERHEAD_BYTES = 4 + 1 + 3 * 3 + 17 + 14 + 12;
 
     private final int maxEntryBytes;
@@ -21,7 +22,7 @@ final class WriteValidator {
         this.sparesRustPeers = config.profile() == Profile.INTEROP;
     }
 
-    /** How many bytes a key and its value may take that this node is to send. */
+    /** Returns the maximum bytes of a key and its value that this node can send for an owner. */
     static int room(GossipConfig config, NodeIdentity owner) {
         return config.maxDatagramBytes() - OVERHEAD_BYTES - owner.wireLength();
     }
@@ -43,7 +44,7 @@ final class WriteValidator {
                     Reason.NOT_TEXT, "the name or value of " + describe(key) + " holds an unpaired surrogate");
         }
         long bytes = (long) Utf8.length(key) + Utf8.length(value);
-        // Our own keys are small and must always be writable: the goodbye is one of them.
+        // Reserved keys are small and must always be writable, because the graceful leave is one of them.
         int most = ReservedKeys.isReserved(key) ? room : maxEntryBytes;
         if (bytes > most) {
             throw new RefusedWriteException(

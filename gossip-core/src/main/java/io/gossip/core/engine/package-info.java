@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * The engine that ties the protocol together: inputs and the time go in, effects come out. Confined to one thread by
- * construction; opens no socket, reads no clock, starts nothing.
+ * The gossip engine: a state machine that turns inputs and the current time into effects. It is confined to one thread,
+ * opens no socket, reads no clock and starts no thread.
  */
 @NullMarked
 package io.gossip.core.engine;

@@ -3,11 +3,14 @@ package io.gossip.core.signature;
 
 import java.util.Locale;
 
-/** What a member signs, and under which key the signature stands. */
+/** The format of a signature: what it covers, and the key under which it is stored. */
 public enum SignatureForm {
-    /** Covers cluster id, identity and versions beside the keys: it fits no other member, and no later moment. */
+    /**
+     * Covers the cluster id, identity and versions as well as the keys, so it cannot be replayed for another member or
+     * version.
+     */
     OWN("gossip:signature"),
-    /** The convention {@code pubkey_signature} of other systems. Covers keys and values, and nothing else. */
+    /** The {@code pubkey_signature} convention of other systems. It covers only keys and values. */
     COMPATIBLE("pubkey_signature");
 
     private final String key;
@@ -16,12 +19,12 @@ public enum SignatureForm {
         this.key = key;
     }
 
-    /** {@return the key that holds the signature; users of a node of this form cannot write it} */
+    /** {@return the key that holds the signature} Applications cannot write this key on a node that uses this form. */
     public String key() {
         return key;
     }
 
-    /** {@return its name in settings} */
+    /** {@return the name in settings} */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a node signs, if it has a key, and what it asks of the state of others.
+ * The settings for signing the local state and for verifying the state of other members.
  *
- * @param form the one that it writes, and the only one that it reads
- * @param trustedSigners whose state it believes; empty for everybody's, signed or not
+ * @param form the format that this node writes, and the only one that it accepts
+ * @param trustedSigners the signers whose state is accepted, or an empty list to accept all state, signed or not
  */
 public record SignatureRules(SignatureForm form, List<TrustedSigner> trustedSigners) {
-    /** All state is believed. */
+    /** The default settings, which accept all state. */
     public static final SignatureRules DEFAULT = new SignatureRules(SignatureForm.OWN, List.of());
 
     /** Copies the list. */
@@ -19,7 +19,7 @@ public record SignatureRules(SignatureForm form, List<TrustedSigner> trustedSign
         trustedSigners = List.copyOf(trustedSigners);
     }
 
-    /** {@return whether only signed state is believed} */
+    /** {@return whether only signed state is accepted} */
     public boolean areRequired() {
         return !trustedSigners.isEmpty();
     }

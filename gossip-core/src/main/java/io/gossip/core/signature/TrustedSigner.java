@@ -12,18 +12,22 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Somebody whose signature makes state believed.
+ * A public key whose signatures are accepted.
  *
- * @param publicKey the 32 bytes of an Ed25519 public key, as hexadecimal digits in lower case
- * @param nodeId the only node id that it may sign for; empty for any
+ * @param publicKey the 32 bytes of an Ed25519 public key, as lowercase hexadecimal digits
+ * @param nodeId the only node id that the key may sign for, or empty for any
  */
 public record TrustedSigner(String publicKey, Optional<String> nodeId) {
-    /** What X.509 puts before the bytes of any such key. */
+    /** The prefix of every Ed25519 public key in X.509 encoding. */
     private static final String X509_HEAD = "302a300506032b6570032100";
 
     private static final String EXPECTED = "must be an Ed25519 public key, 32 bytes in hexadecimal or base64";
 
-    /** Throws an {@link IllegalArgumentException} for what is no such key, without quoting it: it may be the private one. */
+    /**
+     * Validates the signer. The exception does not quote the key, because it could be a private key given by mistake.
+     *
+     * @throws IllegalArgumentException if the key is not an Ed25519 public key, or the node id is an empty string
+     */
     public TrustedSigner {
         if (!publicKey.matches("[0-9a-f]{64}")) {
             throw new IllegalArgumentException(EXPECTED);
@@ -39,9 +43,10 @@ public record TrustedSigner(String publicKey, Optional<String> nodeId) {
     }
 
     /**
-     * Reads {@code KEY} or {@code KEY@NODE-ID}. The key is hexadecimal, base64, or the middle line of a public key in PEM.
+     * Parses {@code KEY} or {@code KEY@NODE-ID}. The key is hexadecimal, base64, or the middle line of a PEM public
+     * key.
      *
-     * @throws IllegalArgumentException if it is none of these
+     * @throws IllegalArgumentException if the text has none of these forms
      */
     public static TrustedSigner parse(String text) {
         String[] parts = text.strip().split("@", 2);
@@ -52,9 +57,9 @@ public record TrustedSigner(String publicKey, Optional<String> nodeId) {
     }
 
     /**
-     * {@return the holder of a key, for any node id}
+     * {@return a signer that may sign for any node id}
      *
-     * @throws IllegalArgumentException if it is not one of Ed25519
+     * @throws IllegalArgumentException if the key is not an Ed25519 key
      */
     public static TrustedSigner of(PublicKey key) {
         return new TrustedSigner(digits(key.getEncoded()), Optional.empty());
@@ -64,7 +69,7 @@ public record TrustedSigner(String publicKey, Optional<String> nodeId) {
         return HexFormat.of().formatHex(key).replaceFirst("^" + X509_HEAD, "");
     }
 
-    /** {@return whether these are the 64 bytes of its signature of a message} */
+    /** {@return whether {@code signature} is this signer's valid 64-byte signature of the message} */
     public boolean signed(byte[] message, byte[] signature) {
         try {
             Signature verifier = verifier(publicKey);

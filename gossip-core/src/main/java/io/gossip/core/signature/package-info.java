@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The settings of signed state: whose signatures count, and in which form. Knows no member and no state. */
+/** The settings of signed state: the trusted signers and the signature format. */
 @NullMarked
 package io.gossip.core.signature;
 

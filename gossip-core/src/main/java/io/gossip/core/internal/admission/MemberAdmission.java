@@ -19,18 +19,18 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether an identity we hold no entry for becomes a member: at once when a live member or seed node names it
- * or it speaks for itself, else when its heartbeat has risen since we first heard of it. The last is the way in for
- * members behind an address translator, whose datagrams come from an address that they do not advertise.
+ * Decides whether an unknown identity becomes a member. It does so immediately if a live member or a seed node lists
+ * it, or if it sends from its own address. Otherwise its heartbeat must have risen since it was first listed. That last
+ * rule admits members behind NAT, whose datagrams come from an address that they do not advertise.
  */
 public final class MemberAdmission {
     public static final int MAX_NODE_ID_BYTES = 1_024;
 
-    // A wire form is the node id and this beside it.
+    // The bytes of an encoded identity other than its node id.
     private static final int WIRE_BYTES_BESIDE_ID_V4 = 17;
     private static final int WIRE_BYTES_BESIDE_ID_V6 = 29;
 
-    /** Strangers replace one another no faster than this: everyone who follows the changes hears of each of them twice. */
+    /** The rate at which unverified members may replace each other. Each one causes two events for every observer. */
     private static final int EVICTIONS_PER_SECOND = 20;
 
     private final MemberRegistry members;
@@ -69,7 +69,7 @@ public final class MemberAdmission {
         toldOfCap &= members.isFull();
     }
 
-    /** Hears of an unknown identity in a digest; returns the new member if it is admitted. */
+    /** Considers an unknown identity from a digest, and returns the new member, or null if it is not admitted. */
     public @Nullable Member consider(
             NodeIdentity identity,
             long heartbeat,
@@ -84,7 +84,7 @@ public final class MemberAdmission {
         boolean remembered = deadNodes.contains(identity);
         boolean ownVoice = identity.gossipAddress().equals(source);
         if (remembered && Long.compareUnsigned(heartbeat, deadNodes.heartbeatOf(identity)) <= 0) {
-            // What we remember may be forged. Its own voice that rises twice says so, as it would for a listed member.
+            // The remembered heartbeat may be forged. Rising direct heartbeats refute it, as for a listed member.
             if (!ownVoice
                     || members.sender.listsSuccessor(digest, identity)
                     || !hearsay.hearVoice(identity, heartbeat, nowNanos, random)) {

@@ -8,12 +8,14 @@ import io.gossip.core.internal.membership.SourceTrust;
 import java.util.function.Supplier;
 
 /**
- * Bounds what a forged source can make us send to others. A SYN of 17 bytes can ask for an answer of 65 kB. So longer
- * answers to those who are not live members share one allowance: one for each address would be none, since the attacker
- * chooses the addresses. Beyond it answers are cut, not withheld, for a newcomer's first SYN looks just the same.
+ * Limits traffic amplification through forged source addresses.
+ *
+ * <p>A SYN of 17 bytes can request a response of 65 kB. Large responses to senders that are not live members therefore
+ * share one allowance. An allowance per address would be useless, since the attacker chooses the addresses. Responses
+ * beyond the allowance are truncated instead of dropped, because a joining member's first SYN looks the same.
  */
 public final class ReplyLimiter {
-    /** Answers up to this many times the request are free for anyone: forging a source gains nothing by them. */
+    /** Responses up to this multiple of the request are not limited, because they give a forger little gain. */
     private static final int FREE_REPLY_FACTOR = 3;
 
     private final Supplier<GossipConfig> config;
@@ -26,7 +28,7 @@ public final class ReplyLimiter {
         this.allowance = new TokenBucket(config.get().replyLimitBytes());
     }
 
-    /** How long the answer to a request may be. */
+    /** Returns the maximum length of the response to a request. */
     public int mostBytes(int requestBytes, GossipAddress source, long nowNanos) {
         int most = config.get().maxDatagramBytes();
         if (isFree(source)) {
@@ -37,7 +39,7 @@ public final class ReplyLimiter {
         return (int) Math.min(most, Math.max(free, allowance.available(nowNanos)));
     }
 
-    /** Takes note of the answer to a request. */
+    /** Charges a response to the allowance. */
     public void answered(int answerBytes, int requestBytes, GossipAddress source, long nowNanos) {
         if (answerBytes > FREE_REPLY_FACTOR * requestBytes && !isFree(source)) {
             allowance.take(answerBytes, nowNanos);

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Remembers whom we wrote to lately, for those who take answers from nobody else. Off by default. */
+/** Accepts responses only from addresses that were recently sent a request. It is disabled by default. */
 public final class SolicitedResponseFilter {
     private static final int CAPACITY = 4_096;
 
@@ -22,7 +22,7 @@ public final class SolicitedResponseFilter {
         if (!config.get().solicitedAnswersOnly()) {
             return;
         }
-        askedAt.remove(target); // so that it goes to the end of the order
+        askedAt.remove(target); // moves it to the end of the insertion order
         askedAt.put(target, nowNanos);
         if (askedAt.size() > CAPACITY) {
             askedAt.remove(askedAt.keySet().iterator().next());

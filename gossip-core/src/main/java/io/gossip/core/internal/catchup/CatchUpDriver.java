@@ -19,17 +19,22 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Fetches what a peer has shown and we lack, request after request, so that the time a new member needs follows the amount of
- * state and not the gossip interval. An {@linkplain GossipConfig#adaptive adaptive} engine also repeats unanswered requests.
+ * Fetches the versions that a peer has and this node lacks, with back-to-back requests. The time that a joining member
+ * needs then depends on the amount of state and not on the gossip interval. An {@linkplain GossipConfig#adaptive
+ * adaptive} engine also repeats unanswered requests.
  *
- * <p>Only the side that lacks data drives a transfer; if the other side did too, everything would be sent twice. The other side
- * adapts the size of its answers, and a repeated request is what tells it of a loss.
+ * <p>Only the side that lacks data drives a transfer, because everything would otherwise be sent twice. The other side
+ * adapts the size of its responses, and learns of a loss from the repeated request.
  *
- * <p>Nobody can use this to amplify traffic. A transfer starts only when a verified peer answers a SYN of ours. Each further
- * request needs an answer with new entries or is paid from the {@link RetryBudget}, and all share a limit per round.
+ * <p>Catch-up cannot be used to amplify traffic. A transfer starts only when a verified peer responds to a SYN of this
+ * node. Each further request needs a response with new entries or is charged to the {@link RetryBudget}, and all share
+ * a limit per round.
  */
 public final class CatchUpDriver {
-    /** Of the largest size: about 4 MB, or 40,000 small entries. Smaller datagrams count for less. */
+    /**
+     * The limit in datagrams of the largest size: about 4 MB, or 40,000 small entries. Smaller datagrams count for
+     * less.
+     */
     private static final int DATAGRAMS_PER_ROUND = 64;
 
     private static final int MAX_TRANSFERS = 64;
@@ -49,14 +54,14 @@ public final class CatchUpDriver {
     private final SolicitedResponseFilter solicited;
     private final RetryBudget retries = new RetryBudget();
 
-    /** When the last SYN went to each address that has not answered it. */
+    /** The time of the last SYN to each address that has not responded to it. */
     private final Map<GossipAddress, Long> unanswered = new LinkedHashMap<>();
 
     private final Map<GossipAddress, PeerTransfer> transfers = new LinkedHashMap<>();
     private int bytesLeft;
     private long round;
 
-    /** Counts the answers that have advanced a transfer. */
+    /** The number of responses that have advanced a transfer. */
     private long progress;
 
     public CatchUpDriver(
@@ -80,9 +85,9 @@ public final class CatchUpDriver {
         }
     }
 
-    /** Notes a SYN that we sent. */
+    /** Records a SYN that this node sent. */
     public void asked(GossipAddress target) {
-        unanswered.remove(target); // so that it goes to the end of the order
+        unanswered.remove(target); // moves it to the end of the insertion order
         unanswered.put(target, effects.nowNanos());
         if (unanswered.size() > MAX_UNANSWERED) {
             unanswered.remove(unanswered.keySet().iterator().next());
@@ -90,9 +95,9 @@ public final class CatchUpDriver {
     }
 
     /**
-     * Notes a SYN-ACK, and asks for more if it shows more.
+     * Handles a SYN-ACK, and requests more data if its digest shows more.
      *
-     * @param answeredBack whether we answered it with a SYN-ACK, which already asks for what we lack
+     * @param answeredBack whether this node responded with a SYN-ACK, which already requests what it lacks
      */
     public void synAck(Answer answer, Digest digest, boolean answeredBack, long nowNanos) {
         Long askedNanos = unanswered.remove(answer.source());
@@ -109,7 +114,7 @@ public final class CatchUpDriver {
         }
     }
 
-    /** Notes an ACK, and asks for more if it answers a request and was not the last. */
+    /** Handles an ACK, and requests more data if it responds to a request and the transfer is not complete. */
     public void ack(Answer answer, long nowNanos) {
         PeerTransfer transfer = transfers.get(answer.source());
         // Updates are pushed in ACKs too, but never in V2.
@@ -120,7 +125,7 @@ public final class CatchUpDriver {
         }
     }
 
-    /** Repeats the requests that have timed out, and asks to be woken for the others. */
+    /** Repeats the requests that have timed out, and schedules a wake-up for the others. */
     public void stepEnds(long nowNanos) {
         if (transfers.isEmpty()) {
             return;
@@ -190,7 +195,7 @@ public final class CatchUpDriver {
     }
 
     private void retry(GossipAddress peer, PeerTransfer transfer, long nowNanos) {
-        // Several peers offer the same data. While one of them delivers, asking the others would fetch it twice.
+        // Several peers offer the same data. While one of them delivers, retrying the others would fetch it twice.
         if (transfer.isOvertaken(progress) || !transfer.expectsAnswer() || !mayAsk(peer)) {
             transfer.stopTimer();
             return;

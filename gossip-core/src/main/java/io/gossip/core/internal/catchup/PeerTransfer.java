@@ -11,12 +11,14 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The catch-up from one peer: the versions that it has shown and we lack, and the timing of the request that is in flight. */
+/**
+ * The catch-up from one peer: the versions that it has and this node lacks, and the timing of the request in flight.
+ */
 final class PeerTransfer {
     private static final int MAX_RETRIES = 8;
     private static final long NO_SAMPLE = -1;
 
-    /** The max version of a member that the peer has shown, and the one that our last request showed; both unsigned. */
+    /** A member's max version in the peer's digest, and in this node's last request. Both are unsigned. */
     private static final class Wanted {
         long shown;
         long requested;
@@ -26,7 +28,7 @@ final class PeerTransfer {
     private final ProtocolVersion version;
     private final RoundTripEstimator roundTrip;
 
-    /** At most all members. */
+    /** Bounded by the member list. */
     private final Map<Member, Wanted> wanted = new LinkedHashMap<>();
 
     private boolean hasAdvanced;
@@ -41,7 +43,7 @@ final class PeerTransfer {
     private boolean isTimed;
     private long deadlineNanos;
 
-    /** The time from the first request to the last answer, if that request was repeated. */
+    /** The time from the first request to the last response, if that request was repeated. */
     private long ambiguousSampleNanos = NO_SAMPLE;
 
     PeerTransfer(MemberRegistry members, ProtocolVersion version, long handshakeNanos) {
@@ -54,7 +56,7 @@ final class PeerTransfer {
         return version;
     }
 
-    /** Adds what a digest of the peer shows beyond our versions. */
+    /** Adds the versions that the peer's digest shows beyond the local ones. */
     void want(Digest digest) {
         for (int i = 0; i < digest.size(); i++) {
             Member member = members.find(digest.identity(i));
@@ -70,7 +72,7 @@ final class PeerTransfer {
         return wanted;
     }
 
-    /** Forgets what has arrived by now, from whichever peer, and returns the members in which we are still behind. */
+    /** Drops what has arrived by now, from any peer, and returns the members whose copies are still behind. */
     Collection<Member> remaining() {
         wanted.entrySet()
                 .removeIf(entry -> !lacks(entry.getKey(), entry.getValue().shown)
@@ -88,8 +90,9 @@ final class PeerTransfer {
     }
 
     /**
-     * Notes a delta from the peer, and returns whether the next request is due. That takes progress and the answer to the last
-     * request. If the answer of an overlapping handshake were enough, two chains of requests would fetch everything twice.
+     * Records a delta from the peer, and returns whether the next request is due. That requires both progress and the
+     * response to the last request. If the response of an overlapping handshake were enough, two chains of requests
+     * would fetch everything twice.
      */
     boolean received(Delta delta, boolean broughtNews, long nowNanos) {
         boolean isAnswer = false;
@@ -112,7 +115,7 @@ final class PeerTransfer {
         return false;
     }
 
-    /** Notes whether an answer ended in the middle of a member's data. */
+    /** Records whether a response ended in the middle of a member's data. */
     void noteTruncation(Delta delta) {
         isTruncated = false;
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
@@ -123,7 +126,10 @@ final class PeerTransfer {
         }
     }
 
-    /** Whether silence means loss. A peer shows versions of dead members that it does not send, and a full state takes none. */
+    /**
+     * Returns whether a missing response means loss. A peer lists versions of dead members that it does not send, and a
+     * copy at the state limit accepts none.
+     */
     boolean expectsAnswer() {
         if (isTruncated) {
             return true;
@@ -136,7 +142,7 @@ final class PeerTransfer {
         return false;
     }
 
-    /** Notes a first request; {@code progress} counts the useful answers of all transfers so far. */
+    /** Records a first request. {@code progress} counts the useful responses of all transfers so far. */
     void requested(long nowNanos, long round, long progress, boolean timed) {
         requestedNanos = nowNanos;
         requestedRound = round;
@@ -171,7 +177,7 @@ final class PeerTransfer {
         }
     }
 
-    /** Notes an answer with nothing new. After a retry, it shows that the first request was only slow. */
+    /** Records a response with nothing new. After a retry, it shows that the first request was only slow. */
     private void answeredAgain(long nowNanos) {
         if (ambiguousSampleNanos != NO_SAMPLE) {
             roundTrip.add(ambiguousSampleNanos);
@@ -180,7 +186,7 @@ final class PeerTransfer {
         }
     }
 
-    /** Stops the retries. A late answer still continues the transfer. */
+    /** Stops the retries. A late response still continues the transfer. */
     void stopTimer() {
         isTimed = false;
     }

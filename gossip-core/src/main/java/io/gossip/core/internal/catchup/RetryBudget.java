@@ -4,9 +4,9 @@ package io.gossip.core.internal.catchup;
 import io.gossip.core.internal.sending.OutgoingMessages;
 
 /**
- * Bounds the retries of all transfers together, in packets. Data that arrives pays for as many packets as it took, so forged
- * answers gain no amplification. A small allowance per round covers transfers whose first answer is lost. It is withheld for longer
- * and longer while retries bring nothing, so that data which can never arrive costs little.
+ * Bounds the retries of all transfers together, in packets. Received data earns as many packets as it took, so forged
+ * responses gain no amplification. A small allowance per round covers transfers whose first response is lost. That
+ * allowance backs off exponentially while retries bring nothing, so that data which can never arrive costs little.
  */
 final class RetryBudget {
     private static final int PACKETS_PER_ROUND = 16;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.catchup;
 
-/** Estimates how long a peer takes to answer a request, and from that when to repeat one (RFC 9002, sections 5.3 and 6.2.1). */
+/** Estimates a peer's round-trip time, and derives the retry timeout from it (RFC 9002, sections 5.3 and 6.2.1). */
 final class RoundTripEstimator {
     /** Covers the granularity of timers and ordinary scheduling delays. */
     private static final long MIN_MARGIN_NANOS = 2_000_000;

@@ -24,43 +24,51 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends what is new at once, in an ACK that nobody asked for: to both neighbours in identity order and to others at random.
- * Whoever learns something does the same, so a write is with everybody within milliseconds. The rounds stay as they are and
- * bring what was lost.
+ * Sends updates immediately in unsolicited ACKs, to both neighbours in identity order and to random other members. Each
+ * receiver forwards what was new to it, so a write reaches all members within milliseconds. The gossip rounds continue
+ * unchanged, and repair losses.
  *
- * <p>The neighbours are what leaves nobody out: four members at random miss somebody in five of six writes. Only growth is
- * passed on, so each member pushes each change once. A reset and the first state of a newcomer are left to the rounds.
+ * <p>The neighbours ensure full coverage: four random targets would miss some member in five of six writes. Only
+ * updates that advance a copy are forwarded, so each member pushes each change once. Resets and the first state of a
+ * joining member are left to the rounds.
  *
- * <p>The pause between two pushes keeps a burst of writes from becoming a storm, and whoever forges a change from having it
- * multiplied at will. A single write never waits for it.
+ * <p>The pause between two pushes keeps a burst of writes from becoming a message storm, and limits the amplification
+ * of forged changes. An isolated write is never delayed.
  */
 public final class EagerPush {
-    /** What any network carries in one packet. What finds no room waits for the next push, but not beyond the next round. */
+    /** The size of a push. Updates that do not fit wait for the next push, but not beyond the next round. */
     public static final int MOST_BYTES = OutgoingMessages.UNFRAGMENTED_BYTES;
 
-    /** Versions told again: a delta that begins beyond what its receiver has is refused, and so are all that follow. */
+    /**
+     * The number of versions that are repeated. A delta that starts beyond the receiver's version is rejected, as are
+     * all later ones.
+     */
     private static final int REACH_BACK = 2;
 
-    /** For so many rounds after a change. By then they have brought it to whoever missed the push. */
+    /**
+     * The number of rounds for which versions are repeated. By then, gossip has delivered them to members that missed
+     * the push.
+     */
     private static final int RECENT_ROUNDS = 3;
 
     /**
-     * News of more members at once is a crowd. One packet per pause would carry some 500 changes a second, and who is left
-     * behind refuses all that follows. So a crowd goes in fewer and longer datagrams, which are compressed, and tells nothing again.
+     * The number of members with pending updates above which a bulk push is used. One packet per pause would carry
+     * about 500 changes per second, and a member that falls behind rejects all that follow. Bulk pushes are therefore
+     * rarer, longer and compressed, and repeat no versions.
      */
     private static final int CROWD = 8;
 
     private static final int CROWD_BYTES = 16_384;
     private static final int CROWD_PAUSES = 3;
 
-    /** A state has been growing from a version on, the last time in this round. */
+    /** The version above which a state has recently grown, and the last round in which it grew. */
     private record Recent(long above, long round) {}
 
-    /** What others may not know yet of a state: all above a version. */
+    /** The versions of one state that other members may not have yet: all above {@code above}. */
     private static final class News {
         final NodeState node;
         long above;
-        /** Who told us all of it; null for ourselves, or several. */
+        /** The peer that sent all of these versions, or null if they are local or came from several peers. */
         @Nullable
         GossipAddress source;
 
@@ -114,7 +122,10 @@ public final class EagerPush {
         return !members.config().pushPause().isZero();
     }
 
-    /** Takes note that a state grew beyond a version, told by {@code source}, or by ourselves if that is null. */
+    /**
+     * Records that a state grew beyond a version. {@code source} is the sender of the update, or null for a local
+     * write.
+     */
     public void grew(NodeState node, long above, @Nullable GossipAddress source) {
         if (!isOn()) {
             return;
@@ -129,14 +140,14 @@ public final class EagerPush {
         }
     }
 
-    /** What found no room so far is left to the rounds. */
+    /** Leaves the updates that have not fit so far to the gossip rounds. */
     public void roundBegins() {
         pending.values().removeIf(news -> news.isRest);
         round++;
         recent.values().removeIf(growth -> round - growth.round > RECENT_ROUNDS);
     }
 
-    /** Pushes what is new, or asks to be woken when the pause is over. */
+    /** Pushes the pending updates, or schedules a wake-up for the end of the pause. */
     public void stepEnds(long nowNanos) {
         if (pending.isEmpty()) {
             return;
@@ -160,7 +171,7 @@ public final class EagerPush {
         OutgoingMessages.News shared = null;
         OutgoingMessages.News last = null;
         for (GossipAddress target : targets()) {
-            // Nobody is told about itself: only then does a target need a datagram of its own.
+            // No member is sent its own state, so only an owner of an update needs a datagram of its own.
             boolean isOwner = pending.values().stream().anyMatch(news -> news.isOwnedBy(target));
             last = isOwner || shared == null ? write(from, target, isCrowd) : shared;
             shared = isOwner ? shared : last;
@@ -178,7 +189,7 @@ public final class EagerPush {
         }
     }
 
-    /** What is told again gives way where it leaves no room for anything new. */
+    /** Writes a push. Repeated versions are omitted if they would leave no space for new ones. */
     private OutgoingMessages.News write(Map<NodeState, Long> from, GossipAddress target, boolean isCrowd) {
         OutgoingMessages.News written =
                 outgoing.news(versions.version(), from, target, isCrowd ? CROWD_BYTES : MOST_BYTES);
@@ -196,7 +207,7 @@ public final class EagerPush {
         return from;
     }
 
-    /** Where a delta begins that is to tell what lies above a version. */
+    /** Returns the version at which a delta starts that carries everything above {@code version}. */
     public long reachBack(NodeState node, long version) {
         Recent growth = recent.get(node);
         if (growth == null || Long.compareUnsigned(growth.above, version) >= 0) {
@@ -232,8 +243,8 @@ public final class EagerPush {
     }
 
     /**
-     * Both neighbours, and others at random up to the fanout; one more if one of these does not pass news on. Neighbours are
-     * those that say they do, and anybody as long as nobody says so.
+     * Selects both neighbours, and random members up to the fanout, plus one if a random target does not forward
+     * pushes. Only members that announce the capability are neighbours, unless none does.
      */
     private Set<GossipAddress> targets() {
         List<Member> others = ring();
@@ -279,7 +290,9 @@ public final class EagerPush {
         return member.capabilities().passesOn();
     }
 
-    /** The other live members in identity order, beginning behind ourselves; collected anew when that changed. */
+    /**
+     * Returns the other live members in identity order, starting after this node. The list is rebuilt when they change.
+     */
     private List<Member> ring() {
         if (ringVersion != members.peersVersion()) {
             ringVersion = members.peersVersion();

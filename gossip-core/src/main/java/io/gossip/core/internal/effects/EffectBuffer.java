@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What the engine wants done, collected in order during one step. */
+/** Collects the effects of one step, in order. */
 public final class EffectBuffer {
     private static final int MAX_NOTICE_CHARS = 500;
 
@@ -28,7 +28,7 @@ public final class EffectBuffer {
         nowNanos = stepNanos;
     }
 
-    /** The time of the step, ns. */
+    /** Returns the time of the current step, in nanoseconds. */
     public long nowNanos() {
         return nowNanos;
     }
@@ -37,25 +37,26 @@ public final class EffectBuffer {
         pending.add(effect);
     }
 
-    /** Has a datagram sent, and counts it: one SYN may go to several. */
+    /** Adds a send effect and counts it. Counting happens here because one encoded SYN may go to several peers. */
     public void send(Effect.Send send) {
         counters.sent(send.type(), send.datagram().length);
         pending.add(send);
     }
 
     /**
-     * Has the engine woken after a time, ns, above 0, unless that happens sooner anyway. Whoever is woken too soon asks again.
+     * Requests a wake-up after a positive delay, unless an earlier one is due. A component that is woken early requests
+     * it again.
      */
     public void wakeWithin(long delayNanos) {
         alarm.want(nowNanos + delayNanos);
     }
 
-    /** The engine was woken. */
+    /** Records that a wake-up has occurred. */
     public void woken() {
         alarm.rings(nowNanos);
     }
 
-    /** Sets who is asked of each change whether readers may hear of it. */
+    /** Sets the filter that decides which events observers receive. */
     public void filter(Predicate<ClusterEvent> passes) {
         filter = passes;
     }
@@ -66,7 +67,7 @@ public final class EffectBuffer {
         }
     }
 
-    /** Reports a change of believed state, past the filter. */
+    /** Adds an event about verified state, bypassing the filter. */
     public void show(ClusterEvent event) {
         pending.add(new Effect.Changed(event));
     }
@@ -81,7 +82,7 @@ public final class EffectBuffer {
         }
     }
 
-    // Names come from strangers: none may forge a line of the log, or fill it.
+    // Names come from unverified senders, who must not be able to forge or flood log lines.
     private static String oneLine(String text) {
         String start = Utf8.shortened(text, MAX_NOTICE_CHARS);
         StringBuilder line = new StringBuilder(start.length());

@@ -8,9 +8,9 @@ import io.gossip.core.wire.DecodeError;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The engine's running totals. Plain fields, because everything that counts is in the engine and on one thread. */
+/** The engine's running totals. They are plain fields, because only the engine updates them, on one thread. */
 public final class EngineCounters {
-    /** By type of datagram. */
+    /** The datagrams and bytes by message type. */
     private static final class Tally {
         private static final DatagramType[] TYPES = DatagramType.values();
 

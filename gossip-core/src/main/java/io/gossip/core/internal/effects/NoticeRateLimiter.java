@@ -6,14 +6,14 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Lets through a few notices of each kind per minute: some are due once per address or name, and whoever invents these has
- * no end of them.
+ * Limits the notices of each kind to a few per minute. Some are issued once per address or name, and an attacker can
+ * invent any number of those.
  */
 final class NoticeRateLimiter {
     static final int PER_PERIOD = 5;
     static final long PERIOD_NANOS = 60_000_000_000L;
 
-    /** What becomes of a notice. */
+    /** The decision about one notice. */
     enum Verdict {
         SAY,
         SAY_AS_LAST,
@@ -31,7 +31,10 @@ final class NoticeRateLimiter {
 
     private final Map<Effect.Notice.Kind, Period> periods = new EnumMap<>(Effect.Notice.Kind.class);
 
-    /** The period of a kind begins with its first notice, and anew with the last one let through. */
+    /**
+     * Decides about a notice. The period of a kind starts with its first notice, and restarts with the last one
+     * allowed.
+     */
     Verdict judge(Effect.Notice.Kind kind, long nowNanos) {
         Period period = periods.get(kind);
         if (period == null || nowNanos - period.beganNanos >= PERIOD_NANOS) {

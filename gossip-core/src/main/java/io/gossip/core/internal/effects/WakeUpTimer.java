@@ -4,12 +4,12 @@ package io.gossip.core.internal.effects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The one alarm of an engine. Several parts of it ask to be woken, and ask again in each step as long as they have to: of all
- * that they ask for the soonest counts. With an alarm each, whoever woke one would have woken all, and each of them would have
- * asked for another: twice as many timers each time.
+ * The single wake-up timer of an engine. Its components request wake-ups again in each step while they need one, and
+ * the earliest request wins. With a timer per component, each wake-up would run all components and each would start
+ * another timer, so the timers would multiply.
  */
 final class WakeUpTimer {
-    /** Timers may ring a little early, and clocks differ. */
+    /** The tolerance for timers that fire slightly early, and for differences between clocks. */
     private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private boolean isSet;
@@ -30,7 +30,7 @@ final class WakeUpTimer {
         }
     }
 
-    /** {@return whether a timer is needed for {@link #wantedNanos}, because none rings by then} */
+    /** {@return whether a new timer is needed, because none fires by {@link #wantedNanos}} */
     boolean isDueSooner() {
         boolean isSooner = isWanted && (!isSet || wantedNanos - setNanos < 0);
         if (isSooner) {

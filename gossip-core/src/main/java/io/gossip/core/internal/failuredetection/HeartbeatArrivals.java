@@ -4,14 +4,14 @@ package io.gossip.core.internal.failuredetection;
 import io.gossip.core.detection.PhiAccrualDetector;
 import io.gossip.core.internal.membership.MemberRegistry;
 
-/** Tells the detector of signs of life, and which of them say something about a member's rhythm. */
+/** Reports heartbeat arrivals to the detector, and decides which of them yield a valid inter-arrival time. */
 public final class HeartbeatArrivals {
     private static final int FEW_GAPS = 5;
 
     private HeartbeatArrivals() {}
 
     /**
-     * Takes note of a sign of life at a moment of the hearing's clock. Where members start quickly, the first one suffices:
+     * Records an arrival at a time on the detector's clock. With quick start, the first arrival is enough for a sample:
      * it counts as if there had been another one interval earlier.
      */
     public static void heard(MemberRegistry members, int slot, long listenedNanos) {
@@ -22,7 +22,10 @@ public final class HeartbeatArrivals {
         heard(members, new int[] {slot}, 1, listenedNanos);
     }
 
-    /** The same of the first {@code count} of some members, for none of whom it is the first where members start quickly; overwrites them. */
+    /**
+     * Records arrivals for the first {@code count} slots, and overwrites the array. With quick start, none may be a
+     * first arrival.
+     */
     static void heard(MemberRegistry members, int[] slots, int count, long listenedNanos) {
         PhiAccrualDetector detector = members.detector;
         boolean isWaking = members.hearing().isWaking();

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Judges every member at the end of a round: who is live, who is retired, whose time is over. */
+/** Evaluates every member at the end of a round: whether it is live, retired, or due for removal. */
 public final class LivenessSweep {
     private final MemberRegistry members;
     private final EffectBuffer effects;
@@ -25,7 +25,7 @@ public final class LivenessSweep {
         this.suspects = new SuspectSelector(members.detector);
     }
 
-    /** Those whom the round has to ask. */
+    /** Returns the selector of the suspects that the round must probe. */
     public SuspectSelector suspects() {
         return suspects;
     }
@@ -34,7 +34,7 @@ public final class LivenessSweep {
         return superseded;
     }
 
-    /** Goes through the members from last to first: of one node id, the greatest generation comes first. */
+    /** Evaluates the members in reverse order, so that the greatest generation of each node id comes first. */
     public void run(long nowNanos) {
         NodeIdentity self = members.self.identity();
         List<Member> inOrder = members.inOrder();
@@ -50,7 +50,7 @@ public final class LivenessSweep {
                     : inOrder.get(i).identity();
             double phi = members.detector.phi(slot, listenedNanos);
             if (members.index.isOrdinary(slot) && phi <= phiThreshold && !suspects.isWorthALook(phi)) {
-                continue; // it stays what it is, and almost all do
+                continue; // nothing changes, as for almost all members
             }
             Member member = inOrder.get(i);
             NodeIdentity identity = member.identity();
@@ -92,8 +92,8 @@ public final class LivenessSweep {
     }
 
     /**
-     * Whether only the name of a replaced member is known. Peers do not send its keys, so it would stay listed as dead even if it
-     * left gracefully.
+     * Returns whether only the identity of a replaced member is known. Peers do not send its keys, so it would stay
+     * listed as dead even if it left gracefully.
      */
     private boolean isUnknownPredecessor(Member member) {
         if (member.isUnlisted() || member.wasEverLive() || member.node.maxVersion() != 0) {

@@ -8,16 +8,18 @@ import io.gossip.core.internal.slots.SlotArrays;
 import io.gossip.core.state.ClusterState;
 
 /**
- * What nearly all of a digest is: heartbeats of ordinary members, from somebody who may speak of them.
+ * A batch of relayed heartbeats of ordinary members from a source that may update them, which is nearly all of a
+ * digest.
  *
- * <p>Nearly all news in that is a plain rise, which changes numbers in some tables and nothing else. So it is collected, and
- * entered table by table: the columns of one table fit the processor's nearest cache, those of all do not.
+ * <p>Nearly every new heartbeat is a small increase, which only changes numbers in a few tables. The heartbeats are
+ * therefore collected and then applied one table at a time. The arrays of one table fit into the L1 cache, but those of
+ * all tables do not.
  */
 public final class RelayedHeartbeatBatch {
     private static final ThreadLocal<RelayedHeartbeatBatch> OF_THREAD =
             ThreadLocal.withInitial(RelayedHeartbeatBatch::new);
 
-    /** Who decides on a heartbeat that is no plain rise, and may matter. */
+    /** Validates a heartbeat that is not a small increase and may be significant. */
     public interface Judge {
         void weigh(int slot, long heartbeat);
     }
@@ -28,7 +30,7 @@ public final class RelayedHeartbeatBatch {
 
     private RelayedHeartbeatBatch() {}
 
-    /** An empty collection for so many at most; valid until the next one is begun on this thread. */
+    /** Returns an empty batch with the given capacity. It is valid until the next call on this thread. */
     public static RelayedHeartbeatBatch begin(int most) {
         RelayedHeartbeatBatch hearsay = OF_THREAD.get();
         if (hearsay.slots.length < most) {
@@ -39,13 +41,13 @@ public final class RelayedHeartbeatBatch {
         return hearsay;
     }
 
-    /** Notes a heartbeat, one at most of a member. */
+    /** Adds a heartbeat. A batch may hold at most one per member. */
     public void add(int slot, long heartbeat) {
         slots[size] = slot;
         heartbeats[size++] = heartbeat;
     }
 
-    /** Lets all count that were noted. */
+    /** Applies all heartbeats of the batch. */
     public void enter(MemberRegistry members, long listenedNanos, long nowNanos, Judge judge) {
         if (members.config().authenticated()) {
             HeartbeatArrivals.heard(members, slots, riseOnTrust(members.cluster, judge), listenedNanos);
@@ -61,7 +63,7 @@ public final class RelayedHeartbeatBatch {
         }
     }
 
-    /** Returns how many rose; they stand in front then. */
+    /** Accepts the small increases, moves them to the front, and returns their number. */
     private int risePlainly(HeartbeatTable known, long nowNanos) {
         int risen = 0;
         for (int i = 0; i < size; i++) {
@@ -79,9 +81,10 @@ public final class RelayedHeartbeatBatch {
     }
 
     /**
-     * Where nobody can forge, the greater of two heartbeats that are close counts, and is kept in our digest alone. One that is far off
-     * goes to the judge: it may be left from when the cluster was open, or may outvote such a one. A small lie counts even if it was
-     * refuted: a member that hears of a greater heartbeat of its own goes on from there. Returns how many rose, and keeps only their slots.
+     * Applies heartbeats from an authenticated sender. The greater of two close heartbeats wins, and is stored only in
+     * the cluster state. A distant one is validated, because it may date from before authentication was enabled, or may
+     * refute such a one. A slightly forged value counts even if it was refuted, because a member that learns of a
+     * greater heartbeat of its own continues from there. Returns the number of increases, and keeps only their slots.
      */
     private int riseOnTrust(ClusterState cluster, Judge judge) {
         int risen = 0;
@@ -90,7 +93,7 @@ public final class RelayedHeartbeatBatch {
             long known = cluster.heartbeat(slot);
             long lead = heartbeats[i] - known;
             if (known > 0 && heartbeats[i] > 0 && Math.abs(lead) <= HeartbeatValidator.ALLOWANCE) {
-                // Without a branch: no processor foresees which members have news.
+                // Branch-free, because the CPU cannot predict which heartbeats have risen.
                 int rise = Math.max(0, (int) lead);
                 cluster.heartbeat(slot, known + rise);
                 slots[risen] = slot;

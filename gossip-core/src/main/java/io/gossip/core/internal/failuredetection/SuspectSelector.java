@@ -9,18 +9,18 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The live members that are about to be called dead: they are written to before, so that a healthy one can speak for
- * itself instead of waiting to be gossiped about. That is the direct probe of SWIM (Das, Gupta, Motivala, DSN 2002),
- * made of an ordinary SYN. The verdict does not wait for the answer, so a death is found no later.
+ * Selects the live members that are about to be declared dead. They are probed first, so that a healthy one can send a
+ * direct heartbeat instead of depending on relayed ones. This is the direct probe of SWIM (Das, Gupta, Motivala, DSN
+ * 2002), sent as an ordinary SYN. The detector does not wait for the response, so a failure is detected no later.
  */
 public final class SuspectSelector {
-    /** Most asked in one round: when many fall silent at once, it is not for want of asking. */
+    /** The maximum number of probes per round. When many members fall silent at once, more probes would not help. */
     private static final int MOST = 2;
 
-    /** Asked from so many rounds before the verdict on; each may be lost on the way. */
+    /** Probing starts this many rounds before the timeout, because each probe may be lost. */
     private static final int ROUNDS_BEFORE = 4;
 
-    /** The verdict is due beyond the threshold, not at it. */
+    /** A member is dead only above the threshold, not at it. */
     private static final long BEYOND_NANOS = 1_000;
 
     private record Suspect(Member member, double phi) {}
@@ -41,7 +41,7 @@ public final class SuspectSelector {
         this.detector = detector;
     }
 
-    /** Begins anew: what follows is one look at all members. */
+    /** Starts a new sweep over all members. */
     public void begin(GossipConfig config) {
         active = config.detector().rule().asksFirst();
         threshold = config.detector().phiThreshold();
@@ -52,8 +52,9 @@ public final class SuspectSelector {
     }
 
     /**
-     * Takes a live member into account. Who was asked longest ago comes first, so that each of many gets its chance before
-     * one gets the next; of those, the most suspicious, because it has the least time left.
+     * Considers a live member for probing. The least recently probed come first, so that each suspect is probed once
+     * before any is probed twice. Among those, the highest phi comes first, because that member has the least time
+     * left.
      */
     public void consider(Member member, double phi) {
         if (active && isWorthALook(phi)) {
@@ -69,12 +70,14 @@ public final class SuspectSelector {
         }
     }
 
-    /** {@return how long until the first of them is to be called dead if it stays silent, ns; infinite if nobody is suspected} */
+    /**
+     * {@return the nanoseconds until the first suspect is dead if it stays silent, or infinity if there is no suspect}
+     */
     public double soonestVerdictNanos() {
         return soonestNanos;
     }
 
-    /** Whether phi is so high that {@link #consider} may find a live member near its verdict. */
+    /** Returns whether phi is high enough for {@link #consider} to find a member near its timeout. */
     public boolean isWorthALook(double phi) {
         return phi > threshold / 2;
     }
@@ -84,7 +87,7 @@ public final class SuspectSelector {
         return phi + ROUNDS_BEFORE * phiPerRound > threshold;
     }
 
-    /** Those whose turn it is; who asks for them asks them. */
+    /** Returns the suspects to probe, and records them as probed. */
     public List<Member> toAsk() {
         List<Member> asked = new ArrayList<>();
         for (Suspect suspect : toAsk) {

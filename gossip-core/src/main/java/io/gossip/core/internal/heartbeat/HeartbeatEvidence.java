@@ -3,7 +3,7 @@ package io.gossip.core.internal.heartbeat;
 
 import static io.gossip.core.internal.heartbeat.HeartbeatValidator.isAbove;
 
-/** Heartbeats beside the believed one that others state, and how much their rises count for. */
+/** A rising sequence of heartbeats that contradicts the accepted one, and its weight as evidence. */
 final class HeartbeatEvidence {
     private static final int PATIENCE = 8;
 
@@ -12,7 +12,7 @@ final class HeartbeatEvidence {
     int weight;
     int misses;
 
-    /** Follows a rise up to a limit; begins anew when others fall short of what was reached for too long. */
+    /** Follows an increase up to a limit. Starts over if other values fall short of the reached one too often. */
     void follow(long heartbeat, long mostRise, int weightOfRise, long nowNanos) {
         boolean begins = reached == 0 || (isAbove(reached, heartbeat) && ++misses >= PATIENCE);
         if (begins || (isAbove(heartbeat, reached) && !isAbove(heartbeat - reached, mostRise))) {

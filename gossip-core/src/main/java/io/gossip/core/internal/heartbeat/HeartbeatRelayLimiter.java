@@ -5,48 +5,48 @@ import io.gossip.core.internal.slots.SlotArrays;
 import java.util.Arrays;
 
 /**
- * Which heartbeat of each member to tell others, given which one we believe.
+ * Limits how fast the relayed heartbeat of each member follows the accepted one.
  *
- * <p>A reference peer believes the greatest heartbeat it hears and never goes back. A lie that we believe for a moment,
- * until the member's own voice refutes it, would silence the member there until its real heartbeat has caught up. So what
- * the member says itself is passed on as it is, but news by hearsay only in small steps: one at once, the rest as time goes
- * by, at twice the pace at which the member beats.
+ * <p>A chitchat peer accepts the greatest heartbeat and never lowers it. A forged value that this node accepts briefly,
+ * until a direct heartbeat refutes it, would silence the member there until its real heartbeat has caught up. Direct
+ * heartbeats are therefore relayed unchanged, but relayed ones only in small steps: one step immediately, and the rest
+ * over time, at twice the member's own rate.
  *
- * <p>Twice, because what is told at just that pace never catches up once it fell behind, as it does whenever late news
- * is followed by fresh. It is less news to others then, so their gaps grow; and when the member dies it goes on rising
- * here and there, so they take it for alive for longer. More than twice gains nothing. The price: a lie that is kept
- * alive by ever greater ones gets ahead by as many beats as the member makes meanwhile.
+ * <p>At exactly the member's rate, the value would never catch up after falling behind, which happens whenever a late
+ * heartbeat is followed by a fresh one. Peers would see fewer increases and longer inter-arrival times. After a
+ * failure, the value would also keep rising in places, which delays detection. More than twice the rate gains nothing.
+ * The cost is that a forgery that is renewed with ever greater values gets ahead by as much as the member's heartbeat
+ * rises meanwhile.
  *
- * <p>Not asked where senders are authenticated: there is neither a forger nor a reference peer, and what is believed is told.
- *
- * <p>Members are named by their slots, as in {@link HeartbeatValidator}. What is told of each is kept by the caller.
+ * <p>The limiter is not used with authenticated senders, where there is neither a forger nor a chitchat peer. Members
+ * are identified by slot, and the caller stores the relayed heartbeats.
  */
 public final class HeartbeatRelayLimiter {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    /** A rise that is always passed on at once: members raise theirs by about ten in a round. */
+    /** The increase that is always relayed immediately. A heartbeat rises by about ten per round. */
     private static final int STEP = 16;
 
-    /** How many times faster than the member beats its heartbeat may rise here. */
+    /** The maximum rate of the relayed heartbeat, as a multiple of the member's own rate. */
     private static final int HEADROOM = 2;
 
     private static final long MOST_PER_SECOND = 1_000_000;
 
     private static final long NO_OVERFLOW_NANOS = Long.MAX_VALUE / (HEADROOM * MOST_PER_SECOND);
 
-    // by slot
-    private byte[] room = {}; // what is left of a step
+    // indexed by slot
+    private byte[] room = {}; // the unused part of a step
     private long[] roomNanos = {};
     private boolean[] timed = {};
 
-    /** Its pace; 0 until we have heard its own voice for long enough to know. */
+    /** The member's heartbeat rate, or 0 until enough direct heartbeats have arrived. */
     private int[] perSecond = {};
 
     private boolean[] marked = {};
     private long[] markedHeartbeat = {};
     private long[] markedNanos = {};
 
-    /** Begins with a member, or starts over. Nothing else may be asked of a slot before. */
+    /** Initializes or resets a slot. It must be called before any other method for that slot. */
     public void start(int member) {
         if (member >= room.length) {
             makeRoom(SlotArrays.roomFor(member));
@@ -67,7 +67,7 @@ public final class HeartbeatRelayLimiter {
         markedNanos = Arrays.copyOf(markedNanos, slots);
     }
 
-    /** What to tell after a member's own voice, instead of {@code told}; earlier statements may arrive later. */
+    /** Returns the value that replaces {@code told} after a direct heartbeat. Heartbeats may arrive out of order. */
     public long afterOwnVoice(int member, long told, long stated, long nowNanos) {
         learnPace(member, stated, nowNanos);
         if (Long.compareUnsigned(stated, told) <= 0) {
@@ -78,10 +78,10 @@ public final class HeartbeatRelayLimiter {
     }
 
     /**
-     * What to tell after others spoke of a member, instead of {@code told}.
+     * Returns the value that replaces {@code told} after a relayed heartbeat.
      *
-     * @param believed what they made us believe, above {@code told}
-     * @param usualPerSecond the pace to assume of a member whose own was not heard yet, above 0
+     * @param believed the accepted heartbeat, which must be above {@code told}
+     * @param usualPerSecond the positive rate to assume for a member whose own rate is not known yet
      */
     public long afterHearsay(int member, long told, long believed, int usualPerSecond, long nowNanos) {
         int pace = perSecond[member] == 0 ? usualPerSecond : perSecond[member];
@@ -107,7 +107,7 @@ public final class HeartbeatRelayLimiter {
         return perSecond * seconds + perSecond * (elapsedNanos % NANOS_PER_SECOND) / NANOS_PER_SECOND;
     }
 
-    // Over a second at least, so that a burst of messages is not taken for its pace.
+    // Measures over at least a second, so that a burst of messages is not mistaken for the rate.
     private void learnPace(int member, long stated, long nowNanos) {
         long elapsedNanos = nowNanos - markedNanos[member];
         if (marked[member] && elapsedNanos < NANOS_PER_SECOND) {

@@ -6,56 +6,55 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which heartbeat of each member to believe.
+ * Decides which heartbeat of each member to accept.
  *
- * <p>Heartbeats are not authenticated and come from anybody's digest. Were simply the greatest one believed, a single
- * forged datagram with a huge heartbeat of a healthy member X would make X's real ones look old for ever, and our own
- * digest would carry the forgery on. So:
+ * <p>Heartbeats are not authenticated, and any digest can carry them. If the greatest one were always accepted, one
+ * forged datagram with a huge heartbeat would make a healthy member's real ones look stale forever, and the local
+ * digest would spread the forgery. A heartbeat is <i>direct</i> if it comes from the member's own address, and
+ * <i>relayed</i> otherwise. The rules are:
  *
  * <ul>
- *   <li><b>Up, by little</b> ({@link Verdict#RISE}): a rise within the allowance is believed from anybody. That leaves
- *       a forger room for small lies; they are corrected from below.
- *   <li><b>Up, by much</b>: X's own voice is believed. Hearsay is {@link Verdict#HELD} as a claim, and believed only
- *       if X is silent as far as we know and the claim itself went on to rise twice
- *       ({@link Verdict#ADOPTED_JUMP}): so a member that advanced behind a partition comes back, while a healthy one's
- *       next true heartbeat wipes the claim out. A claim that others keep falling short of is given up, and a leap no
- *       member could make does not continue one, else a forged 2^64-1 would block the truth. A member that proved to be
- *       fast, being flooded, gets a larger allowance.
- *   <li><b>Down</b> ({@link Verdict#REFUTED}): while the believed heartbeat stands still, lower ones that rise are
- *       evidence that it is false. The <i>floor</i> is what we believed before the last rise. If that rise was a
- *       <i>leap</i>, more than X's usual rises make likely in the time it took, values between floor and leap are strong
- *       evidence, and X's own voice in there settles the matter. A lie that is no leap needs no refutation: the truth
- *       overtakes it before anybody would be called dead. So values above the floor weigh little then, and X's own ones
- *       nothing: they are what lags behind. Values at or below the floor we passed already: digests of lagging peers
- *       after a true death look like that, so they weigh little, though not nothing, for a forger who raises twice lifts
- *       the floor as well. Two rising statements of X's own voice settle the matter there (restart within one
- *       generation).
- *   <li>What was refuted is <i>disowned</i> ({@link Verdict#DISOWNED}): peers that still repeat it are not believed.
- *   <li>A refutation by hearsay keeps a live member live, and does not raise a dead one ({@link Verdict#OUTVOTED}): the
- *       next rise does, which is a usual gap away if the member lives.
+ * <li><b>A small increase</b> ({@link Verdict#RISE}) within the allowance is accepted from any source. That permits
+ * small forgeries, which lower values correct later.
+ * <li><b>A large increase</b> is accepted if it is direct. A relayed one is {@link Verdict#HELD} as a claim. It is
+ * accepted only if the member is silent and the claim has itself risen twice ({@link Verdict#ADOPTED_JUMP}). A member
+ * that advanced during a partition thus returns, while a healthy member's next real heartbeat discards the claim. A
+ * claim is abandoned if other values keep falling short of it, and a jump that no member could make does not continue
+ * it. Otherwise a forged 2^64-1 would block the real value. A member that has proved to be fast, because it is flooded,
+ * gets a larger allowance.
+ * <li><b>A lower value</b> that keeps rising while the accepted one stands still is evidence that the accepted one is
+ * false ({@link Verdict#REFUTED}). The <i>floor</i> is the value accepted before the last increase. That increase was a
+ * <i>leap</i> if it exceeded what the member's usual increases make likely in that time. Values between the floor and a
+ * leap are strong evidence, and a direct one there is proof. A forgery that is no leap needs no refutation, because the
+ * real heartbeat overtakes it before the member would be declared dead. Values above the floor are then merely late, so
+ * relayed ones weigh little and direct ones nothing. Values at or below the floor also weigh little, because lagging
+ * peers send them after a real failure. They still count, because a forger who raises the value twice also lifts the
+ * floor. Two rising direct heartbeats are proof there, which covers a restart within one generation.
+ * <li>A refuted value is not accepted again from peers that still relay it ({@link Verdict#DISOWNED}).
+ * <li>A refutation by relayed values keeps a live member live, but does not revive a dead one
+ * ({@link Verdict#OUTVOTED}). The next increase does, and follows within the usual time if the member is running.
  * </ul>
  *
- * <p>Evidence counts only when X has been silent: for X's own voice longer than a mean gap, which rules out datagrams
- * that overtook each other; for hearsay half way to death, by when peers have long agreed on the last true heartbeat.
- * Any rise believed starts the evidence anew. Hearsay evidence follows the greatest lower value; if that stops rising
- * while others are heard, it starts anew too, so a forged "just below the lie" cannot block it for good.
+ * <p>Evidence counts only while the member is silent. For direct heartbeats, the silence must exceed the mean
+ * inter-arrival time, which rules out reordered datagrams. For relayed ones, phi must have reached half the threshold,
+ * by which time peers agree on the last real heartbeat. Every accepted increase resets the evidence. Relayed evidence
+ * follows the greatest lower value, and is reset if that stops rising while others arrive, so a forged value just below
+ * the accepted one cannot block it forever.
  *
- * <p>What remains: a forger can make a dead member look alive; and one who never stops can block the hearsay evidence,
- * so that nodes which hear X only through others take it for dead until he stops or X speaks to them. Only signed
- * heartbeats would cure that.
+ * <p>Two attacks remain, which only signed heartbeats would prevent. A forger can make a dead member look live. A
+ * forger who never stops can block relayed evidence, so that nodes without direct contact consider the member dead
+ * until the forger stops or the member contacts them.
  *
- * <p>All numbers are unsigned and compared by difference, so nothing special happens near 2^64.
- *
- * <p>A member is named by its slot, a small number that nobody else has as long as it is known. What is kept of all
- * members stands in columns: a digest tells of each of them, and what it touches should be close together.
+ * <p>All numbers are unsigned and compared by difference, so nothing special happens near 2^64. A member is identified
+ * by its slot. The data is stored in arrays, because a digest touches it for all members.
  */
 public final class HeartbeatValidator {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    /** Rise believed from anybody at any time; members raise theirs by one per round and per message. */
+    /** The increase that is always accepted. Members increment their heartbeat once per round and once per message. */
     public static final long ALLOWANCE = 1_000;
 
-    /** No member decodes more messages a second than this. */
+    /** An upper bound for the messages that a member can decode per second. */
     private static final long FASTEST_PER_SECOND = 1_000_000;
 
     private static final long GREATEST = -1;
@@ -67,9 +66,9 @@ public final class HeartbeatValidator {
     private final MeanHeartbeatIncrements usualRises = new MeanHeartbeatIncrements();
 
     private float hearsayPhi;
-    private int hearsayGaps; // the same, rounded down
+    private int hearsayGaps; // the same value, rounded down
 
-    // by slot
+    // indexed by slot
     private long[] believed = {};
     private long[] floor = {};
     private boolean[] timed = {};
@@ -78,7 +77,7 @@ public final class HeartbeatValidator {
     private int[] perSecond = {};
     private @Nullable Doubts[] doubts = {};
 
-    /** What speaks against the believed heartbeat. Nothing does, as a rule: so it is made when something does. */
+    /** The evidence against the accepted heartbeat. There is usually none, so it is created on demand. */
     private static final class Doubts {
         final HeartbeatEvidence claim = new HeartbeatEvidence();
         final HeartbeatEvidence lower = new HeartbeatEvidence();
@@ -86,23 +85,23 @@ public final class HeartbeatValidator {
         long ownLower;
     }
 
-    /** What became of an observed heartbeat. */
+    /** The result of validating a heartbeat. */
     public enum Verdict {
-        /** The first one: stored, and no sign of life yet. */
+        /** The first heartbeat. It is stored, but does not count as an arrival. */
         FIRST(false),
-        /** Greater, and believed. */
+        /** Greater, and accepted. */
         RISE(true),
         /** Not greater. */
         OLD(false),
-        /** Greater by more than hearsay is believed at once: not believed for now. */
+        /** Relayed and implausibly far ahead, so not accepted for now. */
         HELD(false),
-        /** Greater, but refuted before, and repeated by others: not believed. */
+        /** Greater, but relayed again after it was refuted, so not accepted. */
         DISOWNED(false),
-        /** Greater by much, and believed because it kept rising. */
+        /** Far ahead, and accepted because it kept rising. */
         ADOPTED_JUMP(true),
-        /** Lower, and believed because it kept rising while the believed one did not. */
+        /** Lower, and accepted because it kept rising while the accepted one did not. */
         REFUTED(true),
-        /** The same, of a member without phi and by hearsay: believed, and no sign of life. */
+        /** Like {@link #REFUTED}, but relayed for a member without a phi value. It does not count as an arrival. */
         OUTVOTED(false);
 
         private final boolean signOfLife;
@@ -111,36 +110,36 @@ public final class HeartbeatValidator {
             this.signOfLife = signOfLife;
         }
 
-        /** {@return whether the member is to be counted as heard from} */
+        /** {@return whether the failure detector should record an arrival} */
         public boolean isSignOfLife() {
             return signOfLife;
         }
 
-        /** {@return whether what is believed now does not go on from what was before} */
+        /** {@return whether the accepted heartbeat does not continue the previous sequence} */
         public boolean startsAnew() {
             return this == FIRST || this == REFUTED || this == OUTVOTED;
         }
     }
 
-    /** Half of the phi above which a member counts as dead makes hearsay count against the believed heartbeat. */
+    /** Creates a validator. Relayed heartbeats count as evidence once phi has reached half of the threshold. */
     public HeartbeatValidator(double phiThreshold) {
         reconfigure(phiThreshold);
     }
 
-    /** Judges by another threshold from now on; what was heard is kept. */
+    /** Changes the threshold, and keeps the recorded heartbeats. */
     public void reconfigure(double phiThreshold) {
         hearsayPhi = (float) (phiThreshold / 2);
         hearsayGaps = (int) hearsayPhi;
     }
 
-    /** The heartbeat to believe; 0 for none yet. */
+    /** Returns the accepted heartbeat, or 0 if there is none yet. */
     public long believed(int member) {
         return believed[member];
     }
 
     /**
-     * Believes a heartbeat without any question and forgets all else, as of a member that was just met, or is known from
-     * elsewhere. Nothing else may be asked of a slot before.
+     * Accepts a heartbeat without validation and resets the slot. It must be called before any other method for that
+     * slot.
      */
     public void start(int member, long heartbeat) {
         if (member >= believed.length) {
@@ -166,23 +165,25 @@ public final class HeartbeatValidator {
     }
 
     /**
-     * Whether a heartbeat is the believed one, and known to be for some time: {@link #observe} would find it {@link
-     * Verdict#OLD} whatever phi is.
+     * Returns whether a heartbeat is the accepted one and has been observed before, so that {@link #observe} would
+     * return {@link Verdict#OLD} for any phi.
      */
     public boolean isBelieved(int member, long heartbeat) {
         return heartbeat == believed[member] && timed[member];
     }
 
-    /** Whether {@link #observe} could make anything of a heartbeat by hearsay: it is greater, or the member is silent. */
+    /**
+     * Returns whether a relayed heartbeat could affect {@link #observe}, because it is greater or the member is silent.
+     */
     public boolean mayMatter(int member, long heartbeat, double phi) {
         return !timed[member] || isSilent(phi, hearsayPhi) || isAbove(heartbeat, believed[member]);
     }
 
     /**
-     * Judges a heartbeat that a digest showed for a member.
+     * Validates a heartbeat from a digest.
      *
-     * @param ownVoice whether the datagram came from the member's own advertised address
-     * @param phi the member's phi at this moment; NaN if undefined
+     * @param ownVoice whether the datagram came from the member's advertised address
+     * @param phi the member's current phi, or NaN if it is undefined
      */
     public Verdict observe(int member, long heartbeat, boolean ownVoice, double phi, long nowNanos) {
         if (believed[member] == 0 && heartbeat != 0) {
@@ -225,7 +226,10 @@ public final class HeartbeatValidator {
         return rise(member, heartbeat, phi, nowNanos);
     }
 
-    /** Believes a heartbeat if {@link #observe} would from anybody, whatever phi is: greater, no leap, and nothing is in doubt. */
+    /**
+     * Accepts a heartbeat if {@link #observe} would for any source and any phi: it is greater, it is no leap, and there
+     * is no contrary evidence. Returns whether it did.
+     */
     public boolean risePlainly(int member, long heartbeat, long nowNanos) {
         long rise = heartbeat - believed[member];
         boolean isPlain = isGreaterByLittle(member, heartbeat)
@@ -239,7 +243,7 @@ public final class HeartbeatValidator {
         return isPlain;
     }
 
-    /** Goes on from a heartbeat that was believed meanwhile without any question, if it is greater. */
+    /** Continues from a heartbeat that was accepted without validation in the meantime, if it is greater. */
     public void resume(int member, long heartbeat, long nowNanos) {
         if (isAbove(heartbeat, believed[member])) {
             believe(member, heartbeat, nowNanos, Verdict.RISE);
@@ -274,8 +278,8 @@ public final class HeartbeatValidator {
         return believe(member, heartbeat, nowNanos, Verdict.ADOPTED_JUMP);
     }
 
-    // Reordered datagrams cannot fake this: they are over within a mean gap, and the second value has to be greater.
-    // Always the latest statement is compared with, so that no forged one can stand in the way.
+    // Reordered datagrams cannot cause this: they arrive within a mean inter-arrival time, and the second value must be
+    // greater. The comparison is always with the latest direct value, so that a forged one cannot block it.
     private boolean refutesByOwnVoice(int member, long heartbeat, double phi) {
         boolean isAboveFloor = isAbove(heartbeat, floor[member]);
         if (!isSilent(phi, Math.min(1, hearsayPhi)) || (isAboveFloor && !leapt[member])) {
@@ -298,8 +302,8 @@ public final class HeartbeatValidator {
     }
 
     /**
-     * Whether a rise was more than usual in its time. Phi says how many usual gaps it took; what exceeds that is overtaken
-     * by the truth before hearsay would count against it.
+     * Returns whether an increase was unusually large for its time, which phi gives in mean inter-arrival times. The
+     * real heartbeat overtakes a smaller excess before relayed values would count against it.
      */
     static boolean isLeap(long rise, float usualRise, double phi, float hearsayPhi) {
         double gaps = Double.isNaN(phi) ? 0 : phi;
@@ -344,13 +348,13 @@ public final class HeartbeatValidator {
         return there;
     }
 
-    /** What was refuted; 0 if nothing was. */
+    /** Returns the refuted heartbeat, or 0 if there is none. */
     private long disowned(int member) {
         Doubts there = doubts[member];
         return there == null ? 0 : there.disowned;
     }
 
-    /** Drops claim and evidence; what was refuted stays so. */
+    /** Discards the claim and the evidence, and keeps only the refuted heartbeat. */
     private void doubtAnew(int member, long disowned) {
         doubts[member] = null;
         if (disowned != 0) {
@@ -358,7 +362,7 @@ public final class HeartbeatValidator {
         }
     }
 
-    // Twice the pace seen, so that a member that is flooded harder and harder is still followed.
+    // Allows twice the observed rate, so that a member under a growing flood is still followed.
     private void learnPace(int member, long rise, long elapsedNanos) {
         long seconds = Math.max(1, elapsedNanos / NANOS_PER_SECOND);
         long pace = Long.divideUnsigned(rise, seconds);
@@ -369,7 +373,10 @@ public final class HeartbeatValidator {
         }
     }
 
-    /** Rise believed after a time: {@value #ALLOWANCE}, and {@code perSecond} for each second begun. */
+    /**
+     * Returns the increase that is accepted after a time: {@value #ALLOWANCE}, plus {@code perSecond} for each started
+     * second.
+     */
     static long allowance(long perSecond, long elapsedNanos) {
         long seconds = elapsedNanos <= 0 ? 0 : (elapsedNanos - 1) / NANOS_PER_SECOND + 1;
         return ALLOWANCE + perSecond * seconds;

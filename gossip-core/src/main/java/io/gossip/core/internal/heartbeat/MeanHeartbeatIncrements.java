@@ -5,28 +5,31 @@ import io.gossip.core.internal.slots.SlotArrays;
 import java.util.Arrays;
 
 /**
- * By how much the heartbeat of each member usually rises from one sign of life to the next. Members are named by their slots.
+ * The moving average of each member's heartbeat increase from one arrival to the next, by slot.
  *
- * <p>In whole parts of a beat: conversions to floating point would take longer than all else that a rise causes.
+ * <p>It uses fixed-point arithmetic, because conversions to floating point would take longer than all other work for a
+ * heartbeat.
  */
 final class MeanHeartbeatIncrements {
     private static final int PARTS = 256;
 
-    /** Assumed of a member that was not heard rise yet; members raise theirs by about ten in a round. */
+    /** The initial value. A heartbeat rises by about ten per round. */
     private static final int FIRST = 16;
 
-    /** More than any member makes between two signs of life; in parts it still fits an {@code int}. */
+    /** A cap above any real increase that still fits into an {@code int} in fixed-point form. */
     private static final int GREATEST = 1 << 20;
 
-    /** The last rise moves the usual one by an eighth. */
+    /** Each increase moves the average by an eighth of the difference. */
     private static final int REMEMBERED = 8;
 
-    /** One rise counts for this many usual ones at most, so that a lie does not make the next one look usual. */
+    /**
+     * The cap on one increase, as a multiple of the average, so that one forgery does not make the next look normal.
+     */
     private static final int MOST_LEARNT = 4;
 
     private int[] parts = {};
 
-    /** Begins with a member, or starts over. Nothing else may be asked of a slot before. */
+    /** Initializes or resets a slot. It must be called before any other method for that slot. */
     void start(int member) {
         if (member >= parts.length) {
             parts = Arrays.copyOf(parts, SlotArrays.roomFor(member));
@@ -34,17 +37,17 @@ final class MeanHeartbeatIncrements {
         parts[member] = FIRST * PARTS;
     }
 
-    /** In beats; never below 1, as no rise is. */
+    /** Returns the average, which like every increase is at least 1. */
     float of(int member) {
         return (float) parts[member] / PARTS;
     }
 
-    /** Whether an unsigned rise is at most so many usual ones. */
+    /** Returns whether an unsigned increase is at most a multiple of the average. */
     boolean isWithin(int member, long rise, int times) {
         return rise >= 0 && rise <= GREATEST && rise * PARTS <= (long) parts[member] * times;
     }
 
-    /** Takes an unsigned rise into account. */
+    /** Adds an unsigned increase to the average. */
     void learn(int member, long rise) {
         int usual = parts[member];
         int beats = rise < 0 || rise > GREATEST ? GREATEST : (int) rise;

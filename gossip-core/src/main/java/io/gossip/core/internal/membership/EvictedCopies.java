@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members whose keys were evicted while they were not live; at most all members.
+ * The members whose keys were evicted while they were not live. It is bounded by the member list.
  *
- * <p>An evicted copy has no entries but keeps versions, because a peer sends a member again whenever a digest shows less than the
- * peer has. These versions only say "do not send this". Readers see an empty state at version 0, the copy is never relayed, and
- * its owner, which would take the versions for a confirmation, is shown version 0.
+ * <p>An evicted copy has no entries but keeps its versions, because a peer sends a member again whenever a digest shows
+ * less than the peer has. These versions only mean "do not send this". Readers see an empty state at version 0, and the
+ * copy is never relayed. Its owner is shown version 0, because it would treat the versions as a confirmation.
  */
 public final class EvictedCopies {
     private final MemberRegistry members;
@@ -56,7 +56,10 @@ public final class EvictedCopies {
         members.index.update(member);
     }
 
-    /** Whether the owner of an evicted copy may be listening at an address. It is not if a live member has taken the address. */
+    /**
+     * Returns whether the owner of an evicted copy may be listening at an address. It is not if a live member has the
+     * address.
+     */
     public boolean mayHaveOwnerAt(GossipAddress address) {
         return !byAddress.isEmpty() && byAddress.containsKey(address) && !members.trust.isLiveMember(address);
     }

@@ -9,9 +9,11 @@ import io.gossip.core.state.ClusterState;
 import java.util.List;
 
 /**
- * The two heartbeats that we have of each member, by slot: the one we believe, and the one our digest tells, which stands in the
- * cluster state. Where anybody can forge, what is told follows what is believed, and may lag behind. Where nobody can, they are
- * one: most rises go into the cluster state alone, and the rules for belief {@linkplain #resume catch up} when they are needed.
+ * The accepted and the relayed heartbeat of each member, by slot. The relayed one is stored in the cluster state.
+ *
+ * <p>Without authentication, the relayed heartbeat follows the accepted one and may lag behind it. With authentication,
+ * they are equal: most increases go only into the cluster state, and the validator {@linkplain #resume catches up} when
+ * it is needed.
  */
 public final class HeartbeatTable {
 
@@ -20,7 +22,7 @@ public final class HeartbeatTable {
     private final HeartbeatRelayLimiter told = new HeartbeatRelayLimiter();
     private boolean isAuthenticated;
 
-    /** The pace to assume of a member whose own was not heard yet. */
+    /** The heartbeat rate to assume for a member whose own rate is not known yet. */
     private int usualPerSecond;
 
     HeartbeatTable(ClusterState cluster, GossipConfig config) {
@@ -30,7 +32,7 @@ public final class HeartbeatTable {
         this.usualPerSecond = usualPerSecond(config);
     }
 
-    // One beat for the round, and one for each message: of an exchange one side hears one, the other two.
+    // One increment per round and one per message. In a handshake, one side receives one message and the other two.
     private static int usualPerSecond(GossipConfig config) {
         double roundsPerSecond = 1e9 / config.gossipInterval().toNanos();
         return (int) Math.max(1, Math.min(1_000_000, (1 + 3 * config.fanout()) * roundsPerSecond));
@@ -50,7 +52,7 @@ public final class HeartbeatTable {
         tellAnew(slot, believed.believed(slot));
     }
 
-    /** Begins with a member that was just met. */
+    /** Initializes the slot of a new member. */
     void start(int slot, long heartbeat) {
         believed.start(slot, heartbeat);
         tellAnew(slot, heartbeat);
@@ -61,12 +63,12 @@ public final class HeartbeatTable {
         cluster.heartbeat(slot, heartbeat);
     }
 
-    /** Unsigned. */
+    /** Returns the accepted heartbeat, unsigned. */
     public long believed(int slot) {
         return isAuthenticated ? cluster.heartbeat(slot) : believed.believed(slot);
     }
 
-    /** Due before a heartbeat is weighed by {@link #isBelieved} and {@link #observe}. */
+    /** Updates the validator. It must be called before {@link #isBelieved} and {@link #observe}. */
     public void resume(int slot, long nowNanos) {
         if (isAuthenticated) {
             believed.resume(slot, cluster.heartbeat(slot), nowNanos);
@@ -83,7 +85,7 @@ public final class HeartbeatTable {
         return believed.mayMatter(slot, heartbeat, phi);
     }
 
-    /** Judges a heartbeat as {@link HeartbeatValidator#observe} does, and has our digest follow. */
+    /** Validates a heartbeat with {@link HeartbeatValidator#observe}, and updates the relayed one. */
     public Verdict observe(int slot, long heartbeat, boolean ownVoice, double phi, long nowNanos) {
         Verdict verdict = believed.observe(slot, heartbeat, ownVoice, phi, nowNanos);
         if (isAuthenticated) {
@@ -103,7 +105,10 @@ public final class HeartbeatTable {
         return believed.risePlainly(slot, heartbeat, nowNanos);
     }
 
-    /** Has our digest follow a heartbeat that others made us believe, in steps: its readers may have no way back from a lie. */
+    /**
+     * Moves the relayed heartbeat towards an accepted one in steps, because Rust members cannot recover from a forged
+     * value.
+     */
     public void passOn(int slot, long heartbeat, long nowNanos) {
         cluster.heartbeat(slot, told.afterHearsay(slot, cluster.heartbeat(slot), heartbeat, usualPerSecond, nowNanos));
     }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Publishes the states of the live nodes when one joins, is lost or changes its max version. The extra liveness
- * predicate filters what is published and nothing else.
+ * Publishes the states of the live nodes when the set changes or one of them has a new max version. The extra liveness
+ * predicate only filters what is published.
  */
 public final class LiveNodesPublisher {
     private final MemberRegistry members;
@@ -24,14 +24,17 @@ public final class LiveNodesPublisher {
         this.effects = effects;
     }
 
-    /** Nobody watched so far, or someone new does: what was published before does not count. */
+    /** Starts publishing for a new subscriber, regardless of what was published before. */
     public void begin() {
         watched = true;
         published = Map.of();
         check();
     }
 
-    /** Costs one pass over the members, and nothing while nobody watches. */
+    /**
+     * Publishes if anything has changed. This takes one pass over the members, and nothing while there is no
+     * subscriber.
+     */
     public void check() {
         if (!watched) {
             return;
@@ -53,7 +56,7 @@ public final class LiveNodesPublisher {
         }
     }
 
-    // The predicate is the user's: what it throws must not stop the round.
+    // The predicate is application code, and its exceptions must not abort the round.
     private boolean passes(NodeSnapshot snapshot) {
         Predicate<NodeSnapshot> predicate = members.config().livenessPredicate();
         try {

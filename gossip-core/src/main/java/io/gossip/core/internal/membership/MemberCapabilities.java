@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a member tells of itself in {@link ReservedKeys#CAN}, as words with commas between them.
+ * The optional features that a member announces in {@link ReservedKeys#CAN}, as comma-separated words.
  *
- * @param passesOn whether it passes on at once what it learns: {@code push}
- * @param givesReceipts whether it says when asked how far it knows a member: {@code receipts}
- * @param intervalMillis time between two of its rounds, ms: {@code interval=1000}; 0 if it does not tell
+ * @param passesOn whether it forwards eager pushes: {@code push}
+ * @param givesReceipts whether it responds to receipt requests: {@code receipts}
+ * @param intervalMillis its gossip interval in milliseconds, as in {@code interval=1000}, or 0 if it announces none
  */
 public record MemberCapabilities(boolean passesOn, boolean givesReceipts, long intervalMillis) {
     static final MemberCapabilities NONE = new MemberCapabilities(false, false, 0);
@@ -23,7 +23,9 @@ public record MemberCapabilities(boolean passesOn, boolean givesReceipts, long i
 
     private record Read(String said, MemberCapabilities abilities) {}
 
-    /** The members of a cluster mostly say the same, and each reads it of each. */
+    /**
+     * The last parsed value. The members of a cluster mostly announce the same, and each parses that of every other.
+     */
     private static volatile Read last = new Read("", NONE);
 
     static MemberCapabilities of(String said) {
@@ -60,7 +62,7 @@ public record MemberCapabilities(boolean passesOn, boolean givesReceipts, long i
         return String.join(",", words);
     }
 
-    /** {@return the words; empty for none} */
+    /** {@return the comma-separated words, or an empty string for none} */
     @Override
     public String toString() {
         List<String> words = new ArrayList<>();

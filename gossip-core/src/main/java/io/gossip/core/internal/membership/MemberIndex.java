@@ -14,11 +14,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the other members, by identity and by slot ({@link NodeState#slot}).
+ * Finds the other members by identity and by {@linkplain NodeState#slot slot}.
  *
- * <p>A digest names all of them, and of almost all of them it says nothing that changes more than a few numbers. So
- * what has to be known of each entry stands here in columns, and the {@link Member} itself is looked at only if there
- * is something special about it: with many members, the time goes by waiting for memory.
+ * <p>A digest lists all members, and for almost all of them it changes only a few numbers. The data needed for each
+ * entry is therefore kept in arrays here, and the {@link Member} object is read only in special cases. With many
+ * members, the cost is dominated by cache misses.
  */
 public final class MemberIndex {
     private static final int NOBODY = -1;
@@ -33,7 +33,7 @@ public final class MemberIndex {
     private int found;
     private long updates;
 
-    // by slot
+    // indexed by slot
     private @Nullable Member[] bySlot = {};
     private GossipAddress[] addresses = {};
     private int[] addressHashes = {};
@@ -74,7 +74,7 @@ public final class MemberIndex {
         return byIdentity.size();
     }
 
-    /** The member in the slot of one that is there. */
+    /** Returns the member in an occupied slot. */
     public Member at(int slot) {
         Member member = bySlot[slot];
         if (member == null) {
@@ -89,10 +89,10 @@ public final class MemberIndex {
     }
 
     /**
-     * The slot of a member, negative if there is none. Digests and deltas name members in order, so the neighbours of the
-     * one found last are tried first.
+     * Returns the slot of a member, or a negative number if it is unknown. Digests and deltas list members in order, so
+     * the neighbours of the last result are tried first.
      */
-    @SuppressWarnings("ReferenceEquality") // a recognised identity is the very instance that we keep
+    @SuppressWarnings("ReferenceEquality") // the decoder returns the same instance for a known identity
     public int slotOf(NodeIdentity identity) {
         if (isInOrder()) {
             if (found > 0 && identities[found - 1] == identity) {
@@ -110,7 +110,10 @@ public final class MemberIndex {
         return member.slot();
     }
 
-    /** So many are about to be looked for. If that is most, the order is worth bringing up to date: it serves until members change. */
+    /**
+     * Announces a number of lookups. If they cover most members, it pays to update the order, which lasts until
+     * membership changes.
+     */
     public void expectLookups(int count) {
         if (2 * count > size()) {
             inOrder();
@@ -122,8 +125,8 @@ public final class MemberIndex {
     }
 
     /**
-     * All in identity order, unlisted ones included. The list is replaced when membership changes, and what follows from the order is
-     * brought up to date with it: positions, who shares a node id, and so who is ordinary.
+     * Returns all members in identity order, including unlisted ones. The list is replaced when membership changes.
+     * That also updates what depends on the order: positions, shared node ids, and which members are ordinary.
      */
     public List<Member> inOrder() {
         if (!isInOrder()) {
@@ -141,7 +144,7 @@ public final class MemberIndex {
         return inOrder;
     }
 
-    /** The states of those whom our digest tells of, ourselves among them, in identity order; a new list. */
+    /** Returns a new list of the states in the local digest, including the local one, in identity order. */
     public List<NodeState> inDigest() {
         List<NodeState> included = new ArrayList<>(size() + 1);
         for (NodeState node : cluster.inOrder()) {
@@ -173,50 +176,55 @@ public final class MemberIndex {
                 && all.get(i).nodeId().equals(all.get(i + 1).nodeId());
     }
 
-    /** The slot of the member at a position of {@link #inOrder}, as that was made last. */
+    /** Returns the slot of the member at a position in the last list that {@link #inOrder} built. */
     public int slotInOrder(int position) {
         return slots[position];
     }
 
-    /** Whether this is the address that the member advertises. */
+    /** Returns whether the member advertises this address. */
     public boolean isAt(int slot, GossipAddress address) {
         return mayBeAt(slot, address) && addresses[slot].equals(address);
     }
 
-    /** The same without a look at the address, and so true for another address once in a great while. */
+    /** Like {@link #isAt}, but compares only hash codes, and so has rare false positives. */
     public boolean mayBeAt(int slot, GossipAddress address) {
         return addressHashes[slot] == address.hashCode();
     }
 
-    /** Whether a member is as almost all are: see {@link Member#isOrdinary}. */
+    /** Returns the cached result of {@link Member#isOrdinary}. */
     public boolean isOrdinary(int slot) {
         return ordinary[slot];
     }
 
-    /** To be called after each transition of a member, whether or not {@link Member#isOrdinary} can have changed by it. */
+    /**
+     * Updates the cache. It must be called after each transition of a member, even if {@link Member#isOrdinary} cannot
+     * have changed.
+     */
     public void update(Member member) {
         ordinary[member.slot()] = member.isOrdinary();
         updates++;
     }
 
-    /** Grows with each {@link #update}. */
+    /** Returns the number of calls to {@link #update}. */
     public long updates() {
         return updates;
     }
 
-    /** From now on the members are mentioned by another digest. */
+    /** Starts recording the members that a new digest lists. */
     public void digestBegins() {
         Arrays.fill(mentioned, false);
     }
 
-    /** Takes note that the digest mentions a member; returns whether it did not before: an identity counts once. */
+    /**
+     * Records that the digest lists a member, and returns whether this is the first time. An identity counts only once.
+     */
     public boolean mention(int slot) {
         boolean first = !mentioned[slot];
         mentioned[slot] = true;
         return first;
     }
 
-    /** Whether the last digest mentions a member. */
+    /** Returns whether the last digest lists a member. */
     public boolean isMentioned(Member member) {
         return mentioned[member.slot()];
     }

@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members this node knows, itself included, and the transitions of their lives. Every transition that a reader could
- * notice is reported here, and only here.
+ * The members that this node knows, including itself, and their lifecycle transitions. Every transition that an
+ * observer can see emits its event here, and only here.
  */
 public final class MemberRegistry {
     private static final int RISES_OF_A_VOICE = 2;
@@ -67,12 +67,12 @@ public final class MemberRegistry {
         this.hearing = config.detector().rule().hearing(config.gossipInterval().toNanos(), config.fanout());
     }
 
-    /** The settings in force. */
+    /** Returns the current configuration. */
     public GossipConfig config() {
         return config;
     }
 
-    /** Before anything is judged by the new settings; whoever is live must not look silent because of them. */
+    /** Applies a new configuration before it is first used, so that the change makes no live member look silent. */
     public void reconfigure(GossipConfig wanted, long nowNanos) {
         long oldNanos = config.gossipInterval().toNanos();
         long newNanos = wanted.gossipInterval().toNanos();
@@ -109,12 +109,17 @@ public final class MemberRegistry {
         return index.find(identity);
     }
 
-    /** All other members in identity order, unlisted ones included; the list is replaced when membership changes. */
+    /**
+     * Returns all other members in identity order, including unlisted ones. The list is replaced when membership
+     * changes.
+     */
     public List<Member> inOrder() {
         return index.inOrder();
     }
 
-    /** Whether another member can be written to at an address: not our own, and one that datagrams can be sent to. */
+    /**
+     * Returns whether another member could be at an address: it is not the local one, and datagrams can be sent to it.
+     */
     public boolean canBeElsewhere(GossipAddress address) {
         return !address.equals(config.self().gossipAddress()) && !address.isWildcard() && address.port() != 0;
     }
@@ -123,17 +128,20 @@ public final class MemberRegistry {
         return index.size() + 1 >= config.maxMembers();
     }
 
-    /** Grows whenever the set of members in our digest changes. */
+    /** Returns a number that increases whenever the set of members in the local digest changes. */
     public long digestVersion() {
         return digestVersion;
     }
 
-    /** Grows whenever that set changes, or one of all members becomes live or ceases to be, or leaves or enters the list. */
+    /** Returns a number that increases whenever that set or the liveness of a member changes. */
     public long standingVersion() {
         return digestVersion + standingVersion;
     }
 
-    /** Grows whenever a member comes, goes, becomes live or ceases to be, or is taken off the list or put back. */
+    /**
+     * Returns a number that increases whenever a member is added, removed, unlisted or relisted, or its liveness
+     * changes.
+     */
     public long peersVersion() {
         return cluster.membershipVersion() + standingVersion + listingVersion;
     }
@@ -156,7 +164,7 @@ public final class MemberRegistry {
         return member;
     }
 
-    /** The member was vouched for, or lived by its own voice: it is a stranger no longer. */
+    /** Marks a member as verified, because a trusted source listed it or its direct heartbeats made it live. */
     public void prove(Member member) {
         if (member.isStranger()) {
             strangers.remove(member);
@@ -207,7 +215,7 @@ public final class MemberRegistry {
         effects.changed(new ClusterEvent.MemberAlive(member.identity()));
     }
 
-    /** Has a member live as soon as it is heard, where members start quickly; else, and for all others, a round decides. */
+    /** With quick start, makes a member live as soon as its heartbeat arrives. Otherwise the next round decides. */
     public void greet(Member member, long listenedNanos, long nowNanos) {
         if (!startsQuickly()
                 || member.isLive()
@@ -237,8 +245,8 @@ public final class MemberRegistry {
     }
 
     /**
-     * Takes note that a stranger showed a greater heartbeat in its own voice. Once makes it live where members start quickly;
-     * but anybody can forge that with two datagrams, so it stays within the bounds of strangers until the next time.
+     * Records an increase of an unverified member's direct heartbeat. With quick start, one increase makes the member
+     * live. Anyone can forge that with two datagrams, so the limits for unverified members apply until the second.
      */
     public void spoke(Member member) {
         if (member.origin() != Member.Origin.SPOKE) {
@@ -250,12 +258,12 @@ public final class MemberRegistry {
         }
     }
 
-    // The reference's rule knows nothing of it.
+    // The mode that imitates chitchat has no quick start.
     public boolean startsQuickly() {
         return config.quickStart() && config.detector().rule() != DetectorRule.REFERENCE;
     }
 
-    /** How often a member became live that had been live before. */
+    /** Returns how often a member that had been live before became live again. */
     public long revivals() {
         return revivals;
     }
@@ -267,7 +275,7 @@ public final class MemberRegistry {
                 member.identity(), Double.isNaN(phi) ? OptionalDouble.empty() : OptionalDouble.of(phi)));
     }
 
-    /** The process of a member is known to have ended: whatever is still heard of it is old. */
+    /** Declares a member dead because its process is known to have ended. Heartbeats that still arrive are stale. */
     public void processGone(NodeIdentity identity, long nowNanos) {
         Member member = find(identity);
         if (member == null || member.isLeaving()) {
@@ -280,7 +288,7 @@ public final class MemberRegistry {
         }
     }
 
-    /** A member that was taken for gone spoke for itself. */
+    /** Records that a member whose process was reported as ended is running. */
     public void cameBack(Member member, long listenedNanos, long nowNanos) {
         member.markReturned();
         boolean beats = detector.isLive(member.slot(), listenedNanos);
@@ -289,7 +297,7 @@ public final class MemberRegistry {
         }
     }
 
-    /** Looks after a member's keys changed for what they mean to us. */
+    /** Applies the announced interval and the graceful leave after a member's keys have changed. */
     public void noticeKeys(Member member, long nowNanos) {
         if (!member.isEvicted()) { // a member that has left stays left without its keys
             applyAnnouncedInterval(member);
@@ -308,7 +316,7 @@ public final class MemberRegistry {
         }
     }
 
-    /** Notes that a member announced its graceful leave at a version, unsigned. */
+    /** Records that a member announced its graceful leave at a version, unsigned. */
     public void noticeGoodbye(Member member, long version, long nowNanos) {
         if (member.startLeaving(version, nowNanos)) {
             becomeLeft(member, nowNanos);
@@ -324,7 +332,7 @@ public final class MemberRegistry {
         }
     }
 
-    /** The goodbye no longer holds; the member counts as dead until it is live. */
+    /** Disregards a graceful leave. The member counts as dead until it becomes live. */
     public void lapseGoodbye(Member member) {
         member.cancelLeave();
         index.update(member);
@@ -345,10 +353,10 @@ public final class MemberRegistry {
         index.update(member);
     }
 
-    /** Takes a dead member off the list; its entry in the digest stays until its time is over. */
+    /** Hides a dead member from readers. Its digest entry stays until it is scheduled for deletion. */
     public void unlist(Member member) {
         member.unlist();
-        // One that is dead only for having a successor would be back with that one's end, without a sign of life.
+        // A retired member would otherwise become live when its successor ends, without any new heartbeat.
         detector.forgetIntervals(member.slot());
         index.update(member);
         listingVersion++;
@@ -364,14 +372,17 @@ public final class MemberRegistry {
         effects.show(new ClusterEvent.KeysChanged(member.identity(), true, now.maxVersion(), now.lastGcVersion(), all));
     }
 
-    /** Forgets a member for good, but for its last heartbeat. */
+    /** Removes a member, and remembers only its identity and last heartbeat. */
     public void remove(Member member) {
         long heartbeat = heartbeats.believed(member.slot());
         forget(member);
         deadNodes.remember(member.identity(), heartbeat);
     }
 
-    /** Forgets a stranger as if it had never been: else a flood of strangers would wash real members out of the memory. */
+    /**
+     * Removes an unverified member without remembering it, so that a flood of them cannot displace real removed
+     * members.
+     */
     public void evict(Member stranger) {
         forget(stranger);
     }

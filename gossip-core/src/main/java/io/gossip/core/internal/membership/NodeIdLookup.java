@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds members that have one node id: the runs of one node, and the same run at another address. They stand side by side in
- * identity order; the ordered list is not asked, for it is made anew after each newcomer.
+ * Finds the members that share a node id: the generations of one node, and the same generation at another address. They
+ * are adjacent in identity order. The ordered member list is not used, because it is rebuilt after each new member.
  */
 final class NodeIdLookup {
     private final ClusterState cluster;
@@ -23,7 +23,7 @@ final class NodeIdLookup {
         this.index = index;
     }
 
-    /** {@return the other members with its node id, this node left out} */
+    /** {@return the other members with the same node id, excluding this node} */
     List<Member> of(Member member) {
         List<Member> others = new ArrayList<>(0);
         for (NodeState node = cluster.before(member.identity());
@@ -60,7 +60,7 @@ final class NodeIdLookup {
         }
     }
 
-    // Twins differ in nothing but the address, the last thing identities are sorted by: so they are neighbours.
+    // Duplicates differ only in the address, which is the last sort key of identities, so they are adjacent.
     private @Nullable NodeIdentity twinOf(NodeIdentity identity) {
         NodeState before = cluster.before(identity);
         if (before != null && isTwin(before.identity(), identity)) {

@@ -9,27 +9,28 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Whose word counts about whom, judged by the address a datagram came from.
+ * Determines from the source address of a datagram which members it may update.
  *
- * <p>The protocol has no authentication, so the address is all there is. The rule is: <em>strangers speak only for
- * themselves</em>. A live member or a seed node may name members we do not know; an address at which a member has ever
- * been live may tell of members we know; anyone else is heard only about the identity that advertises the very address
- * the datagram came from. It does not stop those who join as a member and lie from then on, or who forge the address of
- * a live one: only authentication will. Where the transport has that, every source vouches: so no member is ever a stranger, and
- * the rules for those have nothing to do.
+ * <p>The protocol has no authentication, so the address is the only evidence. The principle is that <em>an unverified
+ * sender speaks only for itself</em>. A live member or a seed node may introduce unknown members. An address at which a
+ * member has ever been live may update known members. Any other address may update only the identity that advertises
+ * it.
+ *
+ * <p>This does not stop an attacker who joins as a member or forges the address of a live one. Only authentication
+ * does. If the transport provides it, every source is trusted, and no member is ever unverified.
  */
 public final class SourceTrust {
-    /** What an address may tell us about other members. */
+    /** The information about other members that is accepted from an address. */
     public enum Level {
-        /** Anything, unknown members included. */
+        /** Anything, including unknown members. */
         VOUCHES,
-        /** News of members that we know. */
+        /** Updates of known members. */
         ACQUAINTED,
         /** Nothing. */
         STRANGER
     }
 
-    /** How many members of an address are live, and have ever been: one each, almost always. */
+    /** The number of members at an address that are live, and that have ever been live. Both are almost always one. */
     private record Standing(int live, int everLive) {
         private static final Standing NONE = new Standing(0, 0);
         private static final Standing ACQUAINTANCE = new Standing(0, 1);

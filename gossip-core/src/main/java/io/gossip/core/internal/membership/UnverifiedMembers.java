@@ -13,16 +13,18 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members that only strangers told us of: how many there may be, and which of them we pass on.
+ * The members that only unverified senders have reported, with limits on their number and on relaying them.
  *
- * <p>Inventing identities costs an attacker nothing. Bounds keep that from mattering: at most a quarter of the member
- * list is open to strangers; one address holds few unproven identities; and none is passed on before it is live. Who is
- * live by its own voice is a stranger no longer. Of those that are live by hearsay alone, at most
- * {@value #SHARED_WITH_RUST_PEERS} are passed on within a dead node grace period while Rust peers may be members,
- * because peers remember them so long, and a reference node dies when its own digest outgrows a datagram. Were they
- * passed on before they are live, our peers would take them in on our word, name them back to us, and so prove them.
+ * <p>Inventing identities costs an attacker nothing, so they are bounded. Unverified members may take at most a quarter
+ * of the member list, and one address may hold only a few. None is relayed before it is live, because peers would admit
+ * it on this node's word, list it in their digests, and so verify it. A member that direct heartbeats have made live is
+ * verified.
  *
- * <p>How many come in a given time is not limited: a cluster that starts anew looks like an attack.
+ * <p>While Rust members are allowed, at most {@value #SHARED_WITH_RUST_PEERS} members that only relayed heartbeats have
+ * made live are relayed per dead node grace period. Peers keep them for that long, and a chitchat node fails when its
+ * digest outgrows a datagram.
+ *
+ * <p>The arrival rate is not limited, because a restarting cluster looks like an attack.
  */
 public final class UnverifiedMembers {
     private static final int SHARED_WITH_RUST_PEERS = 256;
@@ -38,7 +40,7 @@ public final class UnverifiedMembers {
         this.config = config;
     }
 
-    /** Who is beyond a capacity that was lowered stays until it goes by itself. */
+    /** Returns the capacity. Members beyond a lowered capacity stay until they are removed for other reasons. */
     private int capacity() {
         return Math.max(1, config.get().maxMembers() / 4);
     }
@@ -55,7 +57,7 @@ public final class UnverifiedMembers {
         return at(address).size() < PER_ADDRESS;
     }
 
-    /** The strangers that advertise an address; not to be kept. */
+    /** Returns the unverified members that advertise an address. Do not keep the list. */
     List<Member> at(GossipAddress address) {
         return perAddress.getOrDefault(address, List.of());
     }
@@ -68,7 +70,7 @@ public final class UnverifiedMembers {
                 .add(member);
     }
 
-    /** Whether one more stranger that is live by hearsay may be passed on; counts it if so. */
+    /** Returns whether one more unverified live member may be relayed, and if so counts it. */
     public boolean takeShare(long nowNanos) {
         if (shares == 0
                 || nowNanos - periodStartNanos >= config.get().deadNodeGrace().toNanos()) {
@@ -82,7 +84,7 @@ public final class UnverifiedMembers {
         return true;
     }
 
-    /** Forgets a stranger, because it was removed or is one no longer. */
+    /** Forgets a member that was removed or verified. */
     public void remove(Member member) {
         if (member.unverifiedPosition() < 0) {
             return;
@@ -99,7 +101,7 @@ public final class UnverifiedMembers {
         });
     }
 
-    /** A stranger that may be dropped to make room: a random one that is not live; null if a few tries find none. */
+    /** Returns a random unverified member that is not live, or null if a few attempts find none. */
     public @Nullable Member pickForEviction(RandomGenerator random) {
         for (int tries = 0; tries < 8 && !members.isEmpty(); tries++) {
             Member candidate = members.get(random.nextInt(members.size()));

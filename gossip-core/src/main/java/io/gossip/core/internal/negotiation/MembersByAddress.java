@@ -10,12 +10,14 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One member for each address, as they were at one moment. Sorted arrays: a map takes five times the memory, each time it is made. */
+/**
+ * An immutable map from each address to one member. It uses sorted arrays, because a map takes five times the memory.
+ */
 final class MembersByAddress {
     private final GossipAddress[] addresses;
     private final Member[] members;
 
-    /** Of two at one address, {@code decisive} says which one counts. */
+    /** Creates the map. {@code decisive} chooses between two members at one address. */
     MembersByAddress(List<Member> all, BinaryOperator<Member> decisive) {
         Map<GossipAddress, Member> sorted = new TreeMap<>();
         for (Member member : all) {

@@ -15,37 +15,40 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In which version handshakes are opened ({@link ProtocolChoice}).
+ * Chooses the protocol version for each peer according to the {@link ProtocolChoice}.
  *
- * <p>Members of this project announce what they read in {@link ReservedKeys#PROTOCOL}. Whether the others read V1 we ask: now and
- * then one of them gets a SYN in V1 <i>besides</i> those of the round, so nothing is lost by a question that is not understood.
- * Each unanswered one doubles the time to the next to the same member. What was heard lapses unless it is heard again: a
- * datagram in V1 with a forged source does not keep us from a member that reads V0 only for ever.
+ * <p>Members that run this library announce their versions in {@link ReservedKeys#PROTOCOL}. Other members are probed
+ * for V1: one of them occasionally gets a V1 SYN in addition to those of the round, so nothing is lost if it cannot
+ * decode it. Each unanswered probe doubles the pause before the next one to that member. A confirmation expires unless
+ * it is renewed, so a V1 datagram with a forged source cannot cut this node off from a V0 member forever.
  *
- * <p>What is known belongs to an identity: where nobody is live, any program may be. Such an address is asked in V2 and V0 by
- * turns. Everybody reads V0, but its digest has no room for a large cluster.
+ * <p>This knowledge belongs to an identity, and any program may be listening at an address without a live member. Such
+ * an address gets V2 and V0 in turn. Every implementation supports V0, but a V0 digest cannot hold a large cluster.
  */
 public final class ProtocolNegotiator {
     private static final int FIRST_PAUSE_ROUNDS = 2;
     private static final int LONGEST_PAUSE_ROUNDS = 512;
 
-    /** How long a member counts as a reader of V1 after it was heard; with many members each is heard more rarely. */
+    /**
+     * How long a V1 message counts as support for V1. It grows with the cluster, in which each member is heard more
+     * rarely.
+     */
     private static final int SHORTEST_BELIEF_ROUNDS = 256;
 
     private static final int BELIEF_ROUNDS_PER_MEMBER = 4;
 
-    /** Until then most of those that announce nothing are members whose keys have not arrived. */
+    /** During these first rounds, most members that announce nothing are those whose keys have not arrived yet. */
     private static final int JOINING_ROUNDS = 10;
 
     private final MemberRegistry members;
 
-    /** A live member if there is one at the address. */
+    /** The member at each address, which is the live one if there is one. */
     private MembersByAddress byAddress = new MembersByAddress(List.of(), this::decisive);
 
-    /** The live members that announce nothing: only they are looked at in each round. */
+    /** The live members that announce no versions. Only these are inspected in each round. */
     private final List<Member> unannounced = new ArrayList<>();
 
-    /** Where nobody is live, and the last SYN was one in V2 that has not been answered. */
+    /** The addresses without a live member whose last SYN was an unanswered one in V2. */
     private final Set<GossipAddress> askedInV2 = new HashSet<>();
 
     private long peersVersion = -1;
@@ -63,30 +66,33 @@ public final class ProtocolNegotiator {
         return members.config().protocolVersion();
     }
 
-    /** The version that was chosen; where each peer gets its own, the lowest that a live member gets. */
+    /** Returns the chosen version. If it varies by peer, this is the lowest that a live member gets. */
     public ProtocolVersion version() {
         return forReaderOf(isAlone && choice() != ProtocolChoice.V2 ? ProtocolVersion.V0 : readByAll);
     }
 
-    /** Whether digests of V0 or V1 are daily work here, and not only for a first contact. */
+    /** Returns whether V0 or V1 digests are sent regularly, and not only on first contact. */
     public boolean needsNames() {
         return forReaderOf(ProtocolVersion.V2) != ProtocolVersion.V2
                 || (round > JOINING_ROUNDS && readByAll != ProtocolVersion.V2);
     }
 
-    /** The version for a message that is sent once, and has to be understood by whoever is at the address. */
+    /** Returns the version for a message that is sent only once, and that the receiver must therefore understand. */
     public ProtocolVersion towards(GossipAddress target) {
         Member member = byAddress.get(target);
         return forReaderOf(
                 member != null && (member.isLive() || !member.wasEverLive()) ? readBy(member) : ProtocolVersion.V0);
     }
 
-    /** As {@link #inTurn}, of a member that was live when the round began. Where all read the same, it is not looked for. */
+    /**
+     * Like {@link #inTurn}, for a member that was live when the round began. It skips the lookup if all members support
+     * V2.
+     */
     public ProtocolVersion inTurnOfLive(GossipAddress target) {
         return !isAlone && readByAll == ProtocolVersion.V2 ? forReaderOf(readByAll) : inTurn(target);
     }
 
-    /** The version for a SYN of a round, which more will follow. */
+    /** Returns the version for the SYN of a round. It may be a guess, because more SYNs will follow. */
     public ProtocolVersion inTurn(GossipAddress target) {
         Member member = byAddress.get(target);
         if (member != null && member.isLive()) {
@@ -109,7 +115,7 @@ public final class ProtocolNegotiator {
         };
     }
 
-    /** Takes note of the version in which somebody spoke to us. */
+    /** Records the version of a received message. */
     public void heard(ProtocolVersion version, GossipAddress source) {
         if (version == ProtocolVersion.V2 && !askedInV2.isEmpty()) {
             askedInV2.remove(source);
@@ -122,7 +128,7 @@ public final class ProtocolNegotiator {
         }
     }
 
-    /** Decides for this round; whom to ask in V1 besides, null for nobody. */
+    /** Updates the versions for this round, and returns the address to probe for V1, or null for none. */
     public @Nullable GossipAddress roundBegins() {
         if (choice() == ProtocolChoice.V0 || choice() == ProtocolChoice.V1) {
             return null;
@@ -134,7 +140,7 @@ public final class ProtocolNegotiator {
             collect();
         }
         if (askedInV2.size() > byAddress.size() + members.config().maxMembers()) {
-            askedInV2.clear(); // mostly addresses that nobody writes to any more
+            askedInV2.clear(); // mostly addresses that are no longer contacted
         }
         unannounced.removeIf(this::announces);
         readByAll = leastAnnounced;
@@ -159,7 +165,7 @@ public final class ProtocolNegotiator {
         return member.identity().gossipAddress();
     }
 
-    /** Whether a live member has announced its versions by now; takes them into account if so. */
+    /** Returns whether a live member has announced its versions by now, and if so takes them into account. */
     private boolean announces(Member member) {
         ProtocolVersion best = readBy(member);
         if (member.announcedVersion() == null) {
@@ -169,7 +175,7 @@ public final class ProtocolNegotiator {
         return true;
     }
 
-    // What a program reads does not change while it runs, so its key is read once.
+    // The supported versions do not change while a member runs, so its key is parsed only once.
     private ProtocolVersion readBy(Member member) {
         ProtocolVersion announced = member.announcedVersion();
         if (announced == null) {
@@ -182,7 +188,7 @@ public final class ProtocolNegotiator {
         return member.spokeV1(round) ? ProtocolVersion.V1 : ProtocolVersion.V0;
     }
 
-    /** The best version beyond V0 that a state names; null for none. */
+    /** Returns the highest version above V0 that a state announces, or null for none. */
     private static @Nullable ProtocolVersion announcedIn(NodeState node) {
         List<String> codes =
                 List.of(node.value(ReservedKeys.PROTOCOL).orElse("").split(",", -1));
@@ -210,7 +216,7 @@ public final class ProtocolNegotiator {
         leastAnnounced = ProtocolVersion.V2;
     }
 
-    /** Of two at one address the live one; else the one that reads less. */
+    /** Chooses between two members at one address: the live one, or else the one with the lower version. */
     private Member decisive(Member one, Member other) {
         if (one.isLive() != other.isLive()) {
             return one.isLive() ? one : other;

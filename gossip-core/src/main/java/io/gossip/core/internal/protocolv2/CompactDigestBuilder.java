@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/** A digest of version 2 in the making. It takes what fits; of a range that does not, halves, chosen by lot so that each has its turn. */
+/**
+ * Builds a V2 digest within a size limit. A range that does not fit is halved, and the order is random so that each
+ * part gets its turn.
+ */
 final class CompactDigestBuilder {
     private static final Comparator<Bucket> BY_PLACE =
             Comparator.comparingInt(bucket -> bucket.range().start());
@@ -24,7 +27,7 @@ final class CompactDigestBuilder {
     private final List<NodeDigest> entries = new ArrayList<>();
     private final List<Bucket> buckets = new ArrayList<>();
 
-    /** Those who were named by themselves, and need not be again in their range. */
+    /** The members that are already listed individually, and need not be repeated in their range. */
     private final List<NodeState> introduced = new ArrayList<>();
 
     private int roomBytes;
@@ -40,7 +43,7 @@ final class CompactDigestBuilder {
         return new NodeDigest(node.identity(), node.heartbeat(), node.lastGcVersion(), node.maxVersion());
     }
 
-    /** Whether something found no room. */
+    /** Returns whether something did not fit. */
     boolean isCut() {
         return isCut;
     }
@@ -49,7 +52,7 @@ final class CompactDigestBuilder {
         roomBytes /= 2;
     }
 
-    /** Names one member; returns whether there was room. */
+    /** Lists one member, and returns whether it fit. */
     boolean introduce(NodeState node) {
         NodeDigest entry = entryOf(node);
         if (!introduced.contains(node) && take(CompactDigestWriter.bytesOf(entry))) {
@@ -59,12 +62,12 @@ final class CompactDigestBuilder {
         return introduced.contains(node);
     }
 
-    /** Returns whether there was room. */
+    /** Adds a bucket, and returns whether it fit. */
     boolean add(Bucket bucket) {
         return take(CompactDigestWriter.bytesOf(bucket)) && buckets.add(bucket);
     }
 
-    /** Returns whether there was room for all. */
+    /** Adds the ranges, and returns whether all of them fit. */
     boolean addNumbers(List<HashRange> ranges) {
         return inTurn(
                 ranges,
@@ -72,7 +75,7 @@ final class CompactDigestBuilder {
                         || (members(range) > 1 && addNumbers(range.halves())));
     }
 
-    /** Returns whether there was room for all. */
+    /** Adds the ranges, and returns whether all of them fit. */
     boolean addNames(List<HashRange> ranges) {
         return inTurn(ranges, range -> name(range) || (members(range) > 1 && addNames(range.halves())));
     }

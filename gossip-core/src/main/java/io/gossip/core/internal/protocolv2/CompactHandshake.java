@@ -22,17 +22,17 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Our side of a handshake in version 2.
+ * Builds the digests of a V2 handshake.
  *
- * <p>A question is brief: two bytes for a member. Where only heartbeats differ, the answer has the greater ones, and that is all.
- * Where more differs the answer spells the bucket out, by numbers or by names, and asks back. It then stands for the SYN of
- * version 0: a SYN-ACK and an ACK follow, about these buckets alone.
+ * <p>A SYN is brief, with two bytes per member. If only heartbeats differ, the response carries the greater ones and
+ * the handshake ends. If more differs in a bucket, the response expands that bucket to full numbers or full identities,
+ * and requests a reply. It then plays the role of a V0 SYN: a SYN-ACK and an ACK follow for these buckets only.
  */
 public final class CompactHandshake {
-    /** Far longer than it takes for a change of the members to be known everywhere. */
+    /** Far more rounds than a membership change needs to reach every member. */
     private static final int DIFFERING_ROUNDS = 300;
 
-    /** Longer than it takes for a newcomer to be live. */
+    /** More rounds than a joining member needs to become live. */
     private static final int LONG_DEAD_ROUNDS = 10;
 
     private final MemberRegistry members;
@@ -45,12 +45,12 @@ public final class CompactHandshake {
     private int turn;
     private boolean wasCut;
 
-    /** The last round in which our roster changed, or was that of a peer who asked. */
+    /** The last round in which the local member list changed, or matched that of a peer's SYN. */
     private long agreedInRound;
 
     private boolean toldOfDifference;
 
-    /** For one engine, and confined like it. */
+    /** Creates an instance for one engine, confined to its thread. */
     public CompactHandshake(
             MemberRegistry members, EffectBuffer effects, EngineCounters counters, RandomGenerator random) {
         this.members = members;
@@ -70,12 +70,15 @@ public final class CompactHandshake {
         return roster;
     }
 
-    /** The reading is valid until the next one on this thread. */
+    /** Resolves a digest against the local members. The result is valid until the next call on this thread. */
     public ResolvedDigest read(Digest digest) {
         return new ResolvedDigest(digest, roster());
     }
 
-    /** The digest of a SYN. Who knows nobody says so by name, and is told everything in the first answer. */
+    /**
+     * Builds the digest of a SYN. A node that knows no other member sends its full entry, and gets everything in the
+     * first response.
+     */
     public Digest question(int roomBytes) {
         if (roster().size() == 1) {
             return ownEntry();
@@ -89,12 +92,14 @@ public final class CompactHandshake {
         return draft.finish(false);
     }
 
-    /** A digest that names nobody but ourselves. */
+    /** Builds a digest that lists only this node. */
     public Digest ownEntry() {
         return Digest.of(List.of(CompactDigestBuilder.entryOf(members.self)));
     }
 
-    /** A digest that names ourselves and as many of some members as fit, and says nothing of the others. */
+    /**
+     * Builds a digest that lists this node and as many of the given members as fit, and says nothing about the others.
+     */
     public Digest entriesOf(Collection<Member> named, int roomBytes) {
         CompactDigestBuilder draft = new CompactDigestBuilder(roster(), roomBytes, random);
         if (!draft.introduce(members.self)) {
@@ -108,7 +113,8 @@ public final class CompactHandshake {
         return draft.finish(false);
     }
 
-    // In turn, each member from another start: by lot, the longest silences would be half as long again.
+    // Rotates through the buckets, from a different start on each member. A random choice would make the longest
+    // silences 50 % longer.
     private Digest partOfQuestion(int roomBytes) {
         counters.digestsPartial++;
         List<HashRange> ranges = roster.ranges();
@@ -121,13 +127,16 @@ public final class CompactHandshake {
         return draft.finish(false);
     }
 
-    /** The digest of the SYN-ACK that answers a SYN; null if there is no room even for our own entry. */
+    /** Builds the digest of the SYN-ACK for a SYN. Returns null if not even the local entry fits. */
     public @Nullable Digest answer(ResolvedDigest syn, GossipAddress target, int roomBytes) {
         noticeLastingDifference(syn, target);
         return spellOut(syn, target, roomBytes, !syn.otherVersions.isEmpty() || !syn.unread.isEmpty());
     }
 
-    /** The digest of the SYN-ACK for a peer that asked back; null if it has nothing to learn from one, or there is no room. */
+    /**
+     * Builds the digest of the SYN-ACK for a peer that requested a reply. Returns null if the peer needs none or it
+     * does not fit.
+     */
     public @Nullable Digest answerBack(ResolvedDigest synAck, GossipAddress target, int roomBytes) {
         boolean isNeeded = !synAck.otherVersions.isEmpty() || !synAck.unread.isEmpty() || !synAck.named.isEmpty();
         return isNeeded ? spellOut(synAck, target, roomBytes, false) : null;
@@ -147,9 +156,9 @@ public final class CompactHandshake {
         }
         peer.news.forEach(draft::add);
         if (!asksBack) {
-            draft.leaveHalfOfTheRoom(); // to the delta
+            draft.leaveHalfOfTheRoom(); // for the delta
         }
-        // Either may fill every datagram for a long time, so neither is always the first.
+        // Either kind may fill every datagram for a long time, so neither always comes first.
         if (!byName.isEmpty() && random.nextBoolean()) {
             draft.addNames(byName);
             draft.addNumbers(peer.otherVersions);
@@ -162,8 +171,8 @@ public final class CompactHandshake {
     }
 
     /**
-     * A peer is told what we hold of it, whatever else finds room. A stranger would send all of it again each time, and who was
-     * started twice in one generation finds it out so.
+     * Lists the initiator, whatever else fits. An unverified member would otherwise send its whole state every time,
+     * and a member that was started twice in one generation learns of that in this way.
      */
     private void introduceTarget(Digest peer, GossipAddress target, CompactDigestBuilder draft) {
         for (Member stranger : members.sender.unverifiedAt(target)) {
@@ -175,12 +184,15 @@ public final class CompactHandshake {
         }
     }
 
-    /** Whether the last answer says less than it would with more room. */
+    /** Returns whether the last response was truncated. */
     public boolean wasCut() {
         return wasCut;
     }
 
-    /** What the peer is known to have less of, and how much it has. Its digest must be the one that was taken in last. */
+    /**
+     * Returns the states in which the peer is known to be behind, with its versions. Its digest must be the last one
+     * processed.
+     */
     public Map<NodeState, NodeDigest> stale(ResolvedDigest peer) {
         Map<NodeState, NodeDigest> stale = new LinkedHashMap<>();
         for (HashRange range : peer.named) {
@@ -207,8 +219,9 @@ public final class CompactHandshake {
     }
 
     /**
-     * Who has long been dead and is not named may be hidden there already, and would be sent in full for hours. A peer that does
-     * lack it learns its name, and shows version 0 the next time.
+     * Returns whether an unlisted member is unknown to the peer. A long-dead one may already be scheduled for deletion
+     * there, and would be sent in full for hours. A peer that really lacks it learns its identity, and shows version 0
+     * the next time.
      */
     private boolean isUnknownTo(ResolvedDigest peer, Member member) {
         long longNanos = LONG_DEAD_ROUNDS * members.config().gossipInterval().toNanos();

@@ -14,9 +14,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The members of our digest in the order of their places, in columns: what buckets are made from and read with. */
+/**
+ * The members of the local digest, sorted by hash and stored in arrays. V2 buckets are built from it and resolved
+ * against it.
+ */
 final class HashOrderedMembers {
-    /** Stands for our own slot. */
+    /** The marker for the slot of the local node. */
     static final int SELF = -1;
 
     private final MemberRegistry members;
@@ -25,10 +28,10 @@ final class HashOrderedMembers {
     private final int[] slots;
     private final int ownPosition;
 
-    /** By position: the check of zeros of all who stand before it. */
+    /** The prefix sums of the membership checksum, by position. */
     private final int[] checksBefore;
 
-    /** The same of their max versions, as they were after so many changes of versions and members. */
+    /** The prefix sums of the max version checksum, as of {@link #checkedChanges} changes of versions and members. */
     private final int[] versionChecksBefore;
 
     private long checkedChanges = -1;
@@ -51,7 +54,8 @@ final class HashOrderedMembers {
         divide(HashRange.ALL);
     }
 
-    // Sorted as numbers, place before position: while a cluster forms this happens for most datagrams.
+    // Sorts primitives that hold the hash and then the position, because a forming cluster does this for most
+    // datagrams.
     private static List<NodeState> byPlace(List<NodeState> inIdentityOrder) {
         long[] ranks = new long[inIdentityOrder.size()];
         for (int i = 0; i < ranks.length; i++) {
@@ -74,7 +78,7 @@ final class HashOrderedMembers {
         }
     }
 
-    /** The ranges that our questions are about, ascending. */
+    /** Returns the ranges of the buckets in a SYN, in ascending order. */
     List<HashRange> ranges() {
         return ranges;
     }
@@ -83,17 +87,17 @@ final class HashOrderedMembers {
         return slots.length;
     }
 
-    /** The position of the first member in a range. */
+    /** Returns the position of the first member in a range. */
     int start(HashRange range) {
         return position(range.start());
     }
 
-    /** The position behind the last member in a range. */
+    /** Returns the position after the last member in a range. */
     int end(HashRange range) {
         return position(range.end());
     }
 
-    /** Whether a range has exactly so many members from its {@link #start} on; needs no search. */
+    /** Returns whether a range has exactly {@code count} members from its {@link #start}, without a search. */
     boolean hasExactly(HashRange range, int start, int count) {
         int end = start + count;
         return end <= size()
@@ -131,17 +135,20 @@ final class HashOrderedMembers {
         return members.cluster.heartbeat(slots[at]);
     }
 
-    /** How far the nearest heartbeat with these low bits is ahead of the one we have: a guess, until a check has confirmed it. */
+    /**
+     * Returns how far the nearest heartbeat with these low bits is ahead of the local value. It is a guess until a
+     * checksum confirms it.
+     */
     int lead(int at, char lowBits) {
         return (short) (lowBits - heartbeat(at));
     }
 
-    /** What a member with a number adds to a check. */
+    /** Returns the contribution of a member with a number to a checksum. */
     int check(int at, long number) {
         return (int) Fingerprints.mix(fingerprints[at] + number);
     }
 
-    /** Our own bit among those of so many members from a position on; 0 if we are not one of them. */
+    /** Returns the local node's bit among {@code count} members from a position, or 0 if it is not among them. */
     long ownBit(int start, int count) {
         return ownPosition >= start && ownPosition < start + count ? 1L << (ownPosition - start) : 0;
     }
@@ -150,7 +157,10 @@ final class HashOrderedMembers {
         return checksBefore[end] - checksBefore[start];
     }
 
-    /** Last GC versions are not in it: they may differ for good between copies that lack nothing. */
+    /**
+     * Returns the checksum of the max versions. It omits last GC versions, which can differ forever between complete
+     * copies.
+     */
     int versionCheck(int start, int end) {
         long changes = members.cluster.maxVersionChanges() + members.index.updates();
         if (checkedChanges != changes) {
@@ -169,8 +179,8 @@ final class HashOrderedMembers {
     }
 
     /**
-     * Whether another member has taken its node id or its address, or its keys were evicted. Its keys are then kept from some,
-     * so that copies would differ for hours.
+     * Returns whether another member has taken this one's node id or address, or its keys were evicted. Its keys are
+     * then withheld from some peers, so that copies would differ for hours.
      */
     boolean isReplaced(int slot) {
         if (slot == SELF || members.index.isOrdinary(slot)) {
@@ -195,7 +205,7 @@ final class HashOrderedMembers {
         return new Bucket.Brief(range, check, versionCheck(start, start + heartbeats.length), heartbeats);
     }
 
-    /** Answers a question that we could read, with the heartbeats of those who have a bit in {@code told}. */
+    /** Builds the response to a resolved bucket, with the heartbeats of the members that have a bit in {@code told}. */
     Bucket.News news(Bucket.Brief question, int start, long told) {
         int count = question.heartbeats().length;
         char[] heartbeats = new char[Long.bitCount(told)];

@@ -12,13 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A digest of version 2, read with our roster: what it tells of whom, and where the two sides differ. Nothing is taken from a
- * bucket whose check fails. It is read before anything that it tells is taken in, for that may change the roster.
+ * A received V2 digest, resolved against the local member list: its values for each member, and the ranges in which the
+ * two sides differ. A bucket whose checksum fails is ignored. A digest must be resolved before it is processed, because
+ * processing can change the member list.
  */
 public final class ResolvedDigest {
     private static final int NOWHERE = -1;
 
-    /** A reading ends within the step that began it, so all engines on a thread fill the same arrays. */
+    /** An instance is used only within one step, so all engines on a thread share the same arrays. */
     private static final ThreadLocal<Room> ROOM = ThreadLocal.withInitial(() -> new Room(0));
 
     private static final class Room {
@@ -50,19 +51,22 @@ public final class ResolvedDigest {
     private final boolean hasEntries;
     private final boolean asksBack;
 
-    /** Whether it has no buckets, as that of a newcomer. */
+    /** Whether the digest has no buckets, like that of a joining member. */
     final boolean isWhole;
 
-    /** Our answers to the brief buckets in which only heartbeats differ. */
+    /** The responses to the brief buckets in which only heartbeats differ. */
     final List<Bucket> news = new ArrayList<>();
 
-    /** Where the peer needs our versions: they differ from its own in an unknown way, or it has more. */
+    /**
+     * The ranges for which the peer needs the local versions, because they differ in an unknown way or the peer is
+     * ahead.
+     */
     final List<HashRange> otherVersions = new ArrayList<>();
 
-    /** Where the check failed. */
+    /** The ranges whose checksum failed. */
     final List<HashRange> unread = new ArrayList<>();
 
-    /** Where the peer names all that it lists. */
+    /** The ranges in which the peer lists the full identity of every member. */
     final List<HashRange> named = new ArrayList<>();
 
     ResolvedDigest(Digest digest, HashOrderedMembers roster) {
@@ -89,62 +93,71 @@ public final class ResolvedDigest {
         }
     }
 
-    /** The members of whom it tells all three numbers, as a digest of version 0 would. */
+    /** Returns the members for which the digest has all three numbers, as a V0 digest would. */
     public Digest numbered() {
         return numbered.build();
     }
 
-    /** Whether its sender waits for a SYN-ACK in return. */
+    /** Returns whether the sender expects a SYN-ACK in return. */
     public boolean asksBack() {
         return asksBack;
     }
 
-    /** Whether it tells of heartbeats alone, so that nothing follows from it for the peer. */
+    /** Returns whether the digest has only heartbeats, so that no reply is needed. */
     public boolean isAllSaid() {
         return !hasEntries && !asksBack && named.isEmpty();
     }
 
-    /** Whether it tells the versions of any member, or that its sender does not know one. */
+    /** Returns whether the digest shows the versions of any member, or that its sender does not know a member. */
     public boolean showsVersions() {
         return !named.isEmpty() || numbered().size() > 0;
     }
 
-    /** Of how many other members it tells the heartbeat alone. */
+    /** Returns the number of other members for which the digest has only a heartbeat. */
     public int heard() {
         return heard;
     }
 
-    /** The slot of one of those who were {@link #heard}, counted from 0. */
+    /** Returns the slot of one of the members that {@link #heard} counts. */
     public int slot(int i) {
         return roster.slot(positions[i]);
     }
 
-    /** Who that is. */
+    /** Returns the identity of that member. */
     public NodeIdentity identity(int i) {
         return roster.node(positions[i]).identity();
     }
 
-    /** Its heartbeat, whole and unsigned. */
+    /** Returns the full, unsigned heartbeat of that member. */
     public long heartbeat(int i) {
         return heartbeats[i];
     }
 
-    /** What the peer has of our heartbeat, if its version of us is one that we have or had; else 0. */
+    /**
+     * Returns the peer's value of the local heartbeat if its version of this node is a current or former one, and
+     * otherwise 0.
+     */
     public long ownHeartbeat() {
         return ownHeartbeat;
     }
 
-    /** Whether the peer has our present max version. News never shows that: it answers a question of some time ago. */
+    /**
+     * Returns whether the peer has the current local max version. A heartbeat response never shows that, because it
+     * responds to an earlier SYN.
+     */
     public boolean showsOwnVersion() {
         return showsOwnVersion;
     }
 
-    /** Whether its sender is surely among those of whom something was read. */
+    /** Returns whether the sender is certainly among the resolved members. */
     public boolean includesSender() {
         return hasEntries || unread.isEmpty();
     }
 
-    /** Whether all whom the sender of a question lists were {@link #heard}, and so itself: who leaves a bucket out names itself. */
+    /**
+     * Returns whether {@link #heard} covers all members that the sender of a SYN lists, and so the sender too. A sender
+     * that omits a bucket lists itself individually.
+     */
     public boolean heardAllListed() {
         return heard > 0 && numbered().size() == 0 && unread.isEmpty();
     }
@@ -171,7 +184,7 @@ public final class ResolvedDigest {
         long lagging = 0;
         for (int i = 0; i < lowBits.length; i++) {
             int lead = roster.lead(start + i, lowBits[i]);
-            // Without a branch: it would be taken for every other member, and no processor foresees for which.
+            // Branch-free, because the CPU cannot predict which members lag.
             lagging |= (long) (lead >>> (Integer.SIZE - 1)) << i;
             check += guess(i, start + i, lead);
         }
@@ -183,7 +196,7 @@ public final class ResolvedDigest {
         keep(lowBits.length, own == 0 ? NOWHERE : Long.numberOfTrailingZeros(own), sameVersions);
         if (sameVersions) {
             showsOwnVersion |= own != 0;
-            // Our own heartbeat is told even if it is lower: that refutes a lie about it.
+            // The local heartbeat is sent even if it is lower, which refutes a forged one.
             news.add(roster.news(brief, start, lagging | own));
         } else {
             otherVersions.add(brief.range());
@@ -207,7 +220,7 @@ public final class ResolvedDigest {
         return true;
     }
 
-    /** Notes a heartbeat behind those that count; returns what it adds to the check. */
+    /** Stores an unconfirmed heartbeat after the confirmed ones, and returns its contribution to the checksum. */
     private int guess(int i, int at, int lead) {
         long heartbeat = roster.heartbeat(at) + lead;
         positions[heard + i] = at;
@@ -215,7 +228,7 @@ public final class ResolvedDigest {
         return roster.check(at, heartbeat);
     }
 
-    /** Lets the guesses count, and takes the one about ourselves out of them. */
+    /** Confirms the guessed heartbeats, and separates the local node's from them. */
     private void keep(int guesses, int ownGuess, boolean sameVersions) {
         int own = heard + ownGuess;
         heard += guesses;

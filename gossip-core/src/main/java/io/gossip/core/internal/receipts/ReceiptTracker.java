@@ -22,22 +22,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds out who knows our state up to a version, for those who wait for it.
+ * Tracks which members have received the local state up to a version, for callers that wait for that.
  *
- * <p>Digests tell it as well, but a member hears only a few others per round. So each member that is waited for is sent what
- * is new together with a question, and answers in a few bytes. Who does not give receipts is confirmed by its digests.
+ * <p>Digests show this too, but a node receives only a few per round. Each awaited member is therefore sent the new
+ * versions together with a receipt request, and responds in a few bytes. Members that do not support receipts confirm
+ * through their digests.
  *
- * <p>At most one question to a member is open; what is written meanwhile goes with the next one.
+ * <p>At most one request per member is in flight. Writes that are made meanwhile go with the next one.
  */
 public final class ReceiptTracker {
-    /** An answer that has not come by then is taken for lost. */
+    /** The time after which a request without a response is considered lost. */
     private static final long PATIENCE_NANOS = 100_000_000;
 
-    /** Another member, and how far it knows us at least; versions are unsigned. */
+    /** Another member, and the version of the local state that it has at least. Versions are unsigned. */
     private static final class Reader {
         final Member member;
         long knows;
-        /** Whether {@link #knows} is what it has said, which may be 0. */
+        /** Whether the member itself has reported {@link #knows}, which may be 0. */
         boolean hasSaid;
 
         boolean isAsked;
@@ -61,7 +62,10 @@ public final class ReceiptTracker {
     private final EagerPush push;
     private final EffectBuffer effects;
 
-    /** Several at an address while one whose address another has taken still counts as live: answers do not name who gives them. */
+    /**
+     * The peers by address, because receipts do not name their sender. An address has several while a predecessor there
+     * still counts as live.
+     */
     private final Map<GossipAddress, List<Reader>> readers = new HashMap<>();
 
     private final List<Wait> waits = new ArrayList<>();
@@ -106,7 +110,7 @@ public final class ReceiptTracker {
         return reader;
     }
 
-    /** A digest showed how far a member knows us. */
+    /** Records the version of the local state that a member's digest showed. */
     public void heard(GossipAddress source, long version) {
         for (Reader reader : mayKnow(source, version)) {
             if (reader.lacks(version)) {
@@ -116,12 +120,12 @@ public final class ReceiptTracker {
         }
     }
 
-    /** A member says how far it knows us. */
+    /** Records the version of the local state that a member's receipt confirmed. */
     public void told(GossipAddress source, long version) {
         for (Reader reader : mayKnow(source, version)) {
             reader.knows = version;
             reader.hasSaid = true;
-            // A question that brought it no further would not help a second time: the rounds have to, first.
+            // Repeating a request that did not advance the member would not help before the rounds have.
             if (version != reader.askedFrom) {
                 reader.isAsked = false;
             }
@@ -136,7 +140,7 @@ public final class ReceiptTracker {
         return Long.compareUnsigned(version, members.self.maxVersion()) <= 0;
     }
 
-    /** Tells a member how far we know it. */
+    /** Sends a member a receipt for its state. */
     public void answer(Member member) {
         GossipAddress target = member.identity().gossipAddress();
         send(outgoing.receipt(versions.towards(target), member, 0, false), target);
@@ -179,7 +183,7 @@ public final class ReceiptTracker {
         }
         reader.isAsked = true;
         reader.askedNanos = nowNanos;
-        // Whoever lacks more says so, and gets it with the next question.
+        // A member that lacks more reports that, and gets it with the next request.
         reader.askedFrom = reader.hasSaid ? reader.knows : push.reachBack(members.self, version - 1);
         GossipAddress target = reader.member.identity().gossipAddress();
         send(outgoing.receipt(versions.towards(target), reader.member, reader.askedFrom, true), target);

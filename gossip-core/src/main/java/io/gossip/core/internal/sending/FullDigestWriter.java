@@ -23,29 +23,31 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Our digest as prepared bytes: laid out anew when members come and go, otherwise only its numbers are brought up to date.
+ * Writes V0 and V1 digests from a cached encoding. The layout is rebuilt when membership changes, and otherwise only
+ * the numbers are updated.
  *
- * <p>When the whole digest does not fit a part is sent: ourselves always, then whom {@link PartialDigestSelector} ranks
- * first. It is an emergency mode: noticed and counted. Several datagrams for one digest would be no way out: Rust
- * members answer each, and take whom it does not name for unknown.
+ * <p>If the whole digest does not fit, a partial one is sent, with the local node and the members that
+ * {@link PartialDigestSelector} ranks first. This is a degraded mode, which is reported and counted. Splitting a digest
+ * across datagrams would not help, because Rust members respond to each part and treat the members that it omits as
+ * unknown.
  */
 final class FullDigestWriter {
-    /** What a partial digest leaves to the delta behind it. */
+    /** The space that a partial digest leaves for the delta. */
     private static final int PARTIAL_RESERVE_BYTES = 8 * 1024;
 
-    /** Header, count or block heads. */
+    /** The bytes of the header, and of the entry count or block headers. */
     private static final int FIXED_BYTES = 8;
 
-    /** Identities of one cluster look alike, so a compressed part may hold this many times its size at first guess. */
+    /** The compression ratio to try first. The identities of one cluster are similar, and compress well. */
     private static final int V1_OPTIMISM = 4;
 
-    /** More than any digest with heartbeats in it compresses. */
+    /** An upper bound for the compression ratio of a digest with heartbeats. */
     private static final int V1_DENSEST = 16;
 
     private static final int WARN_PERCENT = 70;
     private static final int CALM_PERCENT = 60;
 
-    /** An image of less is quickly laid out again, and not kept for the rare first contact. */
+    /** A smaller encoding is quick to rebuild, and is not cached for the occasional first contact. */
     private static final int WORTH_KEEPING_BYTES = 16 * 1024;
 
     private static final NodeStates NOBODY = NodeStates.copyOf(List.of());
@@ -57,10 +59,13 @@ final class FullDigestWriter {
     private DigestImage image = new DigestImage();
     private NodeStates laidOut = NOBODY;
     private long laidOutVersion = -1;
-    /** By version: how many members the last digest named that had a whole datagram and yet no room for all; absent while there is. */
+    /**
+     * The number of members in the last partial digest that had a whole datagram, by version. It is absent while all
+     * fit.
+     */
     private final Map<ProtocolVersion, Integer> partEntries = new EnumMap<>(ProtocolVersion.class);
 
-    /** Whether its size is anybody's concern: not where all live members get version 2. */
+    /** Whether the size of this digest matters. It does not if all live members get V2. */
     private final BooleanSupplier isNeeded;
 
     private boolean warned;
@@ -80,9 +85,12 @@ final class FullDigestWriter {
     }
 
     /**
-     * Writes the digest, whole or in part, so that the message stays within {@code maxBytes} and {@code reserveBytes} are
-     * left behind it; returns false if not even our own entry fits. {@code asker} is whom it answers, null for a SYN:
-     * strangers there are told what we hold of them even if nobody else is, or they would send all of it again each time.
+     * Writes the whole digest or a part, so that the message stays within {@code maxBytes} and leaves
+     * {@code reserveBytes} free. Returns false if not even the local entry fits.
+     *
+     * <p>{@code asker} is the address that the digest responds to, or null for a SYN. Unverified members at that
+     * address are listed even though they are not relayed, because they would otherwise send their whole state every
+     * time.
      */
     boolean write(
             DatagramWriter writer,
@@ -137,7 +145,7 @@ final class FullDigestWriter {
         return named >= 0 || writePart(writer, 0, beyondMax + reserveBytes, asker) >= 0;
     }
 
-    /** Whether the last one that was written left members out. */
+    /** Returns whether the last digest omitted members. */
     boolean wasPart() {
         return wasPart;
     }
@@ -148,13 +156,13 @@ final class FullDigestWriter {
         }
     }
 
-    /** How many members a digest of ours names when there is no room for all; 0 while there is. */
+    /** Returns the number of members in a partial digest, or 0 while the whole digest fits. */
     int partEntries(ProtocolVersion version) {
         return partEntries.getOrDefault(version, 0);
     }
 
-    // A compressed part may hold more entries than its plain bytes suggest. Trying costs a compression, so begin a
-    // little above what fitted last.
+    // A compressed part may hold more entries than its plain size suggests. Each attempt costs a compression, so start
+    // slightly above the last size that fit.
     private int firstGuess(ProtocolVersion version, int room, boolean roomy) {
         int most = version == ProtocolVersion.V0 ? room : V1_OPTIMISM * room;
         int last = partEntries(version);
@@ -178,7 +186,7 @@ final class FullDigestWriter {
         return writer.digest(imageOf(NodeStates.copyOf(nodes)), reserveBytes);
     }
 
-    // Answers to strangers may have little room: find out cheaply that all of it cannot fit.
+    // Responses to unverified senders may have little space, so detect cheaply that the whole digest cannot fit.
     private boolean mayFit(ProtocolVersion version, int maxBytes) {
         long most = version == ProtocolVersion.V0 ? maxBytes : (long) V1_DENSEST * maxBytes;
         return image.plainBytes() <= most;
@@ -192,7 +200,10 @@ final class FullDigestWriter {
         }
     }
 
-    /** Tries with fewer and fewer members until it fits; returns how many it named, -1 if not even ourselves fit. */
+    /**
+     * Tries fewer and fewer members until the digest fits. Returns their number, or -1 if not even the local entry
+     * fits.
+     */
     private int writePart(DatagramWriter writer, int mostPlainBytes, int reserveBytes, @Nullable GossipAddress asker) {
         int places = (int) Math.min(laidOut.size(), (long) mostPlainBytes * laidOut.size() / (image.plainBytes() + 1));
         selection.rank(laidOut, places, asker, effects.nowNanos());
@@ -208,7 +219,7 @@ final class FullDigestWriter {
         }
     }
 
-    /** How many of the ranked fit beside ourselves. */
+    /** Returns how many of the ranked members fit in addition to the local node. */
     private int fitting(int plainBytes) {
         long left = (long) plainBytes - entryBytes(members.self.identity());
         int count = 0;

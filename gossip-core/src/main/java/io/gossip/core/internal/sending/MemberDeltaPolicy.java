@@ -9,7 +9,7 @@ import io.gossip.core.internal.membership.MemberRegistry;
 import io.gossip.core.reconcile.DeltaPolicy;
 import io.gossip.core.state.NodeState;
 
-/** Which members a delta may tell of, and which keys it must not carry. */
+/** Decides which members a delta may contain, and which keys it must omit. */
 public final class MemberDeltaPolicy implements DeltaPolicy {
     private final MemberRegistry members;
     private final EngineCounters counters;
@@ -25,10 +25,10 @@ public final class MemberDeltaPolicy implements DeltaPolicy {
     }
 
     /**
-     * Sets whom the next delta goes to.
+     * Sets the receiver of the next delta.
      *
-     * @param mentionedOnly whether the digest that it answers had no room for all members: then who is missing from it is
-     *     not unknown there as a rule, and would crowd out real news. Who is unknown there is named by our digests first
+     * @param mentionedOnly whether the peer's digest was partial. Members that it omits are then usually known to the
+     *     peer, and would displace real updates. The peer learns of unknown members from this node's digests first
      */
     public MemberDeltaPolicy towards(GossipAddress address, boolean mentionedOnly) {
         target = address;
@@ -40,10 +40,10 @@ public final class MemberDeltaPolicy implements DeltaPolicy {
     public Standing standingOf(NodeState node) {
         Member member = members.find(node.identity());
         if (member == null) {
-            return Standing.NORMAL; // ourselves
+            return Standing.NORMAL; // the local node
         }
-        // A member is never told about itself: a reference peer would take our word over its own. The receiver is known
-        // by its address, for a SYN does not say which of its entries is the sender.
+        // A member is never sent its own state, because a chitchat peer would overwrite its own with it. The receiver
+        // is identified by its address, because a SYN does not say which of its entries is the sender.
         if ((mentionedOnly && !members.index.isMentioned(member))
                 || !member.isInDigest()
                 || member.isRetired()
@@ -57,8 +57,8 @@ public final class MemberDeltaPolicy implements DeltaPolicy {
 
     @Override
     public boolean withholds(String key) {
-        // Who was told of the versions around such a key takes itself for up to date, and does not get it from others
-        // either before it is written again. So each is counted.
+        // A peer that receives the versions around such a key considers itself up to date, and does not get the key
+        // from others before it is written again. Each one is therefore counted.
         if (sparesRustPeers && harmsRustPeers(key)) {
             counters.harmfulKeysHeld++;
             return true;
@@ -66,7 +66,7 @@ public final class MemberDeltaPolicy implements DeltaPolicy {
         return false;
     }
 
-    /** A key whose first character is not ASCII stops the reference node that receives it. */
+    /** Returns whether a key starts with a non-ASCII character, which stops a chitchat node that receives it. */
     public static boolean harmsRustPeers(String key) {
         return !key.isEmpty() && key.charAt(0) >= 0x80;
     }

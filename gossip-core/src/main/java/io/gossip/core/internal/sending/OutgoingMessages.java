@@ -32,15 +32,18 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Writes our messages: the digest from its prepared image, the delta cut to the room that is really left. */
+/**
+ * Encodes outgoing messages. The digest comes from its cached encoding, and the delta is truncated to the remaining
+ * space.
+ */
 public final class OutgoingMessages {
     /** The UDP payload that any network carries in one packet. */
     public static final int UNFRAGMENTED_BYTES = 1_232;
 
-    /** The shortest delta is the end of its stream. */
+    /** An empty delta consists of its end marker. */
     private static final int EMPTY_DELTA_BYTES = 1;
 
-    /** As many deltas as a peer that catches up fetches per round in full datagrams. */
+    /** The number of full-size deltas that a peer fetches per round during catch-up. */
     private static final int STREAMING_DELTAS = 64;
 
     private final MemberRegistry members;
@@ -55,7 +58,7 @@ public final class OutgoingMessages {
     private boolean partialDigest;
     private boolean toldNothing;
 
-    /** {@code describeKey} names a key in a warning. */
+    /** Creates an encoder. {@code describeKey} formats a key for a warning. */
     public OutgoingMessages(
             MemberRegistry members,
             EffectBuffer effects,
@@ -77,17 +80,17 @@ public final class OutgoingMessages {
         paths.roundBegins();
     }
 
-    /** Whether a peer has fetched more deltas in this round than it could with full datagrams. */
+    /** Returns whether a peer has fetched more deltas in this round than it could with full datagrams. */
     public boolean isStreamingTo(GossipAddress peer) {
         return paths.deltasInRound(peer) >= STREAMING_DELTAS;
     }
 
-    /** A SYN for one receiver. */
+    /** Encodes a SYN for one receiver. */
     public byte[] syn(ProtocolVersion version, GossipAddress target) {
         return members.evicted.hiddenFrom(target, () -> syn(version));
     }
 
-    /** A SYN for any receiver but the owner of an evicted copy. */
+    /** Encodes a SYN for any receiver except the owner of an evicted copy. */
     public byte[] syn(ProtocolVersion version) {
         int clusterIdBytes = 2 + Utf8.length(members.config().clusterId());
         writer.begin(version, MessageType.SYN);
@@ -102,7 +105,7 @@ public final class OutgoingMessages {
         return writer.finish();
     }
 
-    /** A SYN of version 2 that asks one thing: how far its receiver knows us. The answer says that by name and number. */
+    /** Encodes a V2 SYN that asks only for the receiver's version of this node. The response has the full entry. */
     public byte[] synAboutSelf() {
         writer.begin(ProtocolVersion.V2, MessageType.SYN);
         writer.compactDigest(compact.ownEntry().with(new Buckets(List.of(), false)));
@@ -111,8 +114,9 @@ public final class OutgoingMessages {
     }
 
     /**
-     * Asks for a delta with a SYN-ACK, which every implementation answers with an ACK. In version 2 it names only ourselves and as
-     * many of the wanted members as fit one packet. In the others it has the whole digest, since an omitted member counts as unknown.
+     * Requests a delta with a SYN-ACK, to which every implementation responds with an ACK. In V2, it lists only this
+     * node and as many of the wanted members as fit into one packet. In V0 and V1, it has the whole digest, since an
+     * omitted member counts as unknown.
      */
     public byte[] deltaRequest(ProtocolVersion version, Collection<Member> wanted, GossipAddress target) {
         int maxBytes = members.config().maxDatagramBytes();
@@ -127,7 +131,9 @@ public final class OutgoingMessages {
         return writer.finish();
     }
 
-    /** Answers a SYN in at most {@code maxBytes}; null if not even our own digest entry fits. */
+    /**
+     * Encodes the response to a SYN in at most {@code maxBytes}. Returns null if not even the local digest entry fits.
+     */
     public byte @Nullable [] synAck(ProtocolVersion version, Digest peer, GossipAddress target, int maxBytes) {
         writer.begin(version, MessageType.SYN_ACK);
 
@@ -147,12 +153,15 @@ public final class OutgoingMessages {
         return writer.finish();
     }
 
-    /** Reads a digest of version 2 with what our own is made from. */
+    /** Resolves a V2 digest against the local member list. */
     public ResolvedDigest read(Digest peer) {
         return compact.read(peer);
     }
 
-    /** Answers a SYN of version 2 in at most {@code maxBytes}; null if not even our own digest entry fits. */
+    /**
+     * Encodes the response to a V2 SYN in at most {@code maxBytes}. Returns null if not even the local digest entry
+     * fits.
+     */
     public byte @Nullable [] compactSynAck(ResolvedDigest syn, int requestBytes, GossipAddress target, int maxBytes) {
         acknowledge(syn, target);
         int room = answerDigestRoom(requestBytes, target, maxBytes);
@@ -160,7 +169,7 @@ public final class OutgoingMessages {
         return own == null ? null : compactAnswer(own, syn, target, maxBytes);
     }
 
-    /** Answers a SYN-ACK of version 2 that asked back with another one; null if an ACK will do. */
+    /** Encodes the SYN-ACK for a V2 SYN-ACK that requested one. Returns null if an ACK is enough. */
     public byte @Nullable [] compactSynAckBack(
             ResolvedDigest synAck, int requestBytes, GossipAddress target, int maxBytes) {
         acknowledge(synAck, target);
@@ -198,15 +207,18 @@ public final class OutgoingMessages {
         return writer.finish();
     }
 
-    /** An ACK is the same in all versions. One in version 2 ends a handshake; what comes unasked everybody can read. */
+    /**
+     * An ACK has the same layout in all versions. A V2 ACK ends a handshake, and unsolicited ones must be readable by
+     * every member.
+     */
     private void beginUnasked(ProtocolVersion version) {
         writer.begin(version == ProtocolVersion.V2 ? ProtocolVersion.V0 : version, MessageType.ACK);
     }
 
-    /** A push: the datagram, what is in it, and whether that is less than it was to tell. */
+    /** An eager push: the datagram, its delta, and whether that was truncated. */
     public record News(byte[] datagram, Delta delta, boolean isCut) {}
 
-    /** Tells of some states what happened after a version, in an ACK of at most {@code maxBytes}. */
+    /** Encodes the changes of some states after the given versions, in an ACK of at most {@code maxBytes}. */
     public News news(ProtocolVersion version, Map<NodeState, Long> fromVersions, GossipAddress target, int maxBytes) {
         beginUnasked(version);
         Delta delta = deltas.build(
@@ -217,8 +229,8 @@ public final class OutgoingMessages {
     }
 
     /**
-     * Says how far we know a member, to itself, in a delta about it that brings nothing; and asks the same of it if there is
-     * a delta about us beside it.
+     * Encodes a receipt, which is an empty node delta about the receiver. If {@code asks} is set, a node delta about
+     * this node follows it, and requests a receipt in return.
      */
     public byte[] receipt(ProtocolVersion version, Member member, long ownFromVersion, boolean asks) {
         GossipAddress target = member.identity().gossipAddress();
@@ -229,7 +241,7 @@ public final class OutgoingMessages {
         if (asks) {
             Map<NodeState, Long> from = Map.of(members.self, ownFromVersion);
             Delta own = deltas.build(from, budget, standing.towards(target, false));
-            if (own.isEmpty() && deltas.wasCut() && limitBytes < maxBytes) { // the next entry is tried whole
+            if (own.isEmpty() && deltas.wasCut() && limitBytes < maxBytes) { // send the next entry whole
                 int entryBytes = deltas.oversized().isEmpty()
                         ? limitBytes
                         : deltaBytes(deltas.oversized().get(0));
@@ -237,7 +249,7 @@ public final class OutgoingMessages {
                 own = deltas.build(from, budget, standing.towards(target, false));
             }
             count(own);
-            if (own.isEmpty()) { // a value that fills a datagram travels by itself
+            if (own.isEmpty()) { // a value that fills a datagram is sent separately
                 addNothingNew(members.self, ownFromVersion, budget);
             }
         }
@@ -251,7 +263,10 @@ public final class OutgoingMessages {
         return budget;
     }
 
-    /** Asks a live member for what follows our scanned versions, and tells it how much of its own state is stored; null if that does not fit. */
+    /**
+     * Encodes a request for the data after the scanned versions, with a receipt for the stored version of the peer's
+     * own state. Returns null if that does not fit.
+     */
     public byte @Nullable [] readAhead(ProtocolVersion version, Member peer) {
         writer.begin(version, MessageType.SYN_ACK);
         if (!ReadAheadDigestWriter.write(writer, version, members, peer, random)) {
@@ -273,12 +288,12 @@ public final class OutgoingMessages {
         return writer.finish();
     }
 
-    /** Whether the last SYN-ACK or ACK says less than it would with more room. */
+    /** Returns whether the last SYN-ACK or ACK was truncated. */
     public boolean wasCut() {
         return partialDigest || deltas.wasCut();
     }
 
-    /** Whether the delta of the last SYN-ACK or ACK was empty. */
+    /** Returns whether the delta of the last SYN-ACK or ACK was empty. */
     public boolean toldNothing() {
         return toldNothing;
     }
@@ -296,7 +311,7 @@ public final class OutgoingMessages {
         endDelta(delta, target, maxBytes);
     }
 
-    /** Takes a digest of version 2 for the acknowledgement of the deltas in flight, as far as it shows versions. */
+    /** Treats a V2 digest as the acknowledgement of the deltas in flight, as far as it shows versions. */
     private void acknowledge(ResolvedDigest peer, GossipAddress source) {
         if (paths.hasInFlight(source) && peer.showsVersions()) {
             Digest numbered = peer.numbered();
@@ -317,14 +332,14 @@ public final class OutgoingMessages {
         return null;
     }
 
-    // A digest that exceeds the limit cannot be helped, and should not travel without data.
+    // A digest that exceeds the limit is unavoidable, and should not travel without data.
     private ByteBudget beginDelta(GossipAddress target, int maxBytes) {
         int limitBytes = paths.limitBytes(target, maxBytes);
         int room = writer.length() < limitBytes ? limitBytes - writer.length() : limitBytes;
         return writer.beginDelta(Math.min(room, maxBytes - writer.length()));
     }
 
-    /** Ends the delta of an answer, or replaces it with an entry that exceeds the peer's size limit. */
+    /** Ends the delta of a response, or replaces it with an entry that exceeds the peer's size limit. */
     private void endDelta(Delta limited, GossipAddress target, int maxBytes) {
         OversizedEntry entry = deltas.oversized().isEmpty() ? null : chooseOversized(limited, target, maxBytes);
         Delta delta = entry == null
@@ -356,7 +371,7 @@ public final class OutgoingMessages {
         }
     }
 
-    // Whoever names about as many members as we can has no room for all either. Few are what a newcomer knows.
+    // A peer that lists about as many members as fit here has a partial digest too. A joining member lists only a few.
     private boolean isPart(Digest peer, ProtocolVersion version) {
         int ours = digest.partEntries(version);
         return ours > 0 && 2 * peer.size() > ours;

@@ -11,17 +11,20 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ranks the members for a digest that has no room for all: those first whose mention does most good.
+ * Ranks the members for a V0 or V1 digest that cannot hold all of them.
  *
- * <p>A SYN asks: it names those whose last sign of life is the longest ago, so that everyone has his turn, and the gaps
- * between signs of life stay as even as a failure detector needs them. (Were the latest news pushed in SYNs too, it
- * would spread faster on average, but the longest gaps would grow, and with them the false deaths.) An answer tells:
- * of a live asker itself, whose ACK brings nothing of members that are not named; then of those that the SYN asked about and
- * of whom it said nothing new; then of the others, the latest news first. In both the dead come last, the latest first.
- * Some places are drawn by lot from all, so that news of the dead spreads as well.
+ * <p>A SYN lists the members that have been silent longest. Each member thus gets its turn, and inter-arrival times
+ * stay as even as the failure detector needs. Listing the latest heartbeats in SYNs too would spread them faster on
+ * average, but would lengthen the longest inter-arrival times and cause more false positives.
+ *
+ * <p>A response first lists a live initiator, whose ACK carries nothing about unlisted members. Next come the members
+ * that the SYN listed without a new heartbeat, and then the others, most recently heard first. In both messages, dead
+ * members come last, the most recently dead first. Some places are filled at random, so that information about dead
+ * members spreads too.
  */
 final class PartialDigestSelector {
-    // A rank is a number to sort by: class, age, lot and position, from the highest bits to the lowest.
+    // A rank is a sort key. From the highest bits to the lowest, it holds the class, age, random tie-breaker and
+    // position.
     private static final int POSITION_BITS = 20;
     private static final int LOT_BITS = 10;
     private static final int AGE_BITS = 31;
@@ -36,10 +39,10 @@ final class PartialDigestSelector {
 
     private static final long MOST_AGE = (1L << AGE_BITS) - 1;
 
-    /** Ages that differ by less than some 8 ms, about as much as one datagram brings at once, count as equal. */
+    /** Ages within about 8 ms count as equal, which is roughly the spread of the heartbeats in one datagram. */
     private static final int AGE_UNIT_BITS = 23;
 
-    /** One place of so many is drawn by lot. */
+    /** One in this many places is filled at random. */
     private static final int DRAWN_SHARE = 16;
 
     private final MemberRegistry members;
@@ -54,11 +57,11 @@ final class PartialDigestSelector {
     }
 
     /**
-     * Ranks all but ourselves.
+     * Ranks all members except the local node.
      *
-     * @param nodes who could be named
-     * @param places how many are likely to be, about
-     * @param asker where the digest that was taken in last came from, if this one answers it; null for a SYN
+     * @param nodes the candidates
+     * @param places the approximate number that will fit
+     * @param asker the source of the last processed digest if this one responds to it, or null for a SYN
      */
     void rank(NodeStates nodes, int places, @Nullable GossipAddress asker, long nowNanos) {
         if (ranks.length < nodes.size()) {
@@ -87,8 +90,8 @@ final class PartialDigestSelector {
                 members.detector.silenceNanos(member.slot(), members.hearing().listenedNanos(nowNanos));
         long age = silenceNanos < 0 ? MOST_AGE : age(silenceNanos);
         if (answering && members.index.isMentioned(member)) {
-            // Silent for no time at all: the peer itself told us the latest news. The dead are told of like the living:
-            // who has not their last heartbeat yet would take it for a sign of life when it comes late.
+            // Zero silence means that the peer itself sent the latest heartbeat. Dead members are listed like live ones
+            // here, because a peer that receives their last heartbeat late would count it as an arrival.
             return rank(silenceNanos == 0 ? LAST : ASKED, age);
         }
         if (member.wasEverLive() && !member.isLive()) {
@@ -105,17 +108,17 @@ final class PartialDigestSelector {
         return Math.min(MOST_AGE, Math.max(0, nanos) >>> AGE_UNIT_BITS);
     }
 
-    /** How many there are beside ourselves. */
+    /** Returns the number of ranked members. */
     int size() {
         return size;
     }
 
-    /** The position of the one that comes at a place, from 0. */
+    /** Returns the position of the member with a rank, counted from 0. */
     int position(int place) {
         return (int) (ranks[place] & ((1 << POSITION_BITS) - 1));
     }
 
-    /** The positions of the first ones and of ourselves, ascending. */
+    /** Returns the positions of the highest-ranked members and of the local node, in ascending order. */
     int[] first(int count) {
         int[] chosen = new int[count + 1];
         for (int i = 0; i < count; i++) {

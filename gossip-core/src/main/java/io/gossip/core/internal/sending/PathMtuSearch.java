@@ -10,12 +10,15 @@ package io.gossip.core.internal.sending;
  * tried more and more rarely.
  */
 final class PathMtuSearch {
-    /** The UDP payload of the smallest IPv6 packet, 1,232 bytes, less room for encryption. */
+    /** The UDP payload of the smallest IPv6 packet, 1,232 bytes, minus the overhead of encryption. */
     static final int PACKET_BYTES = 1_184;
 
     private static final int BLACK_HOLE_LOSSES = 3;
 
-    /** For peers that wait for the next round after each answer, and so gain from a smaller size only if nothing else arrives. */
+    /**
+     * The threshold for peers that wait for the next round after each response. They gain from a smaller size only if
+     * nothing else arrives.
+     */
     private static final int BLACK_HOLE_LOSSES_WITHOUT_RETRIES = 8;
 
     private static final int DELIVERIES_PER_STEP = 2;
@@ -39,7 +42,7 @@ final class PathMtuSearch {
         this.step = topStep;
     }
 
-    /** A copy, to which the search can return if a loss turns out to have been a delay. */
+    /** Creates a copy, to which the search can return if a loss turns out to have been a delay. */
     PathMtuSearch(PathMtuSearch other) {
         this.topStep = other.topStep;
         this.step = other.step;
@@ -49,12 +52,12 @@ final class PathMtuSearch {
         this.lossesInARow = other.lossesInARow;
     }
 
-    /** The current size; at the top step it may exceed the configured maximum. */
+    /** Returns the current size. At the top step, it may exceed the configured maximum. */
     int limitBytes() {
         return PACKET_BYTES << step;
     }
 
-    /** Notes that a datagram arrived; {@code wasFull} if more would have been sent with a higher limit. */
+    /** Records that a datagram arrived. {@code wasFull} is true if a higher limit would have made it longer. */
     void delivered(int bytes, boolean wasFull) {
         if (bytes > PACKET_BYTES) {
             lossesInARow = 0;
@@ -73,7 +76,7 @@ final class PathMtuSearch {
         }
     }
 
-    /** Notes that a datagram did not arrive. The loss of a single packet says nothing about size. */
+    /** Records that a datagram was lost. The loss of a single packet says nothing about size. */
     void lost(int bytes, boolean wasFull, boolean peerRetries) {
         if (bytes <= PACKET_BYTES) {
             return;

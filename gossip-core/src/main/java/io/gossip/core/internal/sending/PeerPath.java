@@ -38,7 +38,7 @@ final class PeerPath {
             boolean wasOversized,
             PathMtuSearch searchBefore) {}
 
-    /** The tries to send one oversized entry. */
+    /** The attempts to send one oversized entry. */
     private static final class Tries {
         final long version;
         final long firstRound;
@@ -109,7 +109,10 @@ final class PeerPath {
         return !inFlight.isEmpty();
     }
 
-    /** Judges the deltas in flight by a digest of the peer; {@code digest} returns null for a member of which it says nothing. */
+    /**
+     * Checks the deltas in flight against the peer's digest. {@code digest} returns null for a member about which it
+     * says nothing.
+     */
     void acknowledge(Function<NodeIdentity, @Nullable NodeDigest> digest, BooleanSupplier peerRetries) {
         InFlight lost = null;
         for (int i = inFlight.size() - 1; i >= 0; i--) {
@@ -162,7 +165,7 @@ final class PeerPath {
         return chosen;
     }
 
-    /** Counts a try, and returns true once for an entry that has failed for so long that it is worth a warning. */
+    /** Counts an attempt, and returns true once for an entry that has failed for long enough to warrant a warning. */
     boolean tried(OversizedEntry entry, long round) {
         Tries earlier = triesOf(entry);
         Tries current = earlier != null ? earlier : new Tries(entry.mutation().version(), round);

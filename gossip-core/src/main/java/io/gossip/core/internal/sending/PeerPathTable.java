@@ -23,10 +23,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The paths to the peers that were recently sent a delta of more than one packet. In an idle cluster there are none.
+ * The paths to the peers that were recently sent a delta of more than one packet. An idle cluster has none.
  *
- * <p>Unverified addresses have paths too, because a new member is unverified when it gets its first delta. A path can only make
- * answers smaller than they would be without it.
+ * <p>Unverified addresses have paths too, because a new member is unverified when it gets its first delta. A path can
+ * only make responses smaller.
  */
 final class PeerPathTable {
     private static final int MAX_PATHS = 1_024;
@@ -62,7 +62,7 @@ final class PeerPathTable {
         return paths.isEmpty() || !members.config().adaptive() ? null : paths.get(peer);
     }
 
-    /** The size limit for a peer, at most {@code maxBytes}. */
+    /** Returns the size limit for a peer, which is at most {@code maxBytes}. */
     int limitBytes(GossipAddress peer, int maxBytes) {
         PeerPath path = find(peer);
         return path == null ? maxBytes : Math.min(maxBytes, path.limitBytes());
@@ -78,7 +78,7 @@ final class PeerPathTable {
         return path != null && path.hasInFlight();
     }
 
-    /** Notes a digest from the peer; {@code digest} returns null for a member of which it says nothing. */
+    /** Records a digest from the peer. {@code digest} returns null for a member about which it says nothing. */
     void acknowledge(GossipAddress peer, ProtocolVersion version, Function<NodeIdentity, @Nullable NodeDigest> digest) {
         PeerPath path = find(peer);
         if (path != null) {
@@ -97,7 +97,9 @@ final class PeerPathTable {
         return false;
     }
 
-    /** Chooses an entry to send whole instead of a delta, and warns if that has been in vain for long; null for none. */
+    /**
+     * Chooses an entry to send whole instead of a delta, or null for none. Warns if it has failed to arrive for long.
+     */
     @Nullable
     OversizedEntry tryWhole(GossipAddress peer, List<OversizedEntry> candidates, boolean hasOtherData) {
         PeerPath path = find(peer);
@@ -114,13 +116,13 @@ final class PeerPathTable {
         return entry;
     }
 
-    /** Notes a delta that answers a digest. */
+    /** Records a delta that responds to a digest. */
     void sent(GossipAddress peer, Delta delta, int bytes, boolean wasFull, boolean wasOversized) {
         int maxBytes = members.config().maxDatagramBytes();
         if (delta.isEmpty() || !members.config().adaptive() || maxBytes <= OutgoingMessages.UNFRAGMENTED_BYTES) {
             return;
         }
-        PeerPath path = paths.remove(peer); // so that it goes to the end of the order
+        PeerPath path = paths.remove(peer); // moves it to the end of the insertion order
         if (path == null && bytes <= PathMtuSearch.PACKET_BYTES) {
             return;
         }

@@ -25,7 +25,7 @@ final class ReadAheadDigestWriter {
 
     private ReadAheadDigestWriter() {}
 
-    /** Names this node, the peer, and as many others as fit; returns false if nothing was written. */
+    /** Lists this node, the peer, and as many other members as fit. Returns false if nothing was written. */
     static boolean write(
             DatagramWriter writer,
             ProtocolVersion version,
@@ -51,7 +51,7 @@ final class ReadAheadDigestWriter {
             }
         }
         if (version == ProtocolVersion.V2) {
-            // With buckets, even none, a digest says nothing about the members that it does not name.
+            // A digest with a bucket list, even an empty one, says nothing about the members that it omits.
             Digest digest =
                     Digest.of(nodes.stream().map(ReadAheadDigestWriter::entryOf).toList());
             return writer.compactDigest(digest.with(new Buckets(List.of(), false)))

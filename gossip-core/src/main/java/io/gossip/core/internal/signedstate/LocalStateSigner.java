@@ -18,21 +18,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a signature as the last entry of our own state, if we have a key.
+ * Keeps a signature as the last entry of the local state, if the node has an identity key.
  *
- * <p>Signing costs far more than writing, so writes in quick succession share a signature. None of them may be sent before it:
- * under steady writes no copy would ever end with one.
+ * <p>Signing costs far more than writing, so writes in quick succession share a signature. None of them may be sent
+ * before it, because under steady writes no copy would ever end with a signature.
  */
 public final class LocalStateSigner {
     private final MemberRegistry members;
     private final EffectBuffer effects;
     private final @Nullable KeyPair key;
     private final Consumer<KeyChange> written;
-    private List<KeyMutation> withTtl = List.of(); // as signed last, the oldest first
+    private List<KeyMutation> withTtl = List.of(); // as last signed, the oldest first
     private long signedVersion = -1;
     private long signedAtNanos;
 
-    /** {@code written} is told of each change that is made here. */
+    /** Creates a signer. {@code written} is notified of each change that it makes. */
     public LocalStateSigner(
             MemberRegistry members, EffectBuffer effects, @Nullable KeyPair key, Consumer<KeyChange> written) {
         this.members = members;
@@ -41,7 +41,10 @@ public final class LocalStateSigner {
         this.written = written;
     }
 
-    /** Has fresh writes wait for more, if we have just signed; {@return whether they do, and so nothing may be sent} */
+    /**
+     * Delays signing to batch writes, if the last signature is recent. Returns whether it did, in which case nothing
+     * may be sent.
+     */
     public boolean putOff(long nowNanos) {
         if (key == null || signedVersion == members.self.maxVersion()) {
             return false;
@@ -54,7 +57,7 @@ public final class LocalStateSigner {
         return leftNanos > 0 || pause.isZero();
     }
 
-    /** Signs, unless all is signed. */
+    /** Signs the state if it has unsigned changes. */
     public void renew(long nowNanos) {
         if (key == null) {
             return;
@@ -79,7 +82,8 @@ public final class LocalStateSigner {
                 .toList();
     }
 
-    // Everybody collects by his own clock. Only a deletion has a version, and so is before or behind a signature.
+    // Each member expires keys by its own clock. Only a deletion has a version, which orders it relative to a
+    // signature.
     private void deleteExpired(long nowNanos) {
         for (KeyMutation entry : withTtl) {
             VersionedValue now = members.self.get(entry.key());
@@ -93,7 +97,7 @@ public final class LocalStateSigner {
         }
     }
 
-    /** {@return a wait that includes the signature, without which nobody believes what it is for} */
+    /** {@return a wait that also covers the signature, without which no peer accepts the awaited write} */
     public Input.KnowledgeAwaited including(Input.KnowledgeAwaited awaited) {
         return key == null
                 ? awaited

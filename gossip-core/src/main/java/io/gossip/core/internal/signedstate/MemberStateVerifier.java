@@ -24,24 +24,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Judges the copy of one member's state, and makes it the believed state if its signature fits. */
+/** Verifies the copy of one member's state, and publishes it as the verified state if its signature is valid. */
 final class MemberStateVerifier {
     private static final String NOT_YET = "its latest keys have come without a signature so far";
 
     final Member member;
-    /** Why the copy was not believed as a whole when it was judged last; null if it was. */
+    /** The reason why the last verification did not accept the whole copy, or null if it did. */
     @Nullable
     String doubt;
-    /** Rounds with a doubt since anything was believed. */
+    /** The number of rounds with a failure since the last successful verification. */
     long doubtedRounds;
-    /** Whether the copy or the rules changed since it was judged. */
+    /** Whether the copy or the trusted signers have changed since the last verification. */
     boolean isStale = true;
-    /** Whether a signature did not fit in this round. */
+    /** Whether a signature was invalid in this round. */
     boolean failed;
 
     private final EffectBuffer effects;
     private boolean wasEvicted;
-    private List<KeyMutation> withTtl = List.of(); // as believed last
+    private List<KeyMutation> withTtl = List.of(); // as last verified
 
     MemberStateVerifier(Member member, EffectBuffer effects) {
         this.member = member;
@@ -73,7 +73,7 @@ final class MemberStateVerifier {
         if (formerSigner != null && !formerSigner.equals(signer.publicKey())) {
             return "it is signed by " + signer.publicKey() + " now, and by " + formerSigner + " before";
         }
-        // Other systems need not write their signature last.
+        // Other systems do not always write their signature last.
         long version = form == SignatureForm.OWN ? entry.version() : member.node.maxVersion();
         int progress = Long.compareUnsigned(version, member.shown().maxVersion());
         if (progress < 0) {
@@ -104,7 +104,10 @@ final class MemberStateVerifier {
                 .orElse(member.signer() == null ? "no signature has come" : NOT_YET);
     }
 
-    /** What may have been signed: we may have collected a key with a time to live that its owner still had then. */
+    /**
+     * Returns the entry lists that may have been signed. This node may have collected an expiring key that its owner
+     * still had.
+     */
     private List<List<KeyMutation>> readings(List<KeyMutation> held) {
         List<KeyMutation> collected = withTtl.stream()
                 .filter(entry -> member.node.get(entry.key()) == null)
@@ -129,9 +132,10 @@ final class MemberStateVerifier {
     }
 
     /**
-     * {@return the writes that lead from the believed state to these entries; empty if only a reset does}
+     * {@return the writes that lead from the verified state to these entries, or empty if only a reset does}
      *
-     * <p>Tombstones are not signed. That a key is gone is, so only those of believed keys are shown.
+     * <p>Tombstones are not signed, but the absence of a key is. Only tombstones of verified keys are therefore
+     * published.
      */
     private Optional<List<KeyMutation>> news(List<KeyMutation> entries, long version) {
         NodeState believed = member.shown();
@@ -161,7 +165,7 @@ final class MemberStateVerifier {
         return Optional.of(news);
     }
 
-    /** Takes all keys out of view if their signer is no longer trusted. The versions stay, so nothing older comes back. */
+    /** Hides all keys if their signer is no longer trusted. The versions stay, so no older state can be replayed. */
     void rulesChanged(SignatureRules rules, long nowNanos) {
         isStale = true;
         String signer = member.signer();
@@ -171,7 +175,7 @@ final class MemberStateVerifier {
         }
     }
 
-    /** Takes all keys out of view. The signer and the versions stay, so the member returns with nothing older. */
+    /** Hides all keys. The signer and the versions stay, so the member cannot return with an older state. */
     void evicted(long nowNanos) {
         wasEvicted = true;
         withTtl = List.of();

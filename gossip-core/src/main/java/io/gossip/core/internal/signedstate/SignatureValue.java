@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** The value of a signature's entry, in both forms: base64 of the public key and the signature. */
+/** The value of a signature entry in both formats: the public key followed by the signature, in base64. */
 record SignatureValue(String text) {
     private static final int KEY_BYTES = 32;
     private static final int BYTES = KEY_BYTES + 64;
@@ -31,7 +31,7 @@ record SignatureValue(String text) {
         }
     }
 
-    /** Nothing else may be asked of one that is not. */
+    /** Returns whether the value is well formed. The other methods require that it is. */
     boolean isWellFormed() {
         return WELL_FORMED.matcher(text).matches();
     }

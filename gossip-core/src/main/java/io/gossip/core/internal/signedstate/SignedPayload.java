@@ -15,21 +15,23 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
-/** The bytes that a signature is made of, as docs/operations/signed-state.md lays them out. */
+/** Builds the bytes that are signed, as specified in docs/operations/signed-state.md. */
 final class SignedPayload {
-    /** In no UTF-8: so nothing signed in our own form is a text of the compatible one. */
+    /**
+     * A byte that never occurs in UTF-8, so that no payload of this library's format is valid in the compatible one.
+     */
     private static final int MARK = 0xff;
 
     private SignedPayload() {}
 
-    /** {@return what a signature covers of a state: the visible entries up to a version but for itself, in order of keys} */
+    /** {@return the entries that a signature covers: the visible ones up to a version except its own, in key order} */
     static List<KeyMutation> covered(NodeState node, SignatureForm form, long version) {
         return node.visible("").stream()
                 .filter(entry -> !entry.key().equals(form.key()) && Long.compareUnsigned(entry.version(), version) <= 0)
                 .toList();
     }
 
-    /** {@code version} is that of the signature's own entry. */
+    /** Returns the payload. {@code version} is the version of the signature's own entry. */
     static byte[] of(GossipConfig config, NodeIdentity owner, long version, List<KeyMutation> entries) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         switch (config.signatures().form()) {

@@ -15,16 +15,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides when the copy of which member is judged, where signatures are required: at once if it ends with a signature, else with
- * the next round. So neither the parts of a long transfer nor a stream of forgeries cost a verification each.
+ * Schedules the verification of copies, if signatures are required. A copy that ends with a signature is verified
+ * immediately, and any other in the next round. Neither the parts of a long transfer nor a stream of forgeries
+ * therefore cost one verification each.
  */
 public final class VerificationScheduler {
-    /** One datagram may bring a newcomer hundreds of signatures, and the thread has more to do. */
+    /** One datagram can bring a joining member hundreds of signatures, and they must not block the thread. */
     private static final int MOST_PER_STEP = 8;
 
     private static final long BREATH_NANOS = 1_000_000;
 
-    /** A shorter doubt is no news: parts are on their way, or came from peers that were not equally far. */
+    /**
+     * A shorter failure is not reported, because parts may still be in transit or may have come from peers at different
+     * versions.
+     */
     private static final int ROUNDS_OF_PATIENCE = 10;
 
     private final MemberRegistry members;
@@ -40,12 +44,12 @@ public final class VerificationScheduler {
         }
     }
 
-    /** Whoever changes a copy, readers do not hear of it. */
+    /** Filters events, so that observers never see changes of an unverified copy. */
     private boolean passes(ClusterEvent event) {
         Member member = members.find(event.identity());
         if (member == null) {
             due.remove(beliefs.remove(event.identity()));
-            return true; // ourselves, or one that is forgotten
+            return true; // the local node, or a removed member
         }
         MemberStateVerifier belief = beliefs.compute(
                 member.identity(),
@@ -88,7 +92,7 @@ public final class VerificationScheduler {
         member.reportVerificationFailure(lasting);
     }
 
-    /** Takes the keys of a member out of view, because its copy was evicted. */
+    /** Hides the keys of a member whose copy was evicted. */
     public void evicted(Member member, long nowNanos) {
         MemberStateVerifier belief = beliefs.get(member.identity());
         if (belief != null && belief.member.equals(member)) {

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.slots;
 
-/** How long arrays by slot are. They grow with the number of members and never shrink: slots are given out again. */
+/**
+ * Sizes the arrays that are indexed by member slot. They grow with the number of members and never shrink, because
+ * slots are reused.
+ */
 public final class SlotArrays {
     private static final int FEWEST = 8;
 
     private SlotArrays() {}
 
-    /** The length to give arrays that have to hold a slot: by half more than needed, so that growing is rare. */
+    /** Returns the length for arrays that must hold a slot. It is 50 % more than needed, so that they rarely grow. */
     public static int roomFor(int slot) {
         return Math.max(FEWEST, slot + 1 + slot / 2);
     }

@@ -6,7 +6,6 @@ import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
-import io.gossip.core.internal.catchup.CatchUpDriver;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
@@ -19,18 +18,18 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Asks for the versions that are queued behind data for which this node has no capacity.
+ * Requests the versions that are queued behind data for which this node has no capacity.
  *
- * <p>An ordinary digest shows what is stored, so it is answered with the same rejected data every time, and that data also crowds
- * other members out of the answer. A read-ahead request is a SYN-ACK whose digest shows the scanned versions instead. Every
- * implementation answers it with an ACK that continues from there.
+ * <p>An ordinary digest shows what is stored, so every response contains the same rejected data, which also displaces
+ * other members from that response. A read-ahead request is a SYN-ACK whose digest shows the scanned versions instead.
+ * Every implementation responds with an ACK that continues from there.
  *
- * <p>An owner takes a digest for a confirmation of its writes. So the delta of the request is a receipt with the stored version,
- * which the owner reads after the digest and before it completes any wait. An owner that announces that it does not use receipts
- * is not asked.
+ * <p>An owner treats a digest as a confirmation of its writes. The delta of the request is therefore a receipt with the
+ * stored version, which the owner reads after the digest and before it completes any wait. An owner that announces that
+ * it does not use receipts is sent no request.
  */
 public final class ReadAheadRequester {
-    /** Bounds the requests that follow an answer at once, as in {@link CatchUpDriver}. */
+    /** Bounds the requests that immediately follow a response, as catch-up does. */
     private static final int MAX_FOLLOW_UPS_PER_ROUND = 64;
 
     private final MemberRegistry members;
@@ -41,7 +40,7 @@ public final class ReadAheadRequester {
     private final EffectBuffer effects;
     private final RandomGenerator random;
 
-    /** The members whose copies were incomplete when last looked at; at most all members. */
+    /** The members whose copies were incomplete at the last check. It is bounded by the member list. */
     private final Set<Member> incomplete = new LinkedHashSet<>();
 
     private final Set<GossipAddress> unanswered = new HashSet<>();
@@ -64,7 +63,7 @@ public final class ReadAheadRequester {
         this.random = random;
     }
 
-    /** Asks one owner of an incomplete copy and one live member, both at random. */
+    /** Sends a request to one random owner of an incomplete copy, and to one random live member. */
     public void roundBegins(long nowNanos) {
         unanswered.clear();
         if (incomplete.isEmpty()) {
@@ -83,12 +82,12 @@ public final class ReadAheadRequester {
         }
     }
 
-    /** Notes that a delta has moved the scanned version of an incomplete copy. */
+    /** Records that a delta has advanced the scanned version of an incomplete copy. */
     public void advanced(Member member) {
         incomplete.add(member);
     }
 
-    /** Asks a peer again whose answer has moved a scanned version. */
+    /** Sends another request to a peer whose response has advanced a scanned version. */
     public void followUp(GossipAddress source, long nowNanos) {
         if (unanswered.remove(source) && followUpsLeft > 0) {
             followUpsLeft--;

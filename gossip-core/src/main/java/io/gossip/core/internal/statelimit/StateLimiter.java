@@ -24,21 +24,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Enforces {@link GossipConfig#maxStateBytes()} for local writes and received deltas.
  *
- * <p>Only net growth counts, so whatever shrinks the state is always accepted. When growth does not fit:
+ * <p>Only net growth counts, so a change that shrinks the state is always accepted. When growth does not fit:
  *
  * <ol>
- *   <li>The copies of members that are not live are evicted whole: unverified ones, then the longest dead ({@code EvictedCopies}).
- *   <li>Control keys may use a reserve beyond the limit, which is bounded per member and in total.
- *   <li>A local write is rejected. A delta of a live member is stored as far as it fits, and {@link ReadAheadRequester} fetches the
- *       control keys and deletions that are queued behind the rest.
+ * <li>The copies of members that are not live are evicted whole: unverified ones first, then the longest dead.
+ * <li>Control keys may use a reserve beyond the limit, which is bounded per member and in total.
+ * <li>A local write is rejected. A delta of a live member is stored as far as it fits, and {@link ReadAheadRequester}
+ * fetches the control keys and deletions that are queued behind the rest.
  * </ol>
  *
- * <p>Rejecting at the writer is not enough, because members have different limits, write concurrently, or run a version that
- * never rejects. A larger allowance at receivers would only move the point at which the ordered stream blocks. Reading ahead
- * costs a transfer of the skipped data, but needs no memory for it and no cooperation from the writer.
+ * <p>Rejecting at the writer is not enough, because members have different limits, write concurrently, or run a version
+ * that never rejects. A larger allowance at receivers would only move the point at which the ordered stream blocks.
+ * Reading ahead costs a transfer of the skipped data, but needs no memory for it and no cooperation from the writer.
  *
- * <p>Members that nobody has vouched for cause no eviction and get no reserve, since anyone can invent them. The footprint that
- * senders can cause is at most the limit plus the total reserve.
+ * <p>Unverified members cause no eviction and get no reserve, since anyone can invent them. The footprint that senders
+ * can cause is at most the limit plus the total reserve.
  */
 public final class StateLimiter {
     /** The reserve of one member: about 5,000 event bus addresses of 60 characters. */
@@ -144,7 +144,7 @@ public final class StateLimiter {
         };
     }
 
-    /** Whether a copy may be read ahead from the start again; if so, the next rescan has to wait. */
+    /** Returns whether a copy may be read ahead from the start again, and if so delays the next rescan. */
     public boolean tryRescan(Member member) {
         return member.tryRescan(counters.rounds, RESCAN_PAUSE_ROUNDS);
     }
@@ -232,7 +232,10 @@ public final class StateLimiter {
         }
     }
 
-    /** Rejected data is offered again in each round, so the condition ends after a round without any, if there is capacity. */
+    /**
+     * Re-arms the notice after a round without rejected data, if there is capacity. Rejected data is offered again in
+     * each round.
+     */
     public void roundEnds() {
         reportedCap &= capped || members.cluster.footprint() > limit() / 10 * 9;
         capped = false;
