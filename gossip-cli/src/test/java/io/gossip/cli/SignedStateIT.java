@@ -46,7 +46,7 @@ final class SignedStateIT {
                 "the doctor says why",
                 () -> reader.run("doctor")
                         .out()
-                        .contains("problem: the state of unsigned is not believed: no signature has come"));
+                        .contains("problem: the state of unsigned is not believed: no signature was received"));
         Run keys = reader.run("keys", "unsigned");
         assertThat(keys.status()).isZero();
         assertThat(keys.out()).doesNotContain("purple");

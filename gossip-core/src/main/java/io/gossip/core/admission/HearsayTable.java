@@ -24,8 +24,8 @@ public final class HearsayTable {
 
     private int capacity;
     private long forgetAfterNanos;
-    private final Map<NodeIdentity, Rumour> byIdentity = new HashMap<>();
-    private final List<Rumour> rumours = new ArrayList<>();
+    private final Map<NodeIdentity, Candidate> byIdentity = new HashMap<>();
+    private final List<Candidate> candidates = new ArrayList<>();
     private int sweepAt;
 
     /**
@@ -68,18 +68,18 @@ public final class HearsayTable {
      *     {@linkplain #forget forget} it here
      */
     public boolean hear(NodeIdentity identity, long heartbeat, long nowNanos, RandomGenerator random) {
-        Rumour rumour = byIdentity.get(identity);
-        if (rumour == null) {
+        Candidate candidate = byIdentity.get(identity);
+        if (candidate == null) {
             add(identity, heartbeat, nowNanos, random);
             return false;
         }
-        boolean stillKnown = rumour.firstHeartbeat != 0 && !isForgotten(rumour, nowNanos);
-        boolean sameMoment = rumour.heardNanos == nowNanos;
-        rumour.heardNanos = nowNanos;
+        boolean stillKnown = candidate.firstHeartbeat != 0 && !isForgotten(candidate, nowNanos);
+        boolean sameMoment = candidate.heardNanos == nowNanos;
+        candidate.heardNanos = nowNanos;
         if (stillKnown) {
-            return !sameMoment && Long.compareUnsigned(heartbeat, rumour.firstHeartbeat) > 0;
+            return !sameMoment && Long.compareUnsigned(heartbeat, candidate.firstHeartbeat) > 0;
         }
-        rumour.firstHeartbeat = heartbeat;
+        candidate.firstHeartbeat = heartbeat;
         return false;
     }
 
@@ -94,9 +94,9 @@ public final class HearsayTable {
      */
     public boolean hearVoice(NodeIdentity identity, long heartbeat, long nowNanos, RandomGenerator random) {
         boolean rose = hear(identity, heartbeat, nowNanos, random);
-        Rumour rumour = byIdentity.get(identity);
-        if (rumour != null) {
-            rumour.firstHeartbeat = heartbeat;
+        Candidate candidate = byIdentity.get(identity);
+        if (candidate != null) {
+            candidate.firstHeartbeat = heartbeat;
         }
         return rose;
     }
@@ -107,9 +107,9 @@ public final class HearsayTable {
      * @param identity the identity; nothing happens if it is not in the table
      */
     public void forget(NodeIdentity identity) {
-        Rumour rumour = byIdentity.get(identity);
-        if (rumour != null) {
-            drop(rumour);
+        Candidate candidate = byIdentity.get(identity);
+        if (candidate != null) {
+            drop(candidate);
         }
     }
 
@@ -117,14 +117,14 @@ public final class HearsayTable {
      * Removes some expired entries. Each call inspects about an eighth of the capacity, so eight calls cover the table.
      */
     public void sweep(long nowNanos) {
-        int visits = Math.min(rumours.size(), capacity / SWEEP_PART + 1);
+        int visits = Math.min(candidates.size(), capacity / SWEEP_PART + 1);
         for (int i = 0; i < visits; i++) {
-            if (sweepAt >= rumours.size()) {
+            if (sweepAt >= candidates.size()) {
                 sweepAt = 0;
             }
-            Rumour rumour = rumours.get(sweepAt);
-            if (isForgotten(rumour, nowNanos)) {
-                drop(rumour); // the last entry moves here and is visited next
+            Candidate candidate = candidates.get(sweepAt);
+            if (isForgotten(candidate, nowNanos)) {
+                drop(candidate); // the last entry moves here and is visited next
             } else {
                 sweepAt++;
             }
@@ -133,41 +133,41 @@ public final class HearsayTable {
 
     /** {@return the number of identities, including expired ones that have not been swept yet} */
     public int size() {
-        return rumours.size();
+        return candidates.size();
     }
 
     private void add(NodeIdentity identity, long heartbeat, long nowNanos, RandomGenerator random) {
         if (capacity == 0) {
             return;
         }
-        if (rumours.size() >= capacity) {
-            drop(rumours.get(random.nextInt(rumours.size())));
+        if (candidates.size() >= capacity) {
+            drop(candidates.get(random.nextInt(candidates.size())));
         }
-        Rumour rumour = new Rumour(identity, heartbeat, nowNanos, rumours.size());
-        rumours.add(rumour);
-        byIdentity.put(identity, rumour);
+        Candidate candidate = new Candidate(identity, heartbeat, nowNanos, candidates.size());
+        candidates.add(candidate);
+        byIdentity.put(identity, candidate);
     }
 
-    private void drop(Rumour rumour) {
-        Rumour last = rumours.remove(rumours.size() - 1);
-        if (last != rumour) {
-            rumours.set(rumour.index, last);
-            last.index = rumour.index;
+    private void drop(Candidate candidate) {
+        Candidate last = candidates.remove(candidates.size() - 1);
+        if (last != candidate) {
+            candidates.set(candidate.index, last);
+            last.index = candidate.index;
         }
-        byIdentity.remove(rumour.identity);
+        byIdentity.remove(candidate.identity);
     }
 
-    private boolean isForgotten(Rumour rumour, long nowNanos) {
-        return nowNanos - rumour.heardNanos > forgetAfterNanos;
+    private boolean isForgotten(Candidate candidate, long nowNanos) {
+        return nowNanos - candidate.heardNanos > forgetAfterNanos;
     }
 
-    private static final class Rumour {
+    private static final class Candidate {
         private final NodeIdentity identity;
         private long firstHeartbeat;
         private long heardNanos;
         private int index;
 
-        private Rumour(NodeIdentity identity, long firstHeartbeat, long heardNanos, int index) {
+        private Candidate(NodeIdentity identity, long firstHeartbeat, long heardNanos, int index) {
             this.identity = identity;
             this.firstHeartbeat = firstHeartbeat;
             this.heardNanos = heardNanos;

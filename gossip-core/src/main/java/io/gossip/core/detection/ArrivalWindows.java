@@ -43,7 +43,7 @@ final class ArrivalWindows {
     /** Initializes or clears a member's window. It must be called before any other method for that slot. */
     void clear(int member) {
         if (member >= size.length) {
-            int slots = SlotArrays.roomFor(member);
+            int slots = SlotArrays.capacityFor(member);
             size = Arrays.copyOf(size, slots);
             newest = Arrays.copyOf(newest, slots);
             newestNanos = Arrays.copyOf(newestNanos, slots);
@@ -78,10 +78,10 @@ final class ArrivalWindows {
     }
 
     /** Multiplies the recorded samples by a factor, up to a maximum mean. No mean decreases. */
-    void stretch(double factor, long mostNanos) {
+    void stretch(double factor, long maxNanos) {
         for (int member = 0; member < size.length; member++) {
             double mean = meanNanos(member);
-            fill(member, size[member], Math.round(Math.max(mean, Math.min((double) mostNanos, mean * factor))));
+            fill(member, size[member], Math.round(Math.max(mean, Math.min((double) maxNanos, mean * factor))));
         }
     }
 

@@ -66,7 +66,7 @@ public final class HeartbeatLedger {
      * @return the heartbeat, unsigned, or 0 if there is none yet
      */
     public long believed(int member) {
-        return heartbeats.believed(member);
+        return heartbeats.accepted(member);
     }
 
     /**
@@ -88,7 +88,7 @@ public final class HeartbeatLedger {
      * @return whether {@link #observe} would return {@link Verdict#OLD} for any phi
      */
     public boolean isBelieved(int member, long heartbeat) {
-        return heartbeats.isBelieved(member, heartbeat);
+        return heartbeats.isAccepted(member, heartbeat);
     }
 
     /**

@@ -40,7 +40,7 @@ public final class HeartbeatRelay {
      */
     public void start(int member, long trusted) {
         if (member >= told.length) {
-            told = Arrays.copyOf(told, SlotArrays.roomFor(member));
+            told = Arrays.copyOf(told, SlotArrays.capacityFor(member));
         }
         heartbeats.start(member);
         told[member] = trusted;
@@ -53,7 +53,7 @@ public final class HeartbeatRelay {
      * @param stated the heartbeat, unsigned; heartbeats may arrive out of order
      */
     public void ownVoice(int member, long stated, long nowNanos) {
-        told[member] = heartbeats.afterOwnVoice(member, told[member], stated, nowNanos);
+        told[member] = heartbeats.afterDirect(member, told[member], stated, nowNanos);
     }
 
     /**
@@ -64,6 +64,6 @@ public final class HeartbeatRelay {
      * @param usualPerSecond the positive rate to assume for a member whose own rate is not known yet
      */
     public void hearsay(int member, long believed, int usualPerSecond, long nowNanos) {
-        told[member] = heartbeats.afterHearsay(member, told[member], believed, usualPerSecond, nowNanos);
+        told[member] = heartbeats.afterRelayed(member, told[member], believed, usualPerSecond, nowNanos);
     }
 }

@@ -34,31 +34,31 @@ final class LocalHealthClock implements Hearing {
      * The divisor of the clock's speed while nothing is received. An isolated member takes this many times longer to
      * declare the others dead.
      */
-    static final int SLOWEST = 4;
+    static final int MAX_SLOWDOWN = 4;
 
     /**
      * The credit for one digest, in mean inter-arrival times. A quarter of the usual digests keeps the clock at full
      * speed.
      */
-    private static final double DIGEST_PAYS = 4;
+    private static final double CREDIT_PER_DIGEST = 4;
 
     /** The number of samples that the mean covers, which is similar to the sampling window for members. */
-    private static final int MOST_GAPS = 512;
+    private static final int MAX_SAMPLES = 512;
 
-    private static final int ENOUGH_GAPS = 32;
+    private static final int MIN_SAMPLES = 32;
 
     /** The cap on a sample, in gossip intervals, so that a long isolation does not become the norm. */
-    private static final int LONGEST_GAP = 4;
+    private static final int MAX_SAMPLE_INTERVALS = 4;
 
     private static final int PEERS_TO_COMPARE = 2;
 
     /** Rounds produce two digests per fanout on average, a response and a SYN. More than twice as many are a burst. */
-    private static final int RUSH_PER_FANOUT = 4;
+    private static final int BURST_PER_FANOUT = 4;
 
-    private int rush;
+    private int burstDigests;
     private long intervalNanos;
     private long lateNanos;
-    private long mostCreditNanos;
+    private long maxCreditNanos;
 
     private boolean begun;
     private long roundNanos;
@@ -78,21 +78,21 @@ final class LocalHealthClock implements Hearing {
     private double meanGapNanos;
 
     LocalHealthClock(long intervalNanos, int fanout) {
-        this.rush = RUSH_PER_FANOUT * Math.max(1, fanout);
+        this.burstDigests = BURST_PER_FANOUT * Math.max(1, fanout);
         this.intervalNanos = intervalNanos;
         this.lateNanos = intervalNanos + intervalNanos / 2;
-        this.mostCreditNanos = 2 * intervalNanos;
-        this.creditNanos = mostCreditNanos;
+        this.maxCreditNanos = 2 * intervalNanos;
+        this.creditNanos = maxCreditNanos;
     }
 
     @Override
     public void paceChanged(long newIntervalNanos, int fanout, long nowNanos) {
         advance(nowNanos);
         creditNanos = (long) (creditNanos * ((double) newIntervalNanos / intervalNanos));
-        rush = RUSH_PER_FANOUT * Math.max(1, fanout);
+        burstDigests = BURST_PER_FANOUT * Math.max(1, fanout);
         intervalNanos = newIntervalNanos;
         lateNanos = newIntervalNanos + newIntervalNanos / 2;
-        mostCreditNanos = 2 * newIntervalNanos;
+        maxCreditNanos = 2 * newIntervalNanos;
         roundNanos = nowNanos;
         atNanos = nowNanos;
     }
@@ -116,16 +116,16 @@ final class LocalHealthClock implements Hearing {
         advance(nowNanos);
         digests = Math.min(digests + 1, Integer.MAX_VALUE - 1);
         // This node's first rounds may be faster than later ones, and so are the responses to them.
-        if (heard && !waking && !early && !isRush()) {
-            learnGap(Math.min(nowNanos - heardNanos, LONGEST_GAP * intervalNanos));
+        if (heard && !waking && !early && !isBurst()) {
+            learnGap(Math.min(nowNanos - heardNanos, MAX_SAMPLE_INTERVALS * intervalNanos));
         }
         heard = true;
         heardNanos = nowNanos;
-        creditNanos = Math.min(mostCreditNanos, creditNanos + (long) (DIGEST_PAYS * meanGapNanos));
+        creditNanos = Math.min(maxCreditNanos, creditNanos + (long) (CREDIT_PER_DIGEST * meanGapNanos));
     }
 
     private void learnGap(long gapNanos) {
-        gaps = Math.min(gaps + 1, MOST_GAPS);
+        gaps = Math.min(gaps + 1, MAX_SAMPLES);
         meanGapNanos += (gapNanos - meanGapNanos) / gaps;
     }
 
@@ -157,11 +157,11 @@ final class LocalHealthClock implements Hearing {
         if (!isLimited() || countedNanos <= creditNanos) {
             return listenedNanos + countedNanos;
         }
-        return listenedNanos + creditNanos + (countedNanos - creditNanos) / SLOWEST;
+        return listenedNanos + creditNanos + (countedNanos - creditNanos) / MAX_SLOWDOWN;
     }
 
     private boolean isLimited() {
-        return comparing && gaps >= ENOUGH_GAPS;
+        return comparing && gaps >= MIN_SAMPLES;
     }
 
     @Override
@@ -171,7 +171,7 @@ final class LocalHealthClock implements Hearing {
 
     @Override
     public long shortestGapNanos() {
-        return isRush() ? intervalNanos / 2 : 0;
+        return isBurst() ? intervalNanos / 2 : 0;
     }
 
     @Override
@@ -180,7 +180,7 @@ final class LocalHealthClock implements Hearing {
     }
 
     // The round after a burst is part of it, because its digests respond to what was sent in the burst.
-    private boolean isRush() {
-        return Math.max(digests, digestsBefore) > rush;
+    private boolean isBurst() {
+        return Math.max(digests, digestsBefore) > burstDigests;
     }
 }

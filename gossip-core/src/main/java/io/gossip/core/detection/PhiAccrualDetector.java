@@ -27,10 +27,10 @@ public final class PhiAccrualDetector {
     private static final int PRIOR_WEIGHT = 5;
 
     /** The number of samples after which a member's announced interval fully replaces the initial interval. */
-    private static final int GAPS_TO_TRUST = 10;
+    private static final int MIN_SAMPLES = 10;
 
     /** The mean of fewer samples varies widely: one of a hundred observers would wait 50 % longer than the others. */
-    private static final int SETTLED_GAPS = 40;
+    private static final int SETTLED_SAMPLES = 40;
 
     private DetectorSettings settings;
     private long maxIntervalNanos;
@@ -68,7 +68,7 @@ public final class PhiAccrualDetector {
     public void begin(int member) {
         windows.clear(member);
         if (member >= heard.length) {
-            int slots = SlotArrays.roomFor(member);
+            int slots = SlotArrays.capacityFor(member);
             heard = Arrays.copyOf(heard, slots);
             lastSignNanos = Arrays.copyOf(lastSignNanos, slots);
             expectedNanos = Arrays.copyOf(expectedNanos, slots);
@@ -120,7 +120,7 @@ public final class PhiAccrualDetector {
         compared = 0;
         double sumNanos = 0;
         for (int member = 0; member < meanNanos.length; member++) {
-            if (windows.size(member) >= GAPS_TO_TRUST) {
+            if (windows.size(member) >= MIN_SAMPLES) {
                 compared++;
                 sumNanos += windows.meanNanos(member);
             }
@@ -261,7 +261,7 @@ public final class PhiAccrualDetector {
         int samples = windows.size(member);
         meanNanos[member] =
                 samples == 0 ? Double.NaN : meanNanos(windows.sumNanos(member), samples, assumedNanos(member, samples));
-        int unseen = Math.min(SETTLED_GAPS, settings.samplingWindow()) - samples;
+        int unseen = Math.min(SETTLED_SAMPLES, settings.samplingWindow()) - samples;
         if (unseen > 0 && samples > 0 && expectedNanos[member] != Long.MAX_VALUE) {
             isComparisonWanted = true;
             drawTowardsUsual(member, samples, Math.min(unseen, compared));
@@ -272,16 +272,15 @@ public final class PhiAccrualDetector {
     private void drawTowardsUsual(int member, int samples, int weight) {
         double likelyNanos = Math.max(usualNanos, (double) expectedNanos[member]);
         double excessNanos = meanNanos[member] - likelyNanos;
-        if (samples >= GAPS_TO_TRUST && excessNanos > 0 && excessNanos < likelyNanos) {
+        if (samples >= MIN_SAMPLES && excessNanos > 0 && excessNanos < likelyNanos) {
             meanNanos[member] -= excessNanos * weight / (samples + PRIOR_WEIGHT + weight);
         }
     }
 
     // The propagation delay is unknown at first, so the announced interval gains weight with each sample.
     private long assumedNanos(int member, int samples) {
-        long patientNanos =
-                samples < GAPS_TO_TRUST ? initialIntervalNanos * (GAPS_TO_TRUST - samples) / GAPS_TO_TRUST : 0;
-        return Math.min(initialIntervalNanos, Math.max(expectedNanos[member], patientNanos));
+        long cautiousNanos = samples < MIN_SAMPLES ? initialIntervalNanos * (MIN_SAMPLES - samples) / MIN_SAMPLES : 0;
+        return Math.min(initialIntervalNanos, Math.max(expectedNanos[member], cautiousNanos));
     }
 
     /** Returns the mean inter-arrival time, in which the assumed value counts {@value #PRIOR_WEIGHT} times. */

@@ -9,24 +9,22 @@ import org.jspecify.annotations.Nullable;
 final class ConfigChecks {
     private ConfigChecks() {}
 
-    static Duration between(String name, Duration value, Duration least, Duration most) {
+    static Duration between(String name, Duration value, Duration min, Duration max) {
         require(
-                value.compareTo(least) >= 0 && value.compareTo(most) <= 0,
-                name + " must be between " + least + " and " + most + ", was " + value);
+                value.compareTo(min) >= 0 && value.compareTo(max) <= 0,
+                name + " must be between " + min + " and " + max + ", was " + value);
         return value;
     }
 
-    static long between(String name, long value, long least, long most) {
-        require(
-                value >= least && value <= most,
-                name + " must be between " + least + " and " + most + ", was " + value);
+    static long between(String name, long value, long min, long max) {
+        require(value >= min && value <= max, name + " must be between " + min + " and " + max + ", was " + value);
         return value;
     }
 
     static void requireSame(String name, @Nullable Object now, @Nullable Object wanted) {
         if (!Objects.equals(now, wanted)) {
-            throw new IllegalArgumentException(
-                    name + " cannot change while the engine runs: is " + now + ", wanted is " + wanted);
+            throw new IllegalArgumentException(name + " cannot change from " + now + " to " + wanted
+                    + " while the node is running; restart it instead");
         }
     }
 

@@ -23,7 +23,7 @@ import java.util.List;
 /** Applies received deltas, one node delta at a time, if the source is allowed to update that member. */
 final class DeltaProcessor {
 
-    private static final int MOST_BYTES_PER_CHAR = 3;
+    private static final int MAX_BYTES_PER_CHAR = 3;
     private final MemberRegistry members;
     private final EffectBuffer effects;
     private final EngineCounters counters;
@@ -49,7 +49,7 @@ final class DeltaProcessor {
         this.receipts = receipts;
     }
 
-    void take(Delta delta, GossipAddress source, long nowNanos) {
+    void process(Delta delta, GossipAddress source, long nowNanos) {
         SourceTrust.Level level = members.trust.of(source);
         boolean anyReset = false;
         boolean isReceipt = false;
@@ -58,10 +58,10 @@ final class DeltaProcessor {
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
             Member member = members.find(nodeDelta.identity());
             // A receipt counts wherever a digest does, because it corrects the digest of a read-ahead request.
-            if (isReceipt(nodeDelta) && level == SourceTrust.Level.VOUCHES) {
+            if (isReceipt(nodeDelta) && level == SourceTrust.Level.TRUSTED) {
                 isReceipt = push.isOn() && members.trust.isLiveMember(source);
-                receipts.told(source, nodeDelta.maxVersion());
-            } else if (member == null || !maySpeakFor(member, source, level)) {
+                receipts.confirmed(source, nodeDelta.maxVersion());
+            } else if (member == null || !mayUpdate(member, source, level)) {
                 counters.nodeDeltasIgnored++;
             } else {
                 long scanned = member.node.scannedVersion();
@@ -89,12 +89,12 @@ final class DeltaProcessor {
     }
 
     // The local identity has no Member, so deltas about this node never get here.
-    private boolean maySpeakFor(Member member, GossipAddress source, SourceTrust.Level level) {
+    private boolean mayUpdate(Member member, GossipAddress source, SourceTrust.Level level) {
         GossipAddress advertised = member.identity().gossipAddress();
         // A member behind NAT sends from an address that it does not advertise. A predecessor at this node's own
         // address cannot be the sender.
-        return level != SourceTrust.Level.STRANGER
-                || (member.origin() == Member.Origin.RISEN
+        return level != SourceTrust.Level.UNVERIFIED
+                || (member.origin() == Member.Origin.RELAYED
                         && !advertised.equals(members.self.identity().gossipAddress()))
                 || advertised.equals(source);
     }
@@ -141,7 +141,7 @@ final class DeltaProcessor {
                     applied.changes()));
         }
         if (applied.reset() || ReservedKeys.anyIn(applied.changes())) {
-            members.noticeKeys(member, nowNanos);
+            members.keysChanged(member, nowNanos);
         }
         boolean hasEnded = member.isUnlisted() || (member.wasEverLive() && !member.isLive());
         if (!hasEnded && !member.wasWarnedOfLongEntry()) {
@@ -150,16 +150,16 @@ final class DeltaProcessor {
     }
 
     private void warnOfLongEntry(Member owner, List<KeyChange> changes) {
-        int room = WriteValidator.room(members.config(), owner.identity());
+        int maxBytes = WriteValidator.maxBytes(members.config(), owner.identity());
         for (KeyChange change : changes) {
-            if (isLonger(change, room)) {
+            if (isLonger(change, maxBytes)) {
                 owner.markWarnedOfLongEntry();
                 effects.notice(
                         Effect.Notice.Kind.ENTRY_TOO_LONG,
-                        WriteValidator.describe(change.key()) + " of " + owner.identity() + " takes more than the "
-                                + room
-                                + " bytes that surely fit our datagrams: this node may fail to pass it on, and all later"
-                                + " keys of that member. Shorten it, and give all members the same max-datagram");
+                        WriteValidator.describe(change.key()) + " of " + owner.identity() + " exceeds the "
+                                + maxBytes
+                                + " bytes that always fit into this node's datagrams. This node may fail to relay it"
+                                + " and all later keys of that member. Shorten it, and use the same max-datagram on all members");
                 return;
             }
         }
@@ -168,6 +168,6 @@ final class DeltaProcessor {
     // Most entries are so short that their bytes need not be counted.
     private static boolean isLonger(KeyChange change, int bytes) {
         long chars = (long) change.key().length() + change.value().length();
-        return MOST_BYTES_PER_CHAR * chars > bytes && Utf8.length(change.key()) + Utf8.length(change.value()) > bytes;
+        return MAX_BYTES_PER_CHAR * chars > bytes && Utf8.length(change.key()) + Utf8.length(change.value()) > bytes;
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class DigestProcessor {
     private final MemberRegistry members;
     private final MemberAdmission admission;
-    private final LocalState ownState;
+    private final LocalState localState;
     private final EngineCounters counters;
     private final EffectBuffer effects;
     private final ReceiptTracker receipts;
@@ -31,61 +31,61 @@ final class DigestProcessor {
      * The context that all entries of one digest share. {@code listenedNanos} is the time on the clock of
      * {@link MemberRegistry#hearing()}. The batch of relayed heartbeats is applied after the last entry.
      */
-    private record Speaker(
+    private record Context(
             GossipAddress address,
             Digest digest,
-            @Nullable ResolvedDigest reading,
+            @Nullable ResolvedDigest resolved,
             SourceTrust.Level level,
             boolean isAuthenticated,
             long nowNanos,
             long listenedNanos,
-            RelayedHeartbeatBatch hearsay) {}
+            RelayedHeartbeatBatch batch) {}
 
     DigestProcessor(
             MemberRegistry members,
             MemberAdmission admission,
-            LocalState ownState,
+            LocalState localState,
             EngineCounters counters,
             EffectBuffer effects,
             ReceiptTracker receipts) {
         this.members = members;
         this.admission = admission;
-        this.ownState = ownState;
+        this.localState = localState;
         this.counters = counters;
         this.effects = effects;
         this.receipts = receipts;
     }
 
-    /** Processes a digest. {@code reading} holds the content of its V2 buckets, and is null for V0 and V1. */
-    void take(Digest digest, @Nullable ResolvedDigest reading, GossipAddress source, long nowNanos) {
+    /** Processes a digest. {@code resolved} holds the content of its V2 buckets, and is null for V0 and V1. */
+    void process(Digest digest, @Nullable ResolvedDigest resolved, GossipAddress source, long nowNanos) {
         members.index.expectLookups(digest.size());
         members.index.digestBegins();
         cameFromLiveMember = false;
         SourceTrust.Level level = members.trust.of(source);
-        if (level == SourceTrust.Level.VOUCHES) {
+        if (level == SourceTrust.Level.TRUSTED) {
             members.hearing().heard(nowNanos);
         }
-        var speaker = new Speaker(
+        var context = new Context(
                 source,
                 digest,
-                reading,
+                resolved,
                 level,
                 members.config().authenticated(),
                 nowNanos,
                 members.hearing().listenedNanos(nowNanos),
                 RelayedHeartbeatBatch.begin(members.index.size()));
-        if (reading != null) {
-            takeBuckets(
-                    reading,
-                    speaker); // first, because a member that an entry admits may reuse an evicted member's slot
+        if (resolved != null) {
+            processBuckets(
+                    resolved,
+                    context); // first, because a member that an entry admits may reuse an evicted member's slot
         }
-        takeEntries(digest, speaker);
-        speaker.hearsay()
-                .enter(
+        processEntries(digest, context);
+        context.batch()
+                .apply(
                         members,
-                        speaker.listenedNanos(),
+                        context.listenedNanos(),
                         nowNanos,
-                        (slot, heartbeat) -> weigh(slot, heartbeat, speaker));
+                        (slot, heartbeat) -> validate(slot, heartbeat, context));
     }
 
     /**
@@ -95,17 +95,17 @@ final class DigestProcessor {
         return cameFromLiveMember;
     }
 
-    private void takeBuckets(ResolvedDigest reading, Speaker speaker) {
-        int first = collect(reading, 0, speaker);
-        cameFromLiveMember = speaker.isAuthenticated() && first == reading.heard() && reading.heardAllListed();
-        for (int i = first; i < reading.heard(); i = collect(reading, i + 1, speaker)) {
-            hear(reading.slot(i), reading.heartbeat(i), speaker);
+    private void processBuckets(ResolvedDigest resolved, Context context) {
+        int first = collect(resolved, 0, context);
+        cameFromLiveMember = context.isAuthenticated() && first == resolved.heard() && resolved.heardAllListed();
+        for (int i = first; i < resolved.heard(); i = collect(resolved, i + 1, context)) {
+            processHeartbeat(resolved.slot(i), resolved.heartbeat(i), context);
         }
-        if (speaker.level() == SourceTrust.Level.VOUCHES) {
-            if (reading.showsOwnVersion()) {
-                receipts.heard(speaker.address(), members.self.maxVersion());
+        if (context.level() == SourceTrust.Level.TRUSTED) {
+            if (resolved.showsOwnVersion()) {
+                receipts.heard(context.address(), members.self.maxVersion());
             }
-            ownState.heardOfSelf(reading.ownHeartbeat(), 0, 0, speaker.nowNanos());
+            localState.reconcileWithPeer(resolved.ownHeartbeat(), 0, 0, context.nowNanos());
         }
     }
 
@@ -113,152 +113,152 @@ final class DigestProcessor {
      * Batches heartbeats up to the first that needs validation, and returns its index. This is a separate method
      * because a loop without calls keeps its tables in registers.
      */
-    private int collect(ResolvedDigest reading, int from, Speaker speaker) {
+    private int collect(ResolvedDigest resolved, int from, Context context) {
         int i = from;
-        for (int end = reading.heard(); i < end && goesWithHearsay(reading.slot(i), speaker); i++) {
-            int slot = reading.slot(i);
+        for (int end = resolved.heard(); i < end && isBatched(resolved.slot(i), context); i++) {
+            int slot = resolved.slot(i);
             members.index.mention(slot); // no member is in two buckets
-            speaker.hearsay().add(slot, reading.heartbeat(i));
+            context.batch().add(slot, resolved.heartbeat(i));
         }
         return i;
     }
 
     // With authenticated senders, finding the sender among the members of a bucket is not worth the time.
-    private boolean goesWithHearsay(int slot, Speaker speaker) {
-        return speaker.isAuthenticated() ? members.index.isOrdinary(slot) : isHearsay(slot, speaker);
+    private boolean isBatched(int slot, Context context) {
+        return context.isAuthenticated() ? members.index.isOrdinary(slot) : isRelayed(slot, context);
     }
 
-    private boolean isHearsay(int slot, Speaker speaker) {
-        return speaker.level() != SourceTrust.Level.STRANGER
+    private boolean isRelayed(int slot, Context context) {
+        return context.level() != SourceTrust.Level.UNVERIFIED
                 && members.index.isOrdinary(slot)
-                && !members.index.mayBeAt(slot, speaker.address());
+                && !members.index.mayBeAt(slot, context.address());
     }
 
     /** Iterates backwards, because the last of two entries for one identity takes precedence. */
-    private void takeEntries(Digest digest, Speaker speaker) {
+    private void processEntries(Digest digest, Context context) {
         NodeIdentity self = members.self.identity();
         boolean selfSeen = false;
         for (int i = digest.size() - 1; i >= 0; i--) {
             NodeIdentity identity = digest.identity(i);
             int slot = members.index.slotOf(identity);
             if (slot >= 0) {
-                hear(slot, digest.heartbeat(i), speaker);
+                processHeartbeat(slot, digest.heartbeat(i), context);
             } else if (!identity.equals(self)) {
-                meet(identity, digest.heartbeat(i), speaker);
-            } else if (speaker.level() == SourceTrust.Level.VOUCHES && !selfSeen) {
+                admit(identity, digest.heartbeat(i), context);
+            } else if (context.level() == SourceTrust.Level.TRUSTED && !selfSeen) {
                 selfSeen = true;
-                receipts.heard(speaker.address(), digest.maxVersion(i));
-                ownState.heardOfSelf(
-                        digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i), speaker.nowNanos());
+                receipts.heard(context.address(), digest.maxVersion(i));
+                localState.reconcileWithPeer(
+                        digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i), context.nowNanos());
             }
         }
     }
 
-    private void meet(NodeIdentity identity, long heartbeat, Speaker speaker) {
+    private void admit(NodeIdentity identity, long heartbeat, Context context) {
         Member member = admission.consider(
-                identity, heartbeat, speaker.digest(), speaker.address(), speaker.level(), speaker.nowNanos());
+                identity, heartbeat, context.digest(), context.address(), context.level(), context.nowNanos());
         if (member != null) {
-            if (member.origin() == Member.Origin.RISEN) {
-                HeartbeatArrivals.heard(members, member.slot(), speaker.listenedNanos());
+            if (member.origin() == Member.Origin.RELAYED) {
+                HeartbeatArrivals.heard(members, member.slot(), context.listenedNanos());
             }
             members.index.mention(member.slot());
         }
     }
 
-    private void hear(int slot, long heartbeat, Speaker speaker) {
+    private void processHeartbeat(int slot, long heartbeat, Context context) {
         if (!members.index.mention(slot)) {
             return;
         }
-        if (isHearsay(slot, speaker)) {
-            speaker.hearsay().add(slot, heartbeat);
+        if (isRelayed(slot, context)) {
+            context.batch().add(slot, heartbeat);
         } else {
-            weigh(slot, heartbeat, speaker);
+            validate(slot, heartbeat, context);
         }
     }
 
-    private void weigh(int slot, long heartbeat, Speaker speaker) {
-        members.heartbeats.resume(slot, speaker.nowNanos());
-        boolean ownVoice = members.sender.isDirect(slot, speaker.address());
+    private void validate(int slot, long heartbeat, Context context) {
+        members.heartbeats.resume(slot, context.nowNanos());
+        boolean isDirect = members.sender.isDirect(slot, context.address());
         boolean ordinary = members.index.isOrdinary(slot);
-        cameFromLiveMember |= ownVoice && ordinary;
+        cameFromLiveMember |= isDirect && ordinary;
         if (!ordinary) {
-            hearAsStranger(members.index.at(slot), ownVoice, speaker.level());
+            updateOrigin(members.index.at(slot), isDirect, context.level());
         }
-        if (!ownVoice && !isHearsayHeard(slot, ordinary, heartbeat, speaker.level())) {
+        if (!isDirect && !needsValidation(slot, ordinary, heartbeat, context.level())) {
             return;
         }
-        double phi = members.detector.phi(slot, speaker.listenedNanos());
+        double phi = members.detector.phi(slot, context.listenedNanos());
         HeartbeatValidator.Verdict verdict =
-                members.heartbeats.observe(slot, heartbeat, ownVoice, phi, speaker.nowNanos());
+                members.heartbeats.observe(slot, heartbeat, isDirect, phi, context.nowNanos());
         switch (verdict) {
             case OLD, FIRST, DISOWNED, OUTVOTED -> {}
-            case HELD -> held(members.index.at(slot), heartbeat);
-            case RISE, ADOPTED_JUMP, REFUTED -> rose(slot, ordinary, speaker);
+            case HELD -> reportJump(members.index.at(slot), heartbeat);
+            case RISE, ADOPTED_JUMP, REFUTED -> heartbeatRose(slot, ordinary, context);
         }
     }
 
-    private boolean isHearsayHeard(int slot, boolean ordinary, long heartbeat, SourceTrust.Level level) {
-        if (members.heartbeats.isBelieved(slot, heartbeat)) {
+    private boolean needsValidation(int slot, boolean ordinary, long heartbeat, SourceTrust.Level level) {
+        if (members.heartbeats.isAccepted(slot, heartbeat)) {
             return false; // the common case: the heartbeat is already known
         }
         if (ordinary) {
-            return level != SourceTrust.Level.STRANGER;
+            return level != SourceTrust.Level.UNVERIFIED;
         }
         Member member = members.index.at(slot);
-        if (level == SourceTrust.Level.STRANGER && !member.isStranger()) {
+        if (level == SourceTrust.Level.UNVERIFIED && !member.isUnverified()) {
             return false;
         }
         // As for members that were removed after the grace period, only a greater heartbeat counts.
-        return !member.isUnlisted() || Long.compareUnsigned(heartbeat, members.heartbeats.believed(slot)) > 0;
+        return !member.isUnlisted() || Long.compareUnsigned(heartbeat, members.heartbeats.accepted(slot)) > 0;
     }
 
-    private void hearAsStranger(Member member, boolean ownVoice, SourceTrust.Level level) {
-        if (!member.isStranger()) {
+    private void updateOrigin(Member member, boolean isDirect, SourceTrust.Level level) {
+        if (!member.isUnverified()) {
             return;
         }
-        if (level == SourceTrust.Level.VOUCHES) {
-            members.prove(member);
-        } else if (ownVoice && member.origin() == Member.Origin.RISEN) {
+        if (level == SourceTrust.Level.TRUSTED) {
+            members.verify(member);
+        } else if (isDirect && member.origin() == Member.Origin.RELAYED) {
             members.selfAnnounced(member);
         }
     }
 
-    private void rose(int slot, boolean ordinary, Speaker speaker) {
-        HeartbeatArrivals.heard(members, slot, speaker.listenedNanos());
+    private void heartbeatRose(int slot, boolean ordinary, Context context) {
+        HeartbeatArrivals.heard(members, slot, context.listenedNanos());
         if (!ordinary) {
             Member member = members.index.at(slot);
-            lapseOldGoodbye(member, speaker.nowNanos());
-            if (member.isGone() && (isOld(member.goneSinceNanos(), speaker.nowNanos()) || isVoiceOf(member, speaker))) {
-                members.cameBack(member, speaker.listenedNanos(), speaker.nowNanos());
+            expireLeave(member, context.nowNanos());
+            if (member.isGone() && (isOld(member.goneSinceNanos(), context.nowNanos()) || isSender(member, context))) {
+                members.processReturned(member, context.listenedNanos(), context.nowNanos());
             }
-            if (members.sender.isDirect(slot, speaker.address())) {
-                members.spoke(member);
+            if (members.sender.isDirect(slot, context.address())) {
+                members.directHeartbeatRose(member);
             }
-            members.greet(member, speaker.listenedNanos(), speaker.nowNanos());
+            members.tryBecomeLive(member, context.listenedNanos(), context.nowNanos());
         }
     }
 
     /** Returns whether a member whose process was reported as ended is the sender of the digest. */
-    private boolean isVoiceOf(Member gone, Speaker speaker) {
-        Digest digest = speaker.digest();
+    private boolean isSender(Member gone, Context context) {
+        Digest digest = context.digest();
         for (int i = 0; i < digest.size(); i++) {
             if (members.sender.rulesOut(digest.identity(i), gone)) {
                 return false;
             }
         }
-        ResolvedDigest reading = speaker.reading();
-        for (int i = 0; reading != null && i < reading.heard(); i++) {
-            if (members.sender.rulesOut(reading.identity(i), gone)) {
+        ResolvedDigest resolved = context.resolved();
+        for (int i = 0; resolved != null && i < resolved.heard(); i++) {
+            if (members.sender.rulesOut(resolved.identity(i), gone)) {
                 return false;
             }
         }
-        return (reading == null || reading.includesSender())
-                && gone.identity().gossipAddress().equals(speaker.address());
+        return (resolved == null || resolved.includesSender())
+                && gone.identity().gossipAddress().equals(context.address());
     }
 
-    private void lapseOldGoodbye(Member member, long nowNanos) {
+    private void expireLeave(Member member, long nowNanos) {
         if (member.isLeaving() && isOld(member.leavingSinceNanos(), nowNanos)) {
-            members.lapseGoodbye(member);
+            members.cancelLeave(member);
         }
     }
 
@@ -268,13 +268,15 @@ final class DigestProcessor {
         return nowNanos - endNanos > Math.max(10_000_000_000L, 10 * intervalNanos);
     }
 
-    private void held(Member member, long heartbeat) {
+    private void reportJump(Member member, long heartbeat) {
         if (counters.heartbeatJumps++ == 0) {
             effects.notice(
                     Effect.Notice.Kind.IMPLAUSIBLE_CLAIM,
-                    "heartbeat of " + member.identity() + " was claimed to be " + Long.toUnsignedString(heartbeat)
-                            + ", believed is " + Long.toUnsignedString(members.heartbeats.believed(member.slot()))
-                            + "; further jumps are only counted");
+                    "ignoring an implausible heartbeat of " + member.identity() + ": received "
+                            + Long.toUnsignedString(heartbeat)
+                            + ", but the accepted value is "
+                            + Long.toUnsignedString(members.heartbeats.accepted(member.slot()))
+                            + ". This can follow a long partition, or indicate forged datagrams. Further jumps are only counted");
         }
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The implementation of {@link ClusterAccess} for one function call, at one point in time. */
 final class EngineAccess implements ClusterAccess {
     private final MemberRegistry members;
-    private final LocalState ownState;
+    private final LocalState localState;
     private final GossipRounds rounds;
     private final ProtocolNegotiator versions;
     private final EffectBuffer effects;
@@ -38,7 +38,7 @@ final class EngineAccess implements ClusterAccess {
 
     EngineAccess(
             MemberRegistry members,
-            LocalState ownState,
+            LocalState localState,
             GossipRounds rounds,
             ProtocolNegotiator versions,
             EffectBuffer effects,
@@ -46,7 +46,7 @@ final class EngineAccess implements ClusterAccess {
             long nowNanos,
             boolean closed) {
         this.members = members;
-        this.ownState = ownState;
+        this.localState = localState;
         this.rounds = rounds;
         this.versions = versions;
         this.effects = effects;
@@ -62,7 +62,7 @@ final class EngineAccess implements ClusterAccess {
     private LocalState keysToWrite() {
         requireRunning();
         wroteKeys = true;
-        return ownState;
+        return localState;
     }
 
     private void requireRunning() {
@@ -120,7 +120,7 @@ final class EngineAccess implements ClusterAccess {
     @Override
     public WriteResult setReserved(String key, Optional<String> value) {
         requireRunning();
-        return ownState.setReserved(key, value, nowNanos);
+        return localState.setReserved(key, value, nowNanos);
     }
 
     @Override
@@ -221,7 +221,7 @@ final class EngineAccess implements ClusterAccess {
                 silence < 0 ? OptionalLong.empty() : OptionalLong.of(silence),
                 Double.isNaN(timeout) ? OptionalLong.empty() : OptionalLong.of((long) timeout),
                 member.isLive() ? OptionalLong.empty() : OptionalLong.of(Math.max(0, removedIn)),
-                members.heartbeats.believed(slot),
+                members.heartbeats.accepted(slot),
                 Optional.ofNullable(member.verificationFailure()));
     }
 
@@ -235,7 +235,8 @@ final class EngineAccess implements ClusterAccess {
             NodeIdentity identity, List<KeyMutation> entries, long maxVersion, long lastGcVersion) {
         requireRunning();
         if (identity.equals(members.self.identity())) {
-            throw new IllegalArgumentException("a node's own state is only written by itself: " + identity);
+            throw new IllegalArgumentException("cannot replace the state of " + identity
+                    + ", because it is the local node; use set and delete instead");
         }
         Member member = members.find(identity);
         if (member == null) {
@@ -244,7 +245,7 @@ final class EngineAccess implements ClusterAccess {
             }
             new NodeState(identity)
                     .replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos); // validates before any change
-            member = members.admit(identity, Member.Origin.PROVEN, 0, nowNanos);
+            member = members.admit(identity, Member.Origin.VERIFIED, 0, nowNanos);
         }
         if (member.isEvicted()) {
             new NodeState(identity).replaceIfNewer(entries, maxVersion, lastGcVersion, nowNanos); // validates first
@@ -260,7 +261,7 @@ final class EngineAccess implements ClusterAccess {
                     applied.get().changes()));
         }
         if (applied.isPresent()) {
-            members.noticeKeys(member, nowNanos);
+            members.keysChanged(member, nowNanos);
         }
         return applied.isPresent();
     }

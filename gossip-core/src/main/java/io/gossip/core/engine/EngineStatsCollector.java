@@ -43,7 +43,7 @@ final class EngineStatsCollector {
         return counters.snapshot(
                 new EngineStats.Members(live, dead, left),
                 members.revivals(),
-                admission.hearsaySize(),
+                admission.candidateCount(),
                 keys,
                 members.cluster.stateBytes(),
                 liveness.isSuperseded(),

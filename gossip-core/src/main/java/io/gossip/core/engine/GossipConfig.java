@@ -153,8 +153,8 @@ public final class GossipConfig {
 
     /** {@return the minimum time between two garbage collections of this node's own tombstones} */
     public Duration ownCollectionInterval() {
-        Duration most = Duration.ofSeconds(60);
-        return settings.tombstoneGrace.compareTo(most) < 0 ? settings.tombstoneGrace : most;
+        Duration max = Duration.ofSeconds(60);
+        return settings.tombstoneGrace.compareTo(max) < 0 ? settings.tombstoneGrace : max;
     }
 
     /** {@return the maximum number of listed members, including this node} */
@@ -254,11 +254,13 @@ public final class GossipConfig {
         private Builder(NodeIdentity self, String clusterId) {
             this.self = self;
             this.clusterId = clusterId;
-            require(Utf8.isWellFormed(clusterId), "cluster id holds an unpaired surrogate");
+            require(Utf8.isWellFormed(clusterId), "cluster id contains an unpaired surrogate");
             require(Utf8.length(clusterId) <= 1_024, "cluster id must be at most 1024 bytes of UTF-8");
             require(Utf8.length(self.nodeId()) <= 1_024, "node id must be at most 1024 bytes of UTF-8");
             require(!self.gossipAddress().isWildcard(), "advertised address must not be a wildcard: " + self);
-            require(!self.gossipAddress().isGroup(), "advertised address must be that of one member: " + self);
+            require(
+                    !self.gossipAddress().isGroup(),
+                    "advertised address must not be a multicast or broadcast address:  " + self);
         }
 
         private Builder copy() {

@@ -46,13 +46,13 @@ final class GossipRounds {
     /**
      * Bounds the liveness checks between two rounds, because the clock on which silence is measured may stand still.
      */
-    private static final double MOST_LOOKS_PER_ROUND = 10;
+    private static final double MAX_CHECKS_PER_ROUND = 10;
 
     /** Faster rounds would only add traffic. */
     private static final long SHORTEST_QUICK_NANOS = 100_000_000;
 
     private final MemberRegistry members;
-    private final LocalState ownState;
+    private final LocalState localState;
     private final OutgoingMessages outgoing;
     private final EffectBuffer effects;
     private final EngineCounters counters;
@@ -60,11 +60,11 @@ final class GossipRounds {
     private final LivenessSweep liveness;
     private final SuspectSelector suspects;
     private final LiveNodesPublisher liveNodes;
-    private final StateLimiter bounds;
+    private final StateLimiter limiter;
     private final SolicitedResponseFilter solicited;
     private final ProtocolNegotiator versions;
     private final CatchUpDriver catchUp;
-    private final JoinAnnouncer greetings;
+    private final JoinAnnouncer joinAnnouncer;
     private final RandomGenerator random;
     private final PeerSelector selector = new PeerSelector();
     /** The encoded SYNs of the current round. They can be shared, because nothing changes between them. */
@@ -75,25 +75,25 @@ final class GossipRounds {
     private long peersVersion;
     private boolean isVerdictAwaited;
     private long verdictAtNanos;
-    private long greetsUntilRound = -1;
+    private long announcesUntilRound = -1;
     private long messagesInRound;
     private long acksInRound;
 
     GossipRounds(
             MemberRegistry members,
-            LocalState ownState,
+            LocalState localState,
             OutgoingMessages outgoing,
             EffectBuffer effects,
             EngineCounters counters,
             MemberAdmission admission,
             LivenessSweep liveness,
-            StateLimiter bounds,
+            StateLimiter limiter,
             SolicitedResponseFilter solicited,
             ProtocolNegotiator versions,
             CatchUpDriver catchUp,
             RandomGenerator random) {
         this.members = members;
-        this.ownState = ownState;
+        this.localState = localState;
         this.outgoing = outgoing;
         this.effects = effects;
         this.counters = counters;
@@ -101,11 +101,11 @@ final class GossipRounds {
         this.liveness = liveness;
         this.suspects = liveness.suspects();
         this.liveNodes = new LiveNodesPublisher(members, effects);
-        this.bounds = bounds;
+        this.limiter = limiter;
         this.solicited = solicited;
         this.versions = versions;
         this.catchUp = catchUp;
-        this.greetings = new JoinAnnouncer(members, versions);
+        this.joinAnnouncer = new JoinAnnouncer(members, versions);
         this.random = random;
     }
 
@@ -128,19 +128,19 @@ final class GossipRounds {
         Peers peers = peers();
         PeerSelection targets = selector.select(peers, members.config().fanout(), random);
         members.hearing().roundBegan(nowNanos, peers.live().size());
-        ownState.beat();
+        localState.beat();
         collectExpired(nowNanos);
-        GossipAddress reader = versions.roundBegins();
+        GossipAddress v1ProbeTarget = versions.roundBegins();
         syns.clear();
         sendSyns(targets, nowNanos);
-        greet(targets.live(), nowNanos);
-        if (reader != null) {
-            send(syn(ProtocolVersion.V1, reader), reader, Effect.Purpose.LIVE, nowNanos);
+        announceJoin(targets.live(), nowNanos);
+        if (v1ProbeTarget != null) {
+            send(syn(ProtocolVersion.V1, v1ProbeTarget), v1ProbeTarget, Effect.Purpose.LIVE, nowNanos);
         }
-        judge(nowNanos);
-        askSuspects(targets, nowNanos);
+        evaluateLiveness(nowNanos);
+        probeSuspects(targets, nowNanos);
         admission.sweep(nowNanos);
-        bounds.roundEnds();
+        limiter.roundEnds();
         liveNodes.check();
     }
 
@@ -150,8 +150,8 @@ final class GossipRounds {
      * would detect a crash late.
      */
     void beatForMessage() {
-        if (++messagesInRound <= usualMessages() || counters.rounds > greetsUntilRound) {
-            ownState.beat();
+        if (++messagesInRound <= usualMessages() || counters.rounds > announcesUntilRound) {
+            localState.beat();
         }
     }
 
@@ -170,10 +170,10 @@ final class GossipRounds {
      * Evaluates liveness. If a member's timeout ends before the next round, another evaluation is scheduled for that
      * time.
      */
-    private void judge(long nowNanos) {
+    private void evaluateLiveness(long nowNanos) {
         liveness.run(nowNanos);
         long nextNanos = nextNanos();
-        double leftNanos = Math.max(suspects.soonestVerdictNanos(), nextNanos / MOST_LOOKS_PER_ROUND);
+        double leftNanos = Math.max(suspects.earliestTimeoutNanos(), nextNanos / MAX_CHECKS_PER_ROUND);
         isVerdictAwaited = members.config().quickStart() && leftNanos < nextNanos;
         if (isVerdictAwaited) {
             verdictAtNanos = nowNanos + (long) leftNanos;
@@ -184,7 +184,7 @@ final class GossipRounds {
     /** Evaluates liveness if the scheduled time has come. */
     void due(long nowNanos) {
         if (isVerdictAwaited && nowNanos - verdictAtNanos >= 0) {
-            judge(nowNanos);
+            evaluateLiveness(nowNanos);
         } else if (isVerdictAwaited) {
             effects.wakeWithin(verdictAtNanos - nowNanos);
         }
@@ -206,7 +206,7 @@ final class GossipRounds {
     }
 
     /** Announces the graceful leave to as many members as a round would contact. */
-    void farewell(long nowNanos) {
+    void announceLeave(long nowNanos) {
         PeerSelection targets = selector.select(peers(), members.config().fanout(), random);
         syns.clear();
         for (GossipAddress target : targets.live()) {
@@ -248,41 +248,41 @@ final class GossipRounds {
     /**
      * Probes suspects in the round that finds them. With a timeout of four rounds, the next round could be too late.
      */
-    private void askSuspects(PeerSelection targets, long nowNanos) {
-        for (Member suspect : suspects.toAsk()) {
+    private void probeSuspects(PeerSelection targets, long nowNanos) {
+        for (Member suspect : suspects.toProbe()) {
             GossipAddress target = suspect.identity().gossipAddress();
-            boolean reachable = suspect.isLive() && members.canBeElsewhere(target);
+            boolean reachable = suspect.isLive() && members.isPeerAddress(target);
             if (reachable && !targets.live().contains(target)) {
-                sendInTurn(target, Effect.Purpose.LIVE, nowNanos);
+                sendRoundSyn(target, Effect.Purpose.LIVE, nowNanos);
             }
         }
     }
 
     private void sendSyns(PeerSelection targets, long nowNanos) {
         for (GossipAddress target : targets.live()) {
-            send(syn(versions.inTurnOfLive(target), target), target, Effect.Purpose.LIVE, nowNanos);
+            send(syn(versions.forLiveTarget(target), target), target, Effect.Purpose.LIVE, nowNanos);
         }
         if (targets.dead() != null) {
-            sendInTurn(targets.dead(), Effect.Purpose.DEAD, nowNanos);
+            sendRoundSyn(targets.dead(), Effect.Purpose.DEAD, nowNanos);
         }
         if (targets.seed() != null) {
-            sendInTurn(targets.seed(), Effect.Purpose.SEED, nowNanos);
+            sendRoundSyn(targets.seed(), Effect.Purpose.SEED, nowNanos);
         }
     }
 
-    private void greet(List<GossipAddress> written, long nowNanos) {
-        List<GossipAddress> due = greetings.due(isQuick(), written);
+    private void announceJoin(List<GossipAddress> written, long nowNanos) {
+        List<GossipAddress> due = joinAnnouncer.due(isQuick(), written);
         if (due.size() > usualMessages()) {
             // A JVM that has just started needs several fast rounds to read the responses.
-            greetsUntilRound = Math.max(counters.rounds, QUICK_ROUNDS);
+            announcesUntilRound = Math.max(counters.rounds, QUICK_ROUNDS);
         }
         for (GossipAddress address : due) {
             send(syn(versions.towards(address), address), address, Effect.Purpose.LIVE, nowNanos);
         }
     }
 
-    private void sendInTurn(GossipAddress target, Effect.Purpose purpose, long nowNanos) {
-        send(syn(versions.inTurn(target), target), target, purpose, nowNanos);
+    private void sendRoundSyn(GossipAddress target, Effect.Purpose purpose, long nowNanos) {
+        send(syn(versions.forRound(target), target), target, purpose, nowNanos);
     }
 
     private byte[] syn(ProtocolVersion version, GossipAddress target) {
@@ -312,7 +312,7 @@ final class GossipRounds {
         Set<GossipAddress> dead = new LinkedHashSet<>();
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
-            if (members.canBeElsewhere(address) && !member.isUnlisted()) {
+            if (members.isPeerAddress(address) && !member.isUnlisted()) {
                 known.add(address);
                 (member.isLive() ? live : dead).add(address);
             }

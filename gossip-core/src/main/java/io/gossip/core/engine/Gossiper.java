@@ -58,9 +58,9 @@ public final class Gossiper {
     private final IdentityTable identities = new IdentityTable();
     private MessageCodec codec;
     private final MemberRegistry members;
-    private final LocalState ownState;
+    private final LocalState localState;
     private final LocalStateSigner signature;
-    private final VerificationScheduler beliefs;
+    private final VerificationScheduler verification;
     private final ProtocolNegotiator versions;
     private final OutgoingMessages outgoing;
     private final CatchUpDriver catchUp;
@@ -102,23 +102,23 @@ public final class Gossiper {
         this.codec = MessageCodec.borrowing(config.maxStreamBytes(), identities);
         this.members = new MemberRegistry(config, effects);
         SolicitedResponseFilter solicited = new SolicitedResponseFilter(members::config);
-        this.beliefs = new VerificationScheduler(members, effects);
-        StateLimiter bounds = new StateLimiter(members, beliefs, effects, counters);
+        this.verification = new VerificationScheduler(members, effects);
+        StateLimiter limiter = new StateLimiter(members, verification, effects, counters);
         MemberAdmission admission = new MemberAdmission(members, effects, counters, random);
         LivenessSweep liveness = new LivenessSweep(members, effects);
         this.versions = new ProtocolNegotiator(members);
         this.outgoing = new OutgoingMessages(
-                members, effects, counters, random, versions::needsNames, WriteValidator::describe);
+                members, effects, counters, random, versions::needsFullDigests, WriteValidator::describe);
 
         this.push = new EagerPush(members, outgoing, versions, effects, random);
         this.receipts = new ReceiptTracker(members, outgoing, versions, push, effects);
-        this.ownState = new LocalState(members::config, members.self, effects, counters, push, bounds);
-        this.readAhead = new ReadAheadRequester(members, bounds, outgoing, versions, solicited, effects, random);
+        this.localState = new LocalState(members::config, members.self, effects, counters, push, limiter);
+        this.readAhead = new ReadAheadRequester(members, limiter, outgoing, versions, solicited, effects, random);
         this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
         this.exchange = new HandshakeHandler(
                 members,
-                new DigestProcessor(members, admission, ownState, counters, effects, receipts),
-                new DeltaProcessor(members, effects, counters, bounds, readAhead, push, receipts),
+                new DigestProcessor(members, admission, localState, counters, effects, receipts),
+                new DeltaProcessor(members, effects, counters, limiter, readAhead, push, receipts),
                 outgoing,
                 effects,
                 counters,
@@ -126,14 +126,24 @@ public final class Gossiper {
                 versions,
                 catchUp);
         this.rounds = new GossipRounds(
-                members, ownState, outgoing, effects, counters, admission, liveness, bounds, solicited, versions,
-                catchUp, random);
+                members,
+                localState,
+                outgoing,
+                effects,
+                counters,
+                admission,
+                liveness,
+                limiter,
+                solicited,
+                versions,
+                catchUp,
+                random);
         this.report = new EngineStatsCollector(members, admission, liveness, counters);
-        this.signature = new LocalStateSigner(members, effects, identityKey, ownState::written);
-        initialKeyValues.forEach((key, value) -> ownState.restore(key, value, false, nowNanos));
+        this.signature = new LocalStateSigner(members, effects, identityKey, localState::written);
+        initialKeyValues.forEach((key, value) -> localState.restore(key, value, false, nowNanos));
         announceVersions(nowNanos);
         signature.renew(nowNanos);
-        ownState.beat();
+        localState.beat();
         effects.drain(); // no observer can have seen the state before these changes
     }
 
@@ -165,7 +175,7 @@ public final class Gossiper {
         } else if (input instanceof Input.RoundDue) {
             push.roundBegins();
             exchange.roundBegins();
-            beliefs.roundBegins(nowNanos);
+            verification.roundBegins(nowNanos);
             rounds.run(nowNanos);
             readAhead.roundBegins(nowNanos);
         } else if (input instanceof Input.Woken) {
@@ -184,9 +194,9 @@ public final class Gossiper {
         } else if (input instanceof Input.Reconfigured changed) {
             reconfigure(changed.config(), nowNanos);
         } else if (input instanceof Input.LeaveRequested) {
-            ownState.announce(ReservedKeys.STATE, ReservedKeys.LEAVING, nowNanos);
+            localState.announce(ReservedKeys.STATE, ReservedKeys.LEAVING, nowNanos);
             signature.renew(nowNanos);
-            rounds.farewell(nowNanos);
+            rounds.announceLeave(nowNanos);
         } else {
             throw new AssertionError("unhandled input: " + input);
         }
@@ -224,13 +234,13 @@ public final class Gossiper {
      *     perform
      */
     public Step<WriteResult> restore(String key, String value, boolean withTtl, long nowNanos) {
-        return withState(access -> ownState.restore(key, value, withTtl, nowNanos), nowNanos);
+        return withState(access -> localState.restore(key, value, withTtl, nowNanos), nowNanos);
     }
 
     private List<Effect> stepEnds(long nowNanos) {
-        beliefs.stepEnds(nowNanos);
+        verification.stepEnds(nowNanos);
         catchUp.stepEnds(nowNanos);
-        if (signature.putOff(nowNanos)) {
+        if (signature.defer(nowNanos)) {
             return effects.drain();
         }
         signature.renew(nowNanos);
@@ -253,7 +263,7 @@ public final class Gossiper {
     }
 
     private EngineAccess access(long nowNanos, boolean closed) {
-        return new EngineAccess(members, ownState, rounds, versions, effects, report, nowNanos, closed);
+        return new EngineAccess(members, localState, rounds, versions, effects, report, nowNanos, closed);
     }
 
     private void reconfigure(GossipConfig wanted, long nowNanos) {
@@ -262,18 +272,18 @@ public final class Gossiper {
             codec = MessageCodec.borrowing(wanted.maxStreamBytes(), identities);
         }
         members.reconfigure(wanted, nowNanos);
-        beliefs.reconfigured(nowNanos);
+        verification.reconfigured(nowNanos);
         announceVersions(nowNanos);
         if (members.self.get(ReservedKeys.CAN) != null) {
             String former = members.self.value(ReservedKeys.CAN).orElse("");
-            ownState.announce(ReservedKeys.CAN, MemberCapabilities.replaceIn(former, wanted.abilities()), nowNanos);
+            localState.announce(ReservedKeys.CAN, MemberCapabilities.replaceIn(former, wanted.abilities()), nowNanos);
         }
     }
 
     // With any other choice, the driver announces the versions, so that a bare engine writes no key of its own.
     private void announceVersions(long nowNanos) {
         if (config().protocolVersion() == ProtocolChoice.V2) {
-            ownState.announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes(), nowNanos);
+            localState.announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes(), nowNanos);
         }
     }
 

@@ -31,8 +31,8 @@ final class HandshakeHandler {
     private final SolicitedResponseFilter solicited;
     private final ProtocolNegotiator versions;
     private final CatchUpDriver catchUp;
-    private final RecentAddresses foreigners = new RecentAddresses(256);
-    private final RecentAddresses askedBack = new RecentAddresses(1_024);
+    private final RecentAddresses otherClusters = new RecentAddresses(256);
+    private final RecentAddresses sentSynInReturn = new RecentAddresses(1_024);
 
     HandshakeHandler(
             MemberRegistry members,
@@ -58,7 +58,7 @@ final class HandshakeHandler {
 
     void handle(Envelope envelope, int requestBytes, GossipAddress source, long nowNanos) {
         // A forged source address must not make this node send to itself or to an invalid address.
-        if (!members.canBeElsewhere(source)) {
+        if (!members.isPeerAddress(source)) {
             return;
         }
         Message message = envelope.message();
@@ -71,14 +71,15 @@ final class HandshakeHandler {
         } else if (message instanceof Message.Ack ack) {
             counters.received(DatagramType.ACK, requestBytes);
             if (solicited.permits(source, nowNanos)) {
-                catchUp.ack(take(ack.delta(), envelope.version(), requestBytes, source, nowNanos), nowNanos);
+                catchUp.ack(process(ack.delta(), envelope.version(), requestBytes, source, nowNanos), nowNanos);
             }
         } else if (message instanceof Message.BadCluster) {
             counters.received(DatagramType.BAD_CLUSTER, requestBytes);
             counters.badClusters++;
-            noticeForeigner(
+            reportOtherCluster(
                     source,
-                    source + " says that our cluster id '" + members.config().clusterId() + "' is not its own");
+                    source + " rejected this node's cluster id '"
+                            + members.config().clusterId() + "'; check cluster-id and the seed nodes");
         } else {
             throw new AssertionError("unhandled message: " + message);
         }
@@ -87,28 +88,28 @@ final class HandshakeHandler {
     private void syn(Message.Syn syn, ProtocolVersion version, int requestBytes, GossipAddress source, long nowNanos) {
         if (!syn.clusterId().equals(members.config().clusterId())) {
             counters.badClusters++;
-            noticeForeigner(
+            reportOtherCluster(
                     source,
-                    source + " belongs to cluster '" + syn.clusterId() + "', not to ours, '"
-                            + members.config().clusterId() + "'");
+                    source + " belongs to cluster '" + syn.clusterId() + "', but this node belongs to '"
+                            + members.config().clusterId() + "'; check cluster-id and the seed nodes on both");
             reply(outgoing.badCluster(version), DatagramType.BAD_CLUSTER, source, nowNanos);
             return;
         }
         counters.answered = true;
         versions.heard(version, source);
-        ResolvedDigest reading = take(syn.digest(), version, source, nowNanos);
-        int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
-        byte[] answer = reading == null
-                ? outgoing.synAck(version, syn.digest(), source, most)
-                : outgoing.compactSynAck(reading, requestBytes, source, most);
-        if (answer == null) {
+        ResolvedDigest resolved = process(syn.digest(), version, source, nowNanos);
+        int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
+        byte[] response = resolved == null
+                ? outgoing.synAck(version, syn.digest(), source, maxBytes)
+                : outgoing.compactSynAck(resolved, requestBytes, source, maxBytes);
+        if (response == null) {
             counters.repliesLimited++;
             return;
         }
-        charge(answer.length, requestBytes, most, source, nowNanos);
-        reply(answer, DatagramType.SYN_ACK, source, nowNanos);
+        charge(response.length, requestBytes, maxBytes, source, nowNanos);
+        reply(response, DatagramType.SYN_ACK, source, nowNanos);
         if (!digests.cameFromLiveMember()) {
-            askBack(version, source, nowNanos);
+            sendSynInReturn(version, source, nowNanos);
         }
     }
 
@@ -116,12 +117,12 @@ final class HandshakeHandler {
      * Sends a SYN in return to an initiator that is not live. Its response has a greater heartbeat, which makes it live
      * sooner. The source may be forged, so this counts against the reply limit, and happens once per address and round.
      */
-    private void askBack(ProtocolVersion version, GossipAddress source, long nowNanos) {
-        if (!members.config().quickStart() || members.trust.isLiveMember(source) || !askedBack.add(source)) {
+    private void sendSynInReturn(ProtocolVersion version, GossipAddress source, long nowNanos) {
+        if (!members.config().quickStart() || members.trust.isLiveMember(source) || !sentSynInReturn.add(source)) {
             return;
         }
         byte[] syn = outgoing.syn(version, source);
-        if (replyLimit.mostBytes(0, source, nowNanos) < syn.length) {
+        if (replyLimit.maxResponseBytes(0, source, nowNanos) < syn.length) {
             return;
         }
         replyLimit.answered(syn.length, 0, source, nowNanos);
@@ -131,7 +132,7 @@ final class HandshakeHandler {
     }
 
     void roundBegins() {
-        askedBack.clear();
+        sentSynInReturn.clear();
         outgoing.roundBegins();
     }
 
@@ -146,58 +147,60 @@ final class HandshakeHandler {
             compactSynAck(synAck, requestBytes, source, nowNanos);
             return;
         }
-        digests.take(synAck.digest(), null, source, nowNanos);
-        CatchUpDriver.Answer answer = take(synAck.delta(), version, requestBytes, source, nowNanos);
-        int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
-        ack(outgoing.ack(version, synAck.digest(), source, most), requestBytes, most, source, nowNanos);
-        catchUp.synAck(answer, synAck.digest(), false, nowNanos);
+        digests.process(synAck.digest(), null, source, nowNanos);
+        CatchUpDriver.Response response = process(synAck.delta(), version, requestBytes, source, nowNanos);
+        int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
+        ack(outgoing.ack(version, synAck.digest(), source, maxBytes), requestBytes, maxBytes, source, nowNanos);
+        catchUp.synAck(response, synAck.digest(), false, nowNanos);
     }
 
     private void compactSynAck(Message.SynAck synAck, int requestBytes, GossipAddress source, long nowNanos) {
-        ResolvedDigest reading = outgoing.read(synAck.digest());
-        Digest shown = reading.numbered();
-        digests.take(shown, reading, source, nowNanos);
-        CatchUpDriver.Answer answer = take(synAck.delta(), ProtocolVersion.V2, requestBytes, source, nowNanos);
-        if (answer.broughtNews() || !reading.isAllSaid()) {
-            int most = replyLimit.mostBytes(requestBytes, source, nowNanos);
-            byte[] back = reading.asksBack() ? outgoing.compactSynAckBack(reading, requestBytes, source, most) : null;
+        ResolvedDigest resolved = outgoing.read(synAck.digest());
+        Digest shown = resolved.fullEntries();
+        digests.process(shown, resolved, source, nowNanos);
+        CatchUpDriver.Response response = process(synAck.delta(), ProtocolVersion.V2, requestBytes, source, nowNanos);
+        if (response.hadNewEntries() || !resolved.needsNoReply()) {
+            int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
+            byte[] back =
+                    resolved.asksBack() ? outgoing.compactSynAckReply(resolved, requestBytes, source, maxBytes) : null;
             if (back != null) {
-                charge(back.length, requestBytes, most, source, nowNanos);
+                charge(back.length, requestBytes, maxBytes, source, nowNanos);
                 reply(back, DatagramType.SYN_ACK, source, nowNanos);
-                catchUp.synAck(answer, shown, true, nowNanos);
+                catchUp.synAck(response, shown, true, nowNanos);
                 return;
             }
-            ack(outgoing.compactAck(reading, source, most), requestBytes, most, source, nowNanos);
+            ack(outgoing.compactAck(resolved, source, maxBytes), requestBytes, maxBytes, source, nowNanos);
         }
-        catchUp.synAck(answer, shown, false, nowNanos);
+        catchUp.synAck(response, shown, false, nowNanos);
     }
 
-    private void ack(byte[] ack, int requestBytes, int most, GossipAddress target, long nowNanos) {
-        charge(ack.length, requestBytes, most, target, nowNanos);
+    private void ack(byte[] ack, int requestBytes, int maxBytes, GossipAddress target, long nowNanos) {
+        charge(ack.length, requestBytes, maxBytes, target, nowNanos);
         // No member waits for an empty ACK, and those would be a third of all datagrams.
-        if (!outgoing.toldNothing() || members.config().pushPause().isZero()) {
+        if (!outgoing.wasDeltaEmpty() || members.config().pushPause().isZero()) {
             reply(ack, DatagramType.ACK, target, nowNanos);
         }
     }
 
     /** Processes a digest, and returns its resolved form for V2, or null for other versions. */
-    private @Nullable ResolvedDigest take(Digest digest, ProtocolVersion version, GossipAddress source, long nowNanos) {
-        ResolvedDigest reading = version == ProtocolVersion.V2 ? outgoing.read(digest) : null;
-        digests.take(reading == null ? digest : reading.numbered(), reading, source, nowNanos);
-        return reading;
+    private @Nullable ResolvedDigest process(
+            Digest digest, ProtocolVersion version, GossipAddress source, long nowNanos) {
+        ResolvedDigest resolved = version == ProtocolVersion.V2 ? outgoing.read(digest) : null;
+        digests.process(resolved == null ? digest : resolved.fullEntries(), resolved, source, nowNanos);
+        return resolved;
     }
 
-    private CatchUpDriver.Answer take(
+    private CatchUpDriver.Response process(
             Delta delta, ProtocolVersion version, int bytes, GossipAddress source, long nowNanos) {
         long appliedBefore = counters.deltaEntriesApplied;
         if (!delta.isEmpty()) {
-            deltas.take(delta, source, nowNanos);
+            deltas.process(delta, source, nowNanos);
         }
-        return new CatchUpDriver.Answer(source, version, delta, bytes, counters.deltaEntriesApplied > appliedBefore);
+        return new CatchUpDriver.Response(source, version, delta, bytes, counters.deltaEntriesApplied > appliedBefore);
     }
 
-    private void charge(int answerBytes, int requestBytes, int most, GossipAddress source, long nowNanos) {
-        if (most < members.config().maxDatagramBytes() && outgoing.wasCut()) {
+    private void charge(int answerBytes, int requestBytes, int maxBytes, GossipAddress source, long nowNanos) {
+        if (maxBytes < members.config().maxDatagramBytes() && outgoing.wasTruncated()) {
             counters.repliesLimited++;
         }
         replyLimit.answered(answerBytes, requestBytes, source, nowNanos);
@@ -208,8 +211,8 @@ final class HandshakeHandler {
         effects.send(new Effect.Send(datagram, target, Effect.Purpose.REPLY, type));
     }
 
-    private void noticeForeigner(GossipAddress source, String text) {
-        if (foreigners.add(source)) {
+    private void reportOtherCluster(GossipAddress source, String text) {
+        if (otherClusters.add(source)) {
             effects.notice(Effect.Notice.Kind.BAD_CLUSTER, text);
         }
     }

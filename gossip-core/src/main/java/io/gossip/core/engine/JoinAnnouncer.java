@@ -20,12 +20,12 @@ final class JoinAnnouncer {
      * about a hundred. The members of a cluster that takes seconds to start therefore do not all contact each other,
      * which would cause a message storm at the busiest time.
      */
-    private static final int HEARTBEATS_OF_A_START = 130;
+    private static final int MAX_STARTUP_HEARTBEAT = 130;
 
-    private static final int MOST_PER_ROUND = 50;
+    private static final int MAX_PER_ROUND = 50;
 
     /** The number of other new members that still counts as few: this many, or one member in this many. */
-    private static final int FEW_NEWCOMERS = 10;
+    private static final int FEW_NEW_MEMBERS = 10;
 
     private final MemberRegistry members;
     private final ProtocolNegotiator versions;
@@ -47,7 +47,7 @@ final class JoinAnnouncer {
         List<GossipAddress> due = new ArrayList<>(last);
         // A V2 SYN lists no identities, so its receiver may not have seen this node's heartbeat rise yet.
         due.removeIf(address -> versions.towards(address) != ProtocolVersion.V2);
-        last = isNew && isOneOfFewNewcomers() ? next() : List.of();
+        last = isNew && isOneOfFewNewMembers() ? next() : List.of();
         due.addAll(last);
         due.removeAll(written);
         return due;
@@ -57,10 +57,10 @@ final class JoinAnnouncer {
         List<GossipAddress> next = new ArrayList<>();
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
-            if (next.size() < MOST_PER_ROUND
+            if (next.size() < MAX_PER_ROUND
                     && !member.wasContactedOnJoin()
                     && !member.isUnlisted()
-                    && members.canBeElsewhere(address)) {
+                    && members.isPeerAddress(address)) {
                 member.markContactedOnJoin();
                 next.add(address);
             }
@@ -72,13 +72,13 @@ final class JoinAnnouncer {
      * Each contact raises a heartbeat. If hundreds joined at once, all would soon look old, and each would contact
      * every other.
      */
-    private boolean isOneOfFewNewcomers() {
+    private boolean isOneOfFewNewMembers() {
         List<Member> all = members.inOrder();
         long young = all.stream().filter(member -> !isOlder(member)).count();
-        return young < all.size() && young <= Math.max(FEW_NEWCOMERS, all.size() / FEW_NEWCOMERS);
+        return young < all.size() && young <= Math.max(FEW_NEW_MEMBERS, all.size() / FEW_NEW_MEMBERS);
     }
 
     private boolean isOlder(Member member) {
-        return Long.compareUnsigned(members.heartbeats.believed(member.slot()), HEARTBEATS_OF_A_START) > 0;
+        return Long.compareUnsigned(members.heartbeats.accepted(member.slot()), MAX_STARTUP_HEARTBEAT) > 0;
     }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalState {
     /** Claims about this node that exceed its own value by more than this are ignored. */
-    private static final long BELIEVABLE_GAP = 1L << 32;
+    private static final long MAX_PLAUSIBLE_GAP = 1L << 32;
 
     /**
      * The distance between the versions that peers hold and the new ones, so that no delta in transit can bridge it.
@@ -40,7 +40,7 @@ final class LocalState {
     private final EffectBuffer effects;
     private final EngineCounters counters;
     private final EagerPush push;
-    private final StateLimiter bounds;
+    private final StateLimiter limiter;
     private boolean renumbered;
     private long renumberedAtNanos;
 
@@ -50,13 +50,13 @@ final class LocalState {
             EffectBuffer effects,
             EngineCounters counters,
             EagerPush push,
-            StateLimiter bounds) {
+            StateLimiter limiter) {
         this.config = config;
         this.node = node;
         this.effects = effects;
         this.counters = counters;
         this.push = push;
-        this.bounds = bounds;
+        this.limiter = limiter;
     }
 
     void beat() {
@@ -75,7 +75,8 @@ final class LocalState {
 
     WriteResult setReserved(String key, Optional<String> value, long nowNanos) {
         if (!ReservedKeys.isReserved(key)) {
-            throw new IllegalArgumentException("not a reserved key: '" + key + "'");
+            throw new IllegalArgumentException(
+                    "not a reserved key: '" + key + "' does not start with '" + ReservedKeys.PREFIX + "'");
         }
         return value.isPresent()
                 ? writeWithinLimit(key, value.get(), nowNanos, () -> node.set(key, value.get(), nowNanos))
@@ -115,7 +116,7 @@ final class LocalState {
 
     private WriteResult writeWithinLimit(String key, String value, long nowNanos, Write write) {
         new WriteValidator(config.get()).checkEntry(key, value);
-        String rejection = bounds.admitWrite(key, value, nowNanos);
+        String rejection = limiter.admitWrite(key, value, nowNanos);
         if (rejection != null) {
             throw new RefusedWriteException(
                     RefusedWriteException.Reason.STATE_FULL,
@@ -158,7 +159,7 @@ final class LocalState {
     }
 
     /** Compares what a trusted peer's digest shows of this node with the actual state. */
-    void heardOfSelf(long heartbeat, long lastGcVersion, long maxVersion, long nowNanos) {
+    void reconcileWithPeer(long heartbeat, long lastGcVersion, long maxVersion, long nowNanos) {
         boolean beatsAhead = isAhead(heartbeat, node.heartbeat());
         boolean versionsAhead = isAhead(maxVersion, node.maxVersion());
         if (beatsAhead) {
@@ -177,19 +178,20 @@ final class LocalState {
         if (Long.compareUnsigned(claimed, own) <= 0) {
             return false;
         }
-        if (Long.compareUnsigned(claimed - own, BELIEVABLE_GAP) <= 0) {
+        if (Long.compareUnsigned(claimed - own, MAX_PLAUSIBLE_GAP) <= 0) {
             return true;
         }
-        disbelieve(claimed, own);
+        rejectClaim(claimed, own);
         return false;
     }
 
-    private void disbelieve(long claimed, long own) {
+    private void rejectClaim(long claimed, long own) {
         if (counters.implausibleClaims++ == 0) {
             effects.notice(
                     Effect.Notice.Kind.IMPLAUSIBLE_CLAIM,
-                    "a peer holds " + Long.toUnsignedString(claimed) + " of us where we have "
-                            + Long.toUnsignedString(own) + "; ignored, further claims of that kind are only counted");
+                    "ignoring an implausible heartbeat or version of this node: a peer reports "
+                            + Long.toUnsignedString(claimed) + ", but the local value is " + Long.toUnsignedString(own)
+                            + ". Check for forged datagrams. Further such claims are only counted");
         }
     }
 
@@ -200,7 +202,7 @@ final class LocalState {
     private void renumberAbove(long known, long nowNanos) {
         long newGcVersion = known + RENUMBER_STEP;
         if (known < 0 || newGcVersion < 0) {
-            disbelieve(known, node.maxVersion());
+            rejectClaim(known, node.maxVersion());
             return;
         }
         renumbered = true;
@@ -209,7 +211,7 @@ final class LocalState {
         report(true, node.renumberAbove(newGcVersion, nowNanos));
         effects.notice(
                 Effect.Notice.Kind.OWN_STATE_RENUMBERED,
-                "peers held more of us than we have (was this generation started twice?); our versions now start above "
-                        + newGcVersion);
+                "peers hold a newer state of this node than it has, so its versions now start above " + newGcVersion
+                        + ". Check whether this node id was started twice with the same generation");
     }
 }

@@ -13,17 +13,17 @@ final class WriteValidator {
     private static final int OVERHEAD_BYTES = 4 + 1 + 3 * 3 + 17 + 14 + 12;
 
     private final int maxEntryBytes;
-    private final int room;
-    private final boolean sparesRustPeers;
+    private final int maxBytes;
+    private final boolean protectsRustPeers;
 
     WriteValidator(GossipConfig config) {
-        this.room = room(config, config.self());
-        this.maxEntryBytes = Math.max(1, Math.min(config.maxEntryBytes(), room));
-        this.sparesRustPeers = config.profile() == Profile.INTEROP;
+        this.maxBytes = maxBytes(config, config.self());
+        this.maxEntryBytes = Math.max(1, Math.min(config.maxEntryBytes(), maxBytes));
+        this.protectsRustPeers = config.profile() == Profile.INTEROP;
     }
 
     /** Returns the maximum bytes of a key and its value that this node can send for an owner. */
-    static int room(GossipConfig config, NodeIdentity owner) {
+    static int maxBytes(GossipConfig config, NodeIdentity owner) {
         return config.maxDatagramBytes() - OVERHEAD_BYTES - owner.wireLength();
     }
 
@@ -41,17 +41,20 @@ final class WriteValidator {
     void checkEntry(String key, String value) {
         if (!Utf8.isWellFormed(key) || !Utf8.isWellFormed(value)) {
             throw new RefusedWriteException(
-                    Reason.NOT_TEXT, "the name or value of " + describe(key) + " holds an unpaired surrogate");
+                    Reason.NOT_TEXT,
+                    "the name or value of " + describe(key)
+                            + " contains an unpaired surrogate, which UTF-8 cannot encode");
         }
         long bytes = (long) Utf8.length(key) + Utf8.length(value);
         // Reserved keys are small and must always be writable, because the graceful leave is one of them.
-        int most = ReservedKeys.isReserved(key) ? room : maxEntryBytes;
-        if (bytes > most) {
+        int limit = ReservedKeys.isReserved(key) ? maxBytes : maxEntryBytes;
+        if (bytes > limit) {
             throw new RefusedWriteException(
                     Reason.TOO_LARGE,
-                    describe(key) + " and its value take " + bytes + " bytes, the maximum is " + most);
+                    describe(key) + " and its value take " + bytes + " bytes, the maximum is " + limit
+                            + "; shorten the value, or raise max-entry-bytes and max-datagram");
         }
-        if (sparesRustPeers && MemberDeltaPolicy.harmsRustPeers(key)) {
+        if (protectsRustPeers && MemberDeltaPolicy.harmsRustPeers(key)) {
             throw new RefusedWriteException(
                     Reason.HARMS_PEERS,
                     "key '" + shown(key) + "' starts with a character outside ASCII, which stops Rust peers; "

@@ -33,12 +33,12 @@ public record TrustedSigner(String publicKey, Optional<String> nodeId) {
             throw new IllegalArgumentException(EXPECTED);
         }
         if (nodeId.filter(String::isEmpty).isPresent()) {
-            throw new IllegalArgumentException("must have a node id behind its @");
+            throw new IllegalArgumentException("must have a node id after the @");
         }
         try {
             verifier(publicKey);
         } catch (GeneralSecurityException noKey) {
-            throw new IllegalArgumentException(EXPECTED + "; these are no point of the curve", noKey);
+            throw new IllegalArgumentException(EXPECTED + "; these bytes are not a point on the curve", noKey);
         }
     }
 

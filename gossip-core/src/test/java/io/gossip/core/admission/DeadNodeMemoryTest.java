@@ -22,7 +22,7 @@ class DeadNodeMemoryTest {
     }
 
     @Test
-    void dropsTheOnePutInLongestAgoWhateverWasLookedUp() {
+    void dropsOldestEntryRegardlessOfLookups() {
         memory.remember(node("a"), 1);
         memory.remember(node("b"), 2);
         memory.heartbeatOf(node("a"));

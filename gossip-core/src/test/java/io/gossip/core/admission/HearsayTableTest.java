@@ -20,7 +20,7 @@ class HearsayTableTest {
     private final HearsayTable table = new HearsayTable(100, FORGET_AFTER);
 
     @Test
-    void tellsWhenAHeartbeatHasRisenSinceItWasFirstHeard() {
+    void reportsIncreaseSinceFirstHeartbeat() {
         assertThat(hear("a", Long.MAX_VALUE, 0)).isFalse();
         assertThat(hear("a", Long.MAX_VALUE, 1)).isFalse();
         assertThat(hear("a", 5, 2)).isFalse();
@@ -30,9 +30,9 @@ class HearsayTableTest {
         assertThat(hear("a", -1L, 4)).isFalse();
     }
 
-    /** Else whoever was forged once with a huge heartbeat would never be heard again. */
+    /** Otherwise one forged huge heartbeat would block the member forever. */
     @Test
-    void comparesAMembersOwnVoiceWithItsPreviousStatement() {
+    void comparesDirectHeartbeatWithPreviousOne() {
         assertThat(hearVoice("a", 5, 0)).isFalse();
         assertThat(hearVoice("a", Long.MAX_VALUE, 1)).isTrue();
         assertThat(hearVoice("a", 6, 2)).isFalse();
@@ -55,7 +55,7 @@ class HearsayTableTest {
     }
 
     @Test
-    void startsAnewWithAnIdentityNotHeardOfForTooLong() {
+    void treatsExpiredIdentityAsNew() {
         hear("a", 5, 0);
         hear("a", 5, FORGET_AFTER);
         assertThat(hear("a", 6, 2 * FORGET_AFTER)).isTrue();

@@ -43,7 +43,7 @@ class ArrivalWindowsTest {
         }
     }
 
-    // Short ones, usual ones, rare long ones.
+    // Mostly typical samples, some short ones, and rarely a long one.
     private static long gap(Random random) {
         return switch (random.nextInt(10)) {
             case 0 -> random.nextLong(LONGEST + 1);
@@ -53,7 +53,7 @@ class ArrivalWindowsTest {
     }
 
     @Test
-    void theMeanOfAUsualRhythmIsOffByLessThanHalfAPercent() {
+    void meanOfTypicalSamplesIsWithinHalfAPercent() {
         Random random = new Random(7);
         var windows = SingleMemberFixtures.window(1_000);
         Deque<Long> naive = new ArrayDeque<>(Collections.nCopies(1_000, 0L));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class DetectorRuleTest {
     @Test
-    void isFoundByItsWord() {
+    void parsesModeNames() {
         assertThat(DetectorRule.of("reference")).isEqualTo(DetectorRule.REFERENCE);
         assertThat(DetectorRule.of("self-doubting")).isEqualTo(DetectorRule.SELF_DOUBTING);
         assertThatThrownBy(() -> DetectorRule.of("REFERENCE"))
@@ -17,7 +17,7 @@ class DetectorRuleTest {
     }
 
     @Test
-    void aSignOutOfRhythmEndsTheSilenceAndRecordsNoGap() {
+    void irregularArrivalEndsSilenceWithoutSample() {
         PhiAccrualDetector detector = SingleMemberFixtures.detector(DetectorSettings.DEFAULT);
         detector.signOutOfRhythm(MEMBER, 5);
         assertThat(detector.silenceNanos(MEMBER, 7)).isEqualTo(2);

@@ -13,7 +13,7 @@ class LocalHealthClockTest {
     private final LocalHealthClock hearing = new LocalHealthClock(INTERVAL, 3);
     private long nowNanos = 7 * INTERVAL;
 
-    /** Rounds on time, each with so many digests spread over it. */
+    /** Runs punctual rounds, each with a number of evenly spread digests. */
     private void rounds(int count, int digests) {
         for (int i = 0; i < count; i++) {
             hearing.roundBegan(nowNanos, PEERS);
@@ -31,25 +31,25 @@ class LocalHealthClockTest {
     }
 
     @Test
-    void listensAllTheTimeWhileAsMuchComesInAsEver() {
+    void runsAtFullSpeedWithUsualTraffic() {
         assertThat(listenedIn(() -> rounds(500, 6))).isEqualTo(500 * INTERVAL);
     }
 
     @Test
-    void listensAllTheTimeWhileHalfOfTheUsualComesIn() {
+    void runsAtFullSpeedWithHalfTheUsualTraffic() {
         rounds(500, 6);
         assertThat(listenedIn(() -> rounds(50, 3))).isEqualTo(50 * INTERVAL);
     }
 
     @Test
-    void timeInWhichNobodyIsHeardCountsForAQuarterOnceWhatWasSavedUpIsGone() {
+    void runsAtQuarterSpeedWithoutTrafficOnceCreditIsUsed() {
         rounds(500, 6);
-        long least = 42 * INTERVAL / LocalHealthClock.SLOWEST;
+        long least = 42 * INTERVAL / LocalHealthClock.MAX_SLOWDOWN;
         assertThat(listenedIn(() -> rounds(42, 0))).isBetween(least, least + 2 * INTERVAL);
     }
 
     @Test
-    void doubtsNothingWithOnePeerAlone() {
+    void runsAtFullSpeedWithOnePeer() {
         rounds(500, 6);
         long before = hearing.listenedNanos(nowNanos);
         for (int i = 0; i < 20; i++) {
@@ -60,7 +60,7 @@ class LocalHealthClockTest {
     }
 
     @Test
-    void ownStallDoesNotCountAndTheRoundAfterItIsFree() {
+    void discountsLocalPauseAndFollowingRound() {
         rounds(100, 6);
         long before = hearing.listenedNanos(nowNanos);
         nowNanos += 300 * INTERVAL;
@@ -74,7 +74,7 @@ class LocalHealthClockTest {
     }
 
     @Test
-    void whoIsAlwaysLateStillGetsOn() {
+    void advancesEvenIfAllRoundsAreLate() {
         rounds(100, 6);
         long before = hearing.listenedNanos(nowNanos);
         for (int i = 0; i < 100; i++) {
@@ -123,7 +123,7 @@ class LocalHealthClockTest {
     }
 
     @Test
-    void countsEveryGapWhileDigestsComeAtUpToTwiceTheUsualPace() {
+    void acceptsAllSamplesUpToTwiceTheUsualRate() {
         for (int i = 0; i < 50; i++) {
             rounds(1, i % 2 == 0 ? 6 : 12);
             assertThat(hearing.shortestGapNanos()).isZero();
@@ -131,7 +131,7 @@ class LocalHealthClockTest {
     }
 
     @Test
-    void countsNoShortGapsInARushAndInTheRoundAfterIt() {
+    void ignoresShortSamplesInBurstAndFollowingRound() {
         rounds(10, 6);
         rounds(1, 13);
         assertThat(hearing.shortestGapNanos()).isEqualTo(INTERVAL / 2);
@@ -142,14 +142,14 @@ class LocalHealthClockTest {
     }
 
     @Test
-    void aRushDoesNotBecomeTheUsual() {
+    void burstDoesNotChangeUsualRate() {
         rounds(100, 6);
         rounds(10, 300);
         assertThat(listenedIn(() -> rounds(50, 3))).isEqualTo(50 * INTERVAL);
     }
 
     @Test
-    void theReferenceTrustsItsHearing() {
+    void referenceModeCountsAllTime() {
         Hearing trusted = DetectorRule.REFERENCE.hearing(INTERVAL, 3);
         trusted.roundBegan(0, PEERS);
         trusted.roundBegan(500 * INTERVAL, PEERS);

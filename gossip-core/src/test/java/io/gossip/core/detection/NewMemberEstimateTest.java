@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the rhythm of the others says of a member of which few gaps were seen. */
+/** Tests how the other members' inter-arrival times adjust the estimate for a member with few samples. */
 class NewMemberEstimateTest {
     private static final long MILLI = 1_000_000;
     private static final int YOUNG = 0;
@@ -21,20 +21,26 @@ class NewMemberEstimateTest {
         "few others weigh little,                5,  700, 10, 1000, true,  850",
         "good luck stays,                       50,  700, 10,  400, true,  500",
         "where all are slow it is no bad luck,  50, 1500, 10, 1000, true,  900",
-        "never faster than its pace says,       50,  100, 10, 1000, true,  767",
+        "never below the announced interval,       50,  100, 10, 1000, true,  767",
         "a bad link keeps its own mean,         50,  700, 10, 3000, true, 2233",
-        "the first gaps keep their patience,    50,  700,  8, 1000, true, 1000",
-        "forty gaps speak for themselves,       50,  700, 40, 1150, true, 1100",
-        "who tells no pace is not compared,     50,  700, 35,  600, false, 1150"
+        "the first samples keep their timeout,    50,  700,  8, 1000, true, 1000",
+        "forty samples stand alone,       50,  700, 40, 1150, true, 1100",
+        "not compared without an interval,     50,  700, 35,  600, false, 1150"
     })
     void meanGap(
-            String what, int others, long usualMillis, int gaps, long gapMillis, boolean tellsPace, double meanMillis) {
+            String what,
+            int others,
+            long usualMillis,
+            int gaps,
+            long gapMillis,
+            boolean announcesInterval,
+            double meanMillis) {
         detector.begin(YOUNG);
         for (int other = 1; other <= others; other++) {
             detector.begin(other);
             hear(other, 100, usualMillis);
         }
-        detector.expect(YOUNG, tellsPace ? 700 * MILLI : Long.MAX_VALUE);
+        detector.expect(YOUNG, announcesInterval ? 700 * MILLI : Long.MAX_VALUE);
 
         hear(YOUNG, gaps, gapMillis);
 

@@ -19,7 +19,7 @@ class PhiAccrualDetectorTest {
 
     @ParameterizedTest(name = "{0} gaps of 1 s: dead after {2} s")
     @CsvSource({"1, 4.3333, 34.667", "5, 3.0, 24.0", "1000, 1.0199, 8.159"})
-    void detectsADeathAsTheTableOfTheAlgorithmSays(int gaps, double meanSeconds, double timeoutSeconds) {
+    void matchesDocumentedDetectionTimes(int gaps, double meanSeconds, double timeoutSeconds) {
         signs(gaps + 1, SECOND);
         assertThat(detector.samples(MEMBER)).isEqualTo(gaps);
         assertThat(detector.detectionTimeoutNanos(MEMBER) / SECOND).isCloseTo(timeoutSeconds, within(0.001));
@@ -37,7 +37,7 @@ class PhiAccrualDetectorTest {
     }
 
     @Test
-    void isUndefinedAndNotLiveBeforeTheSecondSign() {
+    void isUndefinedAndNotLiveBeforeSecondArrival() {
         assertThat(detector.silenceNanos(MEMBER, nowNanos)).isEqualTo(-1);
         assertUndefined();
         signs(1, SECOND);
@@ -55,7 +55,7 @@ class PhiAccrualDetectorTest {
     }
 
     @Test
-    void revivesWithOneSignWithinMaxIntervalOfTheOneBefore() {
+    void revivesWithOneArrivalWithinMaxInterval() {
         signs(10, SECOND);
         detector.forgetIntervals(MEMBER);
         assertUndefined();
@@ -64,7 +64,7 @@ class PhiAccrualDetectorTest {
     }
 
     @Test
-    void needsTwoSignsToReviveAfterALongerSilence() {
+    void needsTwoArrivalsToReviveAfterLongerSilence() {
         signs(10, SECOND);
         detector.forgetIntervals(MEMBER);
         signs(1, MAX_INTERVAL + 1);
@@ -74,7 +74,7 @@ class PhiAccrualDetectorTest {
     }
 
     @Test
-    void takesATimeBeforeTheLastSignForTheSameMoment() {
+    void treatsEarlierTimeAsTimeOfLastArrival() {
         signs(3, SECOND);
         detector.signOfLife(MEMBER, nowNanos - SECOND);
         assertThat(detector.phi(MEMBER, nowNanos - SECOND)).isZero();

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * What Hayashibara, Défago, Yared and Katayama, <i>The φ Accrual Failure Detector</i> (SRDS 2004) ask of an accrual
- * failure detector (§3.2) and say of φ (§4): it accrues while a process is silent, it is bounded while heartbeats
- * come, it adapts to the network, and the threshold alone trades speed against mistakes.
+ * Tests the properties that Hayashibara, Défago, Yared and Katayama, <i>The φ Accrual Failure Detector</i> (SRDS 2004),
+ * require in §3.2 and §4. Phi accrues while a process is silent, is bounded while heartbeats arrive, and adapts to the
+ * network. The threshold alone trades speed against false positives.
  */
 class PhiAccrualPaperTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);

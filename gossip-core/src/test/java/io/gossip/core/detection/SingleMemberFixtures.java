@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-/** Tables of all members with one member in them, for tests of how one is judged. */
+/** Creates detector tables that hold a single member. */
 final class SingleMemberFixtures {
-    /** Its slot: not the first, so that nobody who forgets to ask for it is right. */
+    /** The member's slot. It is not 0, so that code which ignores the slot fails. */
     static final int MEMBER = 3;
 
     private SingleMemberFixtures() {}

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tables of many members against tables of one each: what is heard of one member changes nothing of another. */
+/** Compares tables of many members with tables of one each, to show that members do not affect each other. */
 @SuppressWarnings("deprecation") // also covers the released wrappers
 class SlotIsolationTest {
     private static final int MEMBERS = 40;
@@ -19,7 +19,7 @@ class SlotIsolationTest {
     private static final DetectorSettings SETTINGS =
             new DetectorSettings(8, 20, Duration.ofSeconds(10), Duration.ofSeconds(1));
 
-    /** Ledger, detector and relay as the engine wires them, for the members in them. */
+    /** The ledger, detector and relay, connected as in the engine. */
     private static final class Tables {
         final HeartbeatLedger ledger = new HeartbeatLedger(SETTINGS.phiThreshold());
         final PhiAccrualDetector detector = new PhiAccrualDetector(SETTINGS);
@@ -64,7 +64,7 @@ class SlotIsolationTest {
 
     @ParameterizedTest
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
-    void oneTableOfManyDoesAsManyTablesOfOne(long randomSeed) {
+    void sharedTableAgreesWithSeparateTables(long randomSeed) {
         random = new Random(randomSeed);
         for (int step = 0; step < STEPS; step++) {
             nowNanos += random.nextInt((int) TimeUnit.MILLISECONDS.toNanos(200));
@@ -81,7 +81,7 @@ class SlotIsolationTest {
         }
     }
 
-    /** Somebody new, in the next slot or in that of one who is gone. */
+    /** Adds a new member, in the next slot or in a reused one. */
     private void meet() {
         long heartbeat = random.nextInt(3);
         int member = random.nextInt(Math.min(MEMBERS, apart.size() + 1));

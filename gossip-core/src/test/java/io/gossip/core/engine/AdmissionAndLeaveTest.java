@@ -23,13 +23,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What is learnt of members by hearsay and by goodbyes. */
+/** Tests admission from relayed heartbeats, graceful leaves and retirement. */
 class AdmissionAndLeaveTest {
     private final VirtualCluster cluster = new VirtualCluster(7);
     private final NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
 
     @Test
-    void oneDatagramThatNamesAStrangerTwiceDoesNotAdmitIt() {
+    void doesNotAdmitIdentityListedTwiceInOneDatagram() {
         VirtualCluster.Node node = cluster.start("a", 1);
         DigestImage image = new DigestImage();
         image.layout(List.of(named, named, named));
@@ -41,57 +41,57 @@ class AdmissionAndLeaveTest {
         writer.digest(image, 0);
         writer.clusterId("test");
 
-        cluster.outsider(9).raw(node, writer.finish());
+        cluster.scriptedPeer(9).raw(node, writer.finish());
 
         assertThat(ids(node)).containsExactly("a");
     }
 
     @Test
-    void hearsayIsForgottenAMinuteAfterItWasLastHeard() {
+    void candidateExpiresAMinuteAfterItWasLastListed() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
-        stranger.syn(node, entry(named, 5));
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
+        sender.syn(node, entry(named, 5));
         cluster.run(Duration.ofSeconds(59));
-        stranger.syn(node, entry(named, 5)); // heard again: a minute more
+        sender.syn(node, entry(named, 5)); // listed again, which extends it by a minute
         cluster.run(Duration.ofSeconds(59));
         assertThat(node.with(ClusterAccess::stats).hearsay()).isEqualTo(1);
 
         cluster.run(Duration.ofSeconds(3));
         assertThat(node.with(ClusterAccess::stats).hearsay()).isZero();
-        stranger.syn(node, entry(named, 6));
-        assertThat(ids(node)).as("heard for the first time again").containsExactly("a");
+        sender.syn(node, entry(named, 6));
+        assertThat(ids(node)).as("recorded as new again").containsExactly("a");
     }
 
     @Test
-    void slowClustersRememberHearsayForTenIntervals() {
+    void slowClustersKeepCandidatesForTenIntervals() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.gossipInterval(Duration.ofSeconds(30)));
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
-        stranger.syn(node, entry(named, 5));
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
+        sender.syn(node, entry(named, 5));
 
         cluster.run(Duration.ofSeconds(299));
-        stranger.syn(node, entry(named, 6));
+        sender.syn(node, entry(named, 6));
 
         assertThat(ids(node)).containsExactly("a", "named");
     }
 
     @Test
-    void whoWasRemovedIsListedAgainAtTheFirstRise() {
+    void removedMemberReturnsWithGreaterHeartbeat() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.deadNodeGrace(Duration.ofSeconds(2)));
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
-        stranger.syn(node, entry(named, 5));
-        stranger.syn(node, entry(named, 6));
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
+        sender.syn(node, entry(named, 5));
+        sender.syn(node, entry(named, 6));
         cluster.run(Duration.ofSeconds(3));
         assertThat(ids(node)).containsExactly("a");
 
-        stranger.syn(node, entry(named, 6));
+        sender.syn(node, entry(named, 6));
         assertThat(ids(node)).containsExactly("a");
-        stranger.syn(node, entry(named, 7));
+        sender.syn(node, entry(named, 7));
         assertThat(ids(node)).containsExactly("a", "named");
     }
 
     @Test
-    void whoWasRemovedByHandIsNotListedAgainForOldHeartbeatsThatRise() {
-        VirtualCluster.Outsider lagging = cluster.outsider(9);
+    void manuallyRemovedMemberIgnoresRisingStaleHeartbeats() {
+        VirtualCluster.ScriptedPeer lagging = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 9);
         lagging.syn(node, entry(named, 100));
         lagging.syn(node, entry(named, 200));
@@ -113,15 +113,15 @@ class AdmissionAndLeaveTest {
     }
 
     @Test
-    void strangersThatGaveWayDoNotWashRealMembersOutOfTheMemoryOfTheDead() {
+    void evictedUnverifiedMembersDoNotDisplaceRemovedOnes() {
         VirtualCluster.Node node = cluster.start(
                 "a", 1, 1, Map.of(), b -> b.maxMembers(40).deadNodeMemory(10).deadNodeGrace(Duration.ofSeconds(2)));
-        VirtualCluster.Outsider real = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer real = cluster.scriptedPeer(9);
         real.syn(node, entry(real.identity("real", 1), 50));
         cluster.run(Duration.ofSeconds(3));
         for (int port = 100; port < 200; port++) {
-            VirtualCluster.Outsider stranger = cluster.outsider(port);
-            stranger.syn(node, entry(stranger.identity("x" + port, 1), 1));
+            VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(port);
+            sender.syn(node, entry(sender.identity("x" + port, 1), 1));
         }
 
         real.syn(node, entry(real.identity("real", 1), 50));
@@ -130,8 +130,8 @@ class AdmissionAndLeaveTest {
     }
 
     @Test
-    void idsBeyondOneKibibyteAreNotTakenIn() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void rejectsNodeIdsLongerThanOneKibibyte() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 9);
 
         seed.syn(
@@ -144,12 +144,12 @@ class AdmissionAndLeaveTest {
     }
 
     @Test
-    void aGoodbyeThatLapsedIsNotLearntAgainFromTheNextKey() {
+    void expiredLeaveIsNotAppliedAgainWithTheNextKey() {
         VirtualCluster.Node node = cluster.start("a", 1);
         VirtualCluster.Node peer = cluster.start("b", 2, 1);
         cluster.runUntil(() -> node.live().size() == 2, Duration.ofSeconds(5));
         peer.handle(new Input.LeaveRequested());
-        cluster.run(Duration.ofSeconds(12)); // it stays after all
+        cluster.run(Duration.ofSeconds(12)); // it keeps running
         assertThat(stateOf(node, peer.identity())).isEqualTo(MemberState.LIVE);
 
         for (int i = 0; i < 10; i++) {
@@ -161,9 +161,9 @@ class AdmissionAndLeaveTest {
     }
 
     @Test
-    void aGoodbyeHoldsForTenSecondsAndLapsesAtTheFirstRiseAfterThem() {
+    void leaveExpiresAtFirstHeartbeatAfterTenSeconds() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
         NodeIdentity identity = peer.identity("peer", 1);
         peer.ack(node, set(identity, ReservedKeys.STATE, ReservedKeys.LEAVING, 1));
         long learnt = cluster.nowNanos - 1_000_000;
@@ -183,9 +183,9 @@ class AdmissionAndLeaveTest {
     @Test
     void retiredAndRemovedMembersKeepTheirVersionsInTheDigestButAreInNoDelta() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider old = cluster.liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer old = cluster.liveScriptedPeer(node, 9, "peer");
         old.ack(node, set(old.identity("peer", 1), "k", "v", 7));
-        VirtualCluster.Outsider young = cluster.outsider(10);
+        VirtualCluster.ScriptedPeer young = cluster.scriptedPeer(10);
         for (int beat = 1; beat <= 3; beat++) {
             young.syn(node, entry(young.identity("peer", 2), beat));
         }
@@ -199,9 +199,9 @@ class AdmissionAndLeaveTest {
     }
 
     private void assertInDigestOnly(VirtualCluster.Node node, NodeIdentity identity) {
-        VirtualCluster.Outsider asker = cluster.outsider(50);
-        asker.syn(node);
-        Message.SynAck answer = asker.last(Message.SynAck.class);
+        VirtualCluster.ScriptedPeer initiator = cluster.scriptedPeer(50);
+        initiator.syn(node);
+        Message.SynAck answer = initiator.last(Message.SynAck.class);
         Digest digest = answer.digest();
         assertThat(IntStream.range(0, digest.size())
                         .filter(i -> digest.identity(i).equals(identity))
@@ -213,8 +213,8 @@ class AdmissionAndLeaveTest {
     @Test
     void generationsAreUnsignedWhenOneSucceedsAnother() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider old = cluster.liveOutsider(node, 9, "peer");
-        VirtualCluster.Outsider young = cluster.outsider(10);
+        VirtualCluster.ScriptedPeer old = cluster.liveScriptedPeer(node, 9, "peer");
+        VirtualCluster.ScriptedPeer young = cluster.scriptedPeer(10);
         for (int beat = 1; beat <= 3; beat++) {
             young.syn(node, entry(young.identity("peer", Long.MIN_VALUE), beat));
         }
@@ -226,7 +226,7 @@ class AdmissionAndLeaveTest {
 
     @Test
     void mappedAndPlainAddressesAreTwoIdentitiesWithAWarning() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 9);
         seed.syn(
                 node,

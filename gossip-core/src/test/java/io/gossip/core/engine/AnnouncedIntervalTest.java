@@ -36,7 +36,7 @@ class AnnouncedIntervalTest {
         }
     }
 
-    /** How long until all others find the last one dead that began ten seconds before. */
+    /** Returns how long all others take to detect the crash of the last member, ten seconds after its start. */
     private Duration detectionOfTheLast() {
         cluster.run(Duration.ofSeconds(10));
         VirtualCluster.Node victim = nodes.get(nodes.size() - 1);
@@ -57,14 +57,14 @@ class AnnouncedIntervalTest {
     }
 
     @Test
-    void nobodyGetsMoreTimeByItsWord() {
+    void longAnnouncedIntervalDoesNotExtendTimeout() {
         startAll(20, "interval=600000", settings -> settings);
 
         assertThat(detectionOfTheLast()).isBetween(Duration.ofSeconds(12), Duration.ofSeconds(35));
     }
 
     @Test
-    void whoeverHasFewerRoundsJudgesByThem() {
+    void observerWithLongerIntervalUsesItsOwn() {
         startAll(3, "interval=1", settings -> settings);
         cluster.run(Duration.ofSeconds(60));
 
@@ -75,7 +75,7 @@ class AnnouncedIntervalTest {
     }
 
     @Test
-    void theRuleOfTheReferenceDoesNotListen() {
+    void referenceModeIgnoresAnnouncedInterval() {
         startAll(
                 20,
                 "interval=1000",
@@ -85,7 +85,7 @@ class AnnouncedIntervalTest {
     }
 
     @Test
-    void aMemberTellsItsPaceAndWhenItChanges() {
+    void announcesChangedInterval() {
         startAll(2, "interval=1000", settings -> settings);
         cluster.run(Duration.ofSeconds(2));
 

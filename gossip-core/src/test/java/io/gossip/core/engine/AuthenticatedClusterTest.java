@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Heartbeats where nobody can forge: they rise without any question, and what else needs them still finds them. */
+/** Tests heartbeats with authenticated senders, where increases skip validation but must still reach every consumer. */
 @ParameterizedClass
 @EnumSource(ProtocolVersion.class)
 class AuthenticatedClusterTest {
@@ -54,36 +54,36 @@ class AuthenticatedClusterTest {
     }
 
     @Test
-    void openedAgainItGoesOnFromThere() {
+    void heartbeatsContinueAfterAuthenticationIsDisabled() {
         nodes.forEach(node -> node.reconfigure(settings -> settings.authenticated(false)));
 
         readersSeeTheLatestHeartbeats();
         runRounds(50);
-        assertNobodyWasCalledDead();
+        assertNoMemberDeclaredDead();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {500, 1_000, 1_001, 1L << 32, 1L << 40, Long.MIN_VALUE})
-    void aLieFromTheOpenTimePasses(long lead) {
+    void recoversFromHeartbeatForgedBeforeAuthentication(long lead) {
         VirtualCluster.Node fooled = nodes.get(0);
         VirtualCluster.Node victim = nodes.get(1);
-        Digest lie = Digest.of(List.of(VirtualCluster.entry(victim.identity(), heartbeat(fooled, victim) + lead)));
-        Message syn = new Message.Syn(lie, fooled.engine.config().clusterId());
+        Digest forgery = Digest.of(List.of(VirtualCluster.entry(victim.identity(), heartbeat(fooled, victim) + lead)));
+        Message syn = new Message.Syn(forgery, fooled.engine.config().clusterId());
         fooled.reconfigure(settings -> settings.authenticated(false));
         fooled.handle(new Input.Received(
                 new MessageCodec(0, new IdentityTable()).encode(new Envelope(ProtocolVersion.V0, syn)),
                 victim.address));
-        assertThat(heartbeat(fooled, victim)).isEqualTo(lie.heartbeat(0));
+        assertThat(heartbeat(fooled, victim)).isEqualTo(forgery.heartbeat(0));
 
         fooled.reconfigure(settings -> settings.authenticated(true));
         runRounds(50);
 
         readersSeeTheLatestHeartbeats();
-        assertNobodyWasCalledDead();
+        assertNoMemberDeclaredDead();
     }
 
     @Test
-    void whatLagsBehindKeepsNobodyAlive() {
+    void staleHeartbeatsKeepNoMemberLive() {
         nodes.remove(MEMBERS - 1).stop();
 
         runRounds(15);
@@ -92,17 +92,17 @@ class AuthenticatedClusterTest {
     }
 
     @Test
-    void whoStartsAgainInTheSameGenerationStaysLive() {
+    void memberRestartedInSameGenerationStaysLive() {
         nodes.remove(MEMBERS - 1).stop();
         start(MEMBERS);
 
         runRounds(50);
 
-        assertNobodyWasCalledDead();
+        assertNoMemberDeclaredDead();
     }
 
     @Test
-    void onlyWhoIsNotLiveIsAskedBack() {
+    void sendsSynInReturnOnlyToMembersThatAreNotLive() {
         VirtualCluster.Node asked = nodes.get(0);
         VirtualCluster.Node silent = nodes.get(1);
         silent.handle(new Input.GossipRequested(asked.address));
@@ -145,7 +145,7 @@ class AuthenticatedClusterTest {
                 .toList();
     }
 
-    private void assertNobodyWasCalledDead() {
+    private void assertNoMemberDeclaredDead() {
         assertThat(nodes).allSatisfy(node -> {
             assertThat(node.live()).hasSize(MEMBERS);
             assertThat(node.effects)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Going on at once when an answer had no room for everything, and when not to. */
+/** Tests when a truncated response is followed by an immediate request. */
 class CatchUpTest {
     private static final Duration WITHIN_A_ROUND = Duration.ofMillis(1);
 
@@ -32,16 +32,16 @@ class CatchUpTest {
             keys.put("key-" + i, "v".repeat(100) + i);
         }
         VirtualCluster.Node owner = cluster.start("a", 1, 1, keys, b -> b.replyLimitBytes(0));
-        VirtualCluster.Node newcomer = cluster.start("b", 1, 2, Map.of(), b -> b.maxDatagramBytes(16_000), 1);
+        VirtualCluster.Node joiner = cluster.start("b", 1, 2, Map.of(), b -> b.maxDatagramBytes(16_000), 1);
 
-        cluster.runUntil(() -> fetched(newcomer, owner) == keys.size(), Duration.ofSeconds(5));
+        cluster.runUntil(() -> fetched(joiner, owner) == keys.size(), Duration.ofSeconds(5));
 
-        assertThat(rounds(newcomer)).as("rounds of the newcomer").isEqualTo(1);
+        assertThat(rounds(joiner)).as("rounds of the joining member").isEqualTo(1);
     }
 
     @Test
-    void doesNotAskAgainWhoBringsNothingNew() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void sendsNoFollowUpAfterResponseWithoutNewEntries() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 9);
         cluster.run(WITHIN_A_ROUND);
 
@@ -51,8 +51,8 @@ class CatchUpTest {
     }
 
     @Test
-    void doesNotAskAgainWhoHasNoMoreToTell() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void sendsNoFollowUpWhenPeerHasNoMoreData() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 9);
         cluster.run(WITHIN_A_ROUND);
 
@@ -62,8 +62,8 @@ class CatchUpTest {
     }
 
     @Test
-    void asksAgainOncePerAnswerThatItAskedFor() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void sendsOneFollowUpPerSolicitedResponse() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 9);
         cluster.run(WITHIN_A_ROUND);
 
@@ -75,8 +75,8 @@ class CatchUpTest {
     }
 
     @Test
-    void doesNotAskAgainForAnswersThatItDidNotAskFor() {
-        VirtualCluster.Outsider peer = cluster.outsider(9);
+    void sendsNoFollowUpAfterUnsolicitedResponse() {
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 1);
         cluster.run(WITHIN_A_ROUND);
         node.handle(new Input.SeedNodesResolved(java.util.Set.of(VirtualCluster.address(9))));
@@ -88,8 +88,8 @@ class CatchUpTest {
 
     @ParameterizedTest
     @CsvSource({"65507, 64", "1232, 3392"})
-    void asksAgainForABoundedNumberOfBytesPerRound(int datagramBytes, int times) {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void limitsFollowUpBytesPerRound(int datagramBytes, int times) {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start(
                 "a", 1, 1, Map.of(), b -> b.gossipInterval(Duration.ofHours(1)).maxDatagramBytes(datagramBytes), 9);
         cluster.run(WITHIN_A_ROUND);
@@ -101,17 +101,17 @@ class CatchUpTest {
         assertThat(syns(node)).isEqualTo(1 + times);
     }
 
-    private static Message.SynAck answer(VirtualCluster.Outsider from, long version, long shown) {
+    private static Message.SynAck answer(VirtualCluster.ScriptedPeer from, long version, long shown) {
         KeyMutation mutation = new KeyMutation("key-" + version, "value", version, EntryStatus.SET);
         NodeDelta delta = new NodeDelta(identity(from), 0, version - 1, List.of(mutation), version);
         return new Message.SynAck(shows(from, shown), new Delta(List.of(delta)));
     }
 
-    private static Digest shows(VirtualCluster.Outsider of, long maxVersion) {
+    private static Digest shows(VirtualCluster.ScriptedPeer of, long maxVersion) {
         return Digest.of(List.of(new NodeDigest(identity(of), 5, 0, maxVersion)));
     }
 
-    private static NodeIdentity identity(VirtualCluster.Outsider of) {
+    private static NodeIdentity identity(VirtualCluster.ScriptedPeer of) {
         return of.identity("seed", 1);
     }
 

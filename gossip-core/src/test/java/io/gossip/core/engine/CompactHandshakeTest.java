@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters in version 2. Nothing is pushed here, so that all is the work of handshakes. */
+/** Tests clusters in protocol V2. Eager push is off, so handshakes do all the work. */
 class CompactHandshakeTest {
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -65,8 +65,8 @@ class CompactHandshakeTest {
                 LONG);
     }
 
-    /** The digests that go to running members in a second, after things have settled. */
-    private List<Digest> digestsAtRest() {
+    /** Returns the digests that are sent to running members in one second, after the cluster has settled. */
+    private List<Digest> idleDigests() {
         cluster.run(Duration.ofSeconds(2));
         nodes.forEach(node -> node.effects.clear());
         cluster.run(Duration.ofSeconds(1));
@@ -84,8 +84,8 @@ class CompactHandshakeTest {
         return digests;
     }
 
-    private void assertNobodyIsNamedAtRest() {
-        assertThat(digestsAtRest()).isNotEmpty().allMatch(digest -> digest.size() == 0);
+    private void assertIdleDigestsHaveNoIdentities() {
+        assertThat(idleDigests()).isNotEmpty().allMatch(digest -> digest.size() == 0);
     }
 
     private static List<Integer> versionsOfSyns(Node from, int port) {
@@ -102,22 +102,22 @@ class CompactHandshakeTest {
         settings = b -> b.maxDatagramBytes(datagramBytes);
         startCluster(100);
 
-        assertNobodyIsNamedAtRest();
+        assertIdleDigestsHaveNoIdentities();
         assertThat(nodes).flatMap(Node::sent).allMatch(send -> send.datagram().length <= 260);
     }
 
     @ParameterizedTest
     @CsvSource({"1000, 2500", "10000, 25000"})
-    void aDigestOfThousandsFitsADatagram(int members, int mostBytes) {
-        Node node = toldOf(members);
+    void aDigestOfThousandsFitsADatagram(int members, int maxBytes) {
+        Node node = startWithMembers(members);
 
-        assertThat(node.with(ClusterAccess::stats).digestBytes()).isBetween(2 * members, mostBytes);
+        assertThat(node.with(ClusterAccess::stats).digestBytes()).isBetween(2 * members, maxBytes);
     }
 
     @Test
-    void aQuestionWithoutRoomForAllGoesThroughTheBucketsInTurn() {
+    void partialSynRotatesThroughBuckets() {
         settings = b -> b.maxDatagramBytes(512);
-        Node node = toldOf(1_000);
+        Node node = startWithMembers(1_000);
         cluster.run(Duration.ofSeconds(1));
 
         Map<HashRange, Integer> asked = new HashMap<>();
@@ -135,8 +135,8 @@ class CompactHandshakeTest {
         assertThat(node.with(ClusterAccess::stats).digestsPartial()).isPositive();
     }
 
-    /** A member whose seed node has told it of so many that it lists this number, after one more round. */
-    private Node toldOf(int members) {
+    /** Returns a member that has learned this many members from its seed node, after one more round. */
+    private Node startWithMembers(int members) {
         Node node = start("n1", 1, 1);
         List<NodeDigest> others = new ArrayList<>();
         for (int port = 2; port <= members; port++) {
@@ -144,7 +144,7 @@ class CompactHandshakeTest {
         }
         for (int from = 0; from < others.size(); from += 1_000) {
             Digest part = Digest.of(others.subList(from, Math.min(others.size(), from + 1_000)));
-            cluster.outsider(2)
+            cluster.scriptedPeer(2)
                     .raw(node, codec.encode(new Envelope(ProtocolVersion.V2, new Message.Syn(part, "test"))));
         }
         node.handle(new Input.RoundDue());
@@ -168,7 +168,7 @@ class CompactHandshakeTest {
     }
 
     @Test
-    void anAnswerThatNothingDiffersConfirmsNoLaterWrite() {
+    void heartbeatResponseConfirmsNoLaterWrite() {
         startCluster(2);
         cluster.run(Duration.ofMillis(520));
         Node one = nodes.get(0);
@@ -183,7 +183,7 @@ class CompactHandshakeTest {
     }
 
     @Test
-    void aNewcomerAsksAgainAtOnceForWhatFoundNoRoom() {
+    void joinerRequestsTruncatedDataImmediately() {
         settings = b -> b.maxDatagramBytes(1_232);
         startCluster(2);
         Node owner = nodes.get(0);
@@ -191,9 +191,9 @@ class CompactHandshakeTest {
             String key = "k" + i;
             owner.with(access -> access.set(key, "v".repeat(1_000)));
         }
-        Node newcomer = start("n3", 1, 3);
+        Node joiner = start("n3", 1, 3);
 
-        assertThat(cluster.runUntil(() -> newcomer.valueOf(owner, "k199") != null, LONG))
+        assertThat(cluster.runUntil(() -> joiner.valueOf(owner, "k199") != null, LONG))
                 .isLessThan(Duration.ofSeconds(2));
     }
 
@@ -207,7 +207,7 @@ class CompactHandshakeTest {
             awaitAgreement();
         }
 
-        assertNobodyIsNamedAtRest();
+        assertIdleDigestsHaveNoIdentities();
     }
 
     @Test
@@ -222,7 +222,7 @@ class CompactHandshakeTest {
         cluster.links((from, to) -> true);
         awaitAgreement();
 
-        assertNobodyIsNamedAtRest();
+        assertIdleDigestsHaveNoIdentities();
         assertThat(nodes).allMatch(node -> Math.abs(heartbeat(far, far) - heartbeat(node, far)) < 100);
     }
 
@@ -231,7 +231,7 @@ class CompactHandshakeTest {
     }
 
     @Test
-    void asksWhereNobodyIsKnownInV2AndV0ByTurns() {
+    void alternatesV2AndV0ForUnknownAddress() {
         Node node = start("n1", 1, 1);
         cluster.run(Duration.ofSeconds(1));
 
@@ -268,13 +268,13 @@ class CompactHandshakeTest {
         cluster.run(Duration.ofSeconds(4));
         long sent = late.with(ClusterAccess::stats).deltaEntriesSent();
 
-        assertThat(digestsAtRest()).anyMatch(digest -> digest.size() > 0);
+        assertThat(idleDigests()).anyMatch(digest -> digest.size() > 0);
         assertThat(late.valueOf(dead, "id")).isEqualTo("n3");
         assertThat(late.with(ClusterAccess::stats).deltaEntriesSent()).isEqualTo(sent);
     }
 
     @Test
-    void doesNotComplainOfTheSizeOfDigestsThatOnlyTheDeadGet() {
+    void doesNotWarnOfDigestsSentOnlyToDeadMembers() {
         settings = b -> b.maxDatagramBytes(512);
         startCluster(12);
         nodes.remove(5).stop();
@@ -287,7 +287,7 @@ class CompactHandshakeTest {
     }
 
     @Test
-    void aGoodbyeArrivesWithItsOwnHandshake() {
+    void gracefulLeaveArrivesInOneHandshake() {
         startCluster(2);
         cluster.run(Duration.ofMillis(520));
 
@@ -299,7 +299,7 @@ class CompactHandshakeTest {
     }
 
     @Test
-    void saysOnceThatItListsOtherMembersThanItsPeersForGood() {
+    void reportsLastingMemberListDifferenceOnce() {
         startCluster(4);
         settings = b -> b.maxMembers(4);
         Node capped = start("capped", 1, 5);
@@ -307,7 +307,7 @@ class CompactHandshakeTest {
 
         assertThat(capped.effects)
                 .filteredOn(effect ->
-                        effect instanceof Effect.Notice notice && notice.text().contains("sent by name"))
+                        effect instanceof Effect.Notice notice && notice.text().contains("full identities"))
                 .hasSize(1);
     }
 }

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The bytes of version 2, computed from docs/reference/protocol.md without this code. Member n2 asks, n1 answers. */
+/**
+ * Test vectors of protocol V2, computed from docs/reference/protocol.md without this code. Member n2 initiates, and n1
+ * responds.
+ */
 class CompactVectorsTest {
     private static final String WHOLE =
             "53b00200 00 01 02006e320100000000000000047f0000010200 ffff03 00 00 040074657374";
@@ -32,7 +35,7 @@ class CompactVectorsTest {
 
     private final VirtualCluster cluster = new VirtualCluster(1);
     private final VirtualCluster.Node node = cluster.start("n1", 1, 1, Map.of("k", "v"), b -> b, 2);
-    private final NodeIdentity peer = cluster.outsider(2).identity("n2", 1);
+    private final NodeIdentity peer = cluster.scriptedPeer(2).identity("n2", 1);
     private final MessageCodec codec = new MessageCodec(1 << 20, new IdentityTable());
 
     static List<byte[]> all() {
@@ -57,7 +60,7 @@ class CompactVectorsTest {
     }
 
     @Test
-    void answersWithNewsWhereOnlyHeartbeatsDiffer() {
+    void respondsWithHeartbeatsWhenOnlyTheyDiffer() {
         assertThat(answerTo(BRIEF)).isEqualTo(bytes(NEWS));
         assertThat(heartbeatOfPeer()).isEqualTo(65_537);
     }
@@ -74,7 +77,7 @@ class CompactVectorsTest {
     }
 
     @Test
-    void writesWhatItReadAndRefusesItIfItIsCut() {
+    void roundTripsVectorsAndRejectsTruncatedOnes() {
         for (byte[] vector : all()) {
             assertThat(codec.encode((Envelope) codec.decode(vector))).isEqualTo(vector);
             for (int length = 0; length < vector.length; length++) {
@@ -95,7 +98,7 @@ class CompactVectorsTest {
         "01 00 01 00 41, at most 64 members",
         "01 00 01 40 02 00000000 04, beyond its 2"
     })
-    void refusesADigestThatThereCannotBe(String digest, String reason) {
+    void rejectsInvalidDigest(String digest, String reason) {
         assertThat(codec.decode(bytes("53b00200" + digest + "0000")))
                 .isInstanceOfSatisfying(Malformed.class, malformed -> {
                     assertThat(malformed.error()).isEqualTo(DecodeError.BAD_DIGEST);

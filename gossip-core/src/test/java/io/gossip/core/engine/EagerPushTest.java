@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(ProtocolVersion.class)
 class EagerPushTest {
     private static final Duration PAUSE = Duration.ofMillis(20);
-    /** Much shorter than a round: what arrives within it was pushed. */
+    /** Much shorter than a round, so anything that arrives within it was pushed. */
     private static final Duration MOMENT = Duration.ofMillis(15);
 
     private final VirtualCluster cluster = new VirtualCluster(1);
@@ -56,12 +56,12 @@ class EagerPushTest {
         settle();
     }
 
-    /** All know all, and no round is due for a while. */
+    /** Runs until every member knows every other, and no round is due for a while. */
     private void settle() {
         cluster.runUntil(
                 () -> nodes.stream().allMatch(node -> node.live().size() == nodes.size()), Duration.ofSeconds(20));
         cluster.run(VirtualCluster.INTERVAL.multipliedBy(10));
-        long interval = VirtualCluster.INTERVAL.toNanos(); // all began at a multiple of it
+        long interval = VirtualCluster.INTERVAL.toNanos(); // all members started at a multiple of it
         cluster.run(Duration.ofNanos(interval - cluster.nowNanos % interval + interval / 10));
         nodes.forEach(node -> node.effects.clear());
     }
@@ -87,7 +87,7 @@ class EagerPushTest {
     }
 
     @Test
-    void aWriteIsWithAllWithinAFewLatencies() {
+    void writeReachesAllMembersWithinAFewLatencies() {
         startAll(20, EagerPushTest::pushing);
 
         write(nodes.get(7), "color", "red");
@@ -98,7 +98,7 @@ class EagerPushTest {
     }
 
     @Test
-    void whatIsToldAgainDoesNotCrowdOutALongValue() {
+    void repeatedVersionsDoNotDisplaceLongValue() {
         startAll(5, EagerPushTest::pushing);
         SplittableRandom random = new SplittableRandom(1);
 
@@ -112,7 +112,7 @@ class EagerPushTest {
     }
 
     @Test
-    void aGoodbyeIsWithAllAsFast() {
+    void leaveReachesAllMembersWithinAFewLatencies() {
         startAll(20, EagerPushTest::pushing);
 
         nodes.get(7).handle(new Input.LeaveRequested());
@@ -125,7 +125,7 @@ class EagerPushTest {
     }
 
     @Test
-    void withoutItAWriteWaitsForTheRounds() {
+    void writeWaitsForRoundsWithoutEagerPush() {
         startAll(5, settings -> settings);
 
         write(nodes.get(1), "color", "red");
@@ -144,7 +144,7 @@ class EagerPushTest {
     }
 
     @Test
-    void anAckThatWouldSayNothingIsNotSent() {
+    void sendsNoEmptyAck() {
         startAll(8, EagerPushTest::pushing);
 
         cluster.run(Duration.ofSeconds(5));
@@ -174,7 +174,7 @@ class EagerPushTest {
     }
 
     @Test
-    void whatIsTooMuchForOnePacketFollowsInOrder() {
+    void splitsLargeUpdateAcrossPushes() {
         startAll(4, EagerPushTest::pushing);
         VirtualCluster.Node writer = nodes.get(1);
 
@@ -190,12 +190,12 @@ class EagerPushTest {
                 .filteredOn(effect -> effect instanceof Effect.Send send && send.purpose() == Effect.Purpose.PUSH)
                 .hasSizeGreaterThan(6)
                 .allSatisfy(effect ->
-                        assertThat(((Effect.Send) effect).datagram()).hasSizeLessThanOrEqualTo(EagerPush.MOST_BYTES));
+                        assertThat(((Effect.Send) effect).datagram()).hasSizeLessThanOrEqualTo(EagerPush.MAX_BYTES));
         assertThat(knowing(writer, "key29", "x".repeat(100))).isEqualTo(4);
     }
 
     @Test
-    void whatFitsNoPacketIsLeftToTheRounds() {
+    void leavesOversizedValueToRounds() {
         startAll(4, EagerPushTest::pushing);
         VirtualCluster.Node writer = nodes.get(1);
 
@@ -225,7 +225,7 @@ class EagerPushTest {
     }
 
     @Test
-    void whatTheRoundsHaveBroughtIsNotToldAgain() {
+    void doesNotRepeatOldVersions() {
         startAll(4, EagerPushTest::pushing);
         VirtualCluster.Node writer = nodes.get(1);
         write(writer, "large", "x".repeat(1_000));
@@ -240,14 +240,14 @@ class EagerPushTest {
     }
 
     @Test
-    void newsOfManyMembersGoesTogetherAndLessOften() {
+    void batchesUpdatesOfManyMembers() {
         startAll(40, EagerPushTest::pushing);
         String value = "x".repeat(200);
 
         nodes.forEach(node -> write(node, "color", value));
         cluster.run(PAUSE.multipliedBy(4));
 
-        // A packet has room for four such changes, and there was time for five pushes.
+        // A packet holds four such changes, and there was time for five pushes.
         assertThat(nodes).anySatisfy(node -> {
             assertThat(nodes)
                     .filteredOn(owner -> value.equals(node.valueOf(owner, "color")))
@@ -273,7 +273,7 @@ class EagerPushTest {
     }
 
     @Test
-    void strangersCannotHaveAnythingPassedOn() {
+    void doesNotForwardUpdatesFromUnverifiedSenders() {
         startAll(4, EagerPushTest::pushing);
         VirtualCluster.Node victim = nodes.get(1);
         VirtualCluster.Node owner = nodes.get(2);
@@ -282,15 +282,15 @@ class EagerPushTest {
                 .maxVersion();
         KeyMutation forged = new KeyMutation("color", "black", version + 1, EntryStatus.SET);
 
-        cluster.outsider(99).ack(victim, new NodeDelta(owner.identity(), 0, version, List.of(forged), version + 1));
+        cluster.scriptedPeer(99).ack(victim, new NodeDelta(owner.identity(), 0, version, List.of(forged), version + 1));
         cluster.run(MOMENT);
 
         assertThat(nodes).allSatisfy(node -> assertThat(pushes(node)).isZero());
     }
 
     @Test
-    void membersThatDoNotPassOnAreNoNeighbours() {
-        // Every second one is as members were before.
+    void skipsNeighboursThatDoNotForward() {
+        // Every second member has no eager push, like older releases.
         for (int port = 1; port <= 20; port++) {
             start(port, port % 2 == 0 ? EagerPushTest::pushing : settings -> settings);
         }
@@ -308,7 +308,7 @@ class EagerPushTest {
     }
 
     @Test
-    void neighboursAreFoundAlsoWhereNobodySaysWhatItCan() {
+    void usesNeighboursIfNoMemberAnnouncesCapabilities() {
         startAll(20, EagerPushTest::pushing);
         nodes.forEach(node -> node.with(access -> access.setReserved(ReservedKeys.CAN, Optional.empty())));
         cluster.run(VirtualCluster.INTERVAL.multipliedBy(10));

@@ -21,7 +21,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** One engine among enemies: every step is chosen by the feed, and after every step all that must always hold is checked. */
+/** Drives one engine with steps that the fuzzer input chooses, and checks all invariants after each step. */
 final class EngineFuzzRun {
     private static final int MAX_MEMBERS = 24;
     private static final long MAX_STATE_BYTES = 1 << 20;
@@ -107,7 +107,7 @@ final class EngineFuzzRun {
                 return true;
             });
         } else if (choice < 252) {
-            handInState();
+            supplyExternalState();
         } else if (choice < 255) {
             handle(new Input.GossipRequested(world.source()));
         } else {
@@ -116,7 +116,10 @@ final class EngineFuzzRun {
         }
     }
 
-    /** What the engine said lately, as it was or with one byte changed: nobody hits the checks of version 2 by chance. */
+    /**
+     * Returns a recently sent datagram, possibly with one byte changed, because random bytes never match the V2
+     * checksums.
+     */
     private byte[] echo() {
         byte[] datagram =
                 sent.get(sent.size() - 1 - feed.below(Math.min(8, sent.size()))).clone();
@@ -142,7 +145,7 @@ final class EngineFuzzRun {
         }
     }
 
-    private void handInState() {
+    private void supplyExternalState() {
         NodeIdentity identity = world.identity();
         long gc = feed.number(0);
         long max = feed.number(100);
@@ -216,7 +219,8 @@ final class EngineFuzzRun {
     private void checkStats() {
         EngineStats stats = with(ClusterAccess::stats);
         assertThat(stats.hearsay()).isBetween(0, MAX_MEMBERS);
-        assertThat(stats.stateBytes()).isLessThanOrEqualTo(MAX_STATE_BYTES + 300_000); // handed in ones are not bounded
+        assertThat(stats.stateBytes())
+                .isLessThanOrEqualTo(MAX_STATE_BYTES + 300_000); // external states are not limited
         assertThat(LongStream.of(
                         stats.rounds(),
                         stats.badClusters(),

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** A read model that starts from a snapshot and follows the events; refuses events that break a law. */
+/** A read model that starts from a snapshot and applies events. It fails on an event that violates an invariant. */
 final class EventReplica {
     private final Map<NodeIdentity, MemberState> states = new HashMap<>();
     private final Map<NodeIdentity, TreeMap<String, KeyMutation>> keys = new HashMap<>();

@@ -13,7 +13,10 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A snapshot plus the later events equals the next snapshot; versions never go back; the same run gives the same bytes. */
+/**
+ * Checks that a snapshot plus the later events equals the next snapshot, that versions never decrease, and that runs
+ * are deterministic.
+ */
 class EventStreamPropertyTest {
     static List<Long> randomSeeds() {
         Long given = Long.getLong("gossip.randomSeed");
@@ -47,10 +50,10 @@ class EventStreamPropertyTest {
     @ParameterizedTest(name = "random seed {0}")
     @MethodSource("randomSeeds")
     void theSameInputsGiveTheSameOutputsBitForBit(long randomSeed) {
-        assertThat(everythingSaid(randomSeed)).isEqualTo(everythingSaid(randomSeed));
+        assertThat(allEffects(randomSeed)).isEqualTo(allEffects(randomSeed));
     }
 
-    private static List<String> everythingSaid(long randomSeed) {
+    private static List<String> allEffects(long randomSeed) {
         VirtualCluster cluster = new VirtualCluster(randomSeed);
         List<VirtualCluster.Node> nodes = startNodes(cluster);
         Random random = new Random(randomSeed);
@@ -101,8 +104,8 @@ class EventStreamPropertyTest {
                     return true;
                 });
             case 8 -> {
-                VirtualCluster.Node cut = nodes.get(step / 60 % nodes.size());
-                cluster.links((from, to) -> !from.equals(cut.address) && !to.equals(cut.address));
+                VirtualCluster.Node restrictLinks = nodes.get(step / 60 % nodes.size());
+                cluster.links((from, to) -> !from.equals(restrictLinks.address) && !to.equals(restrictLinks.address));
             }
             default -> throw new AssertionError();
         }

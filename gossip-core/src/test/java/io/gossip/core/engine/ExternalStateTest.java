@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** States that come by other means than gossip. */
+/** Tests states that are obtained outside gossip. */
 class ExternalStateTest {
     private final VirtualCluster cluster = new VirtualCluster(8);
     private final VirtualCluster.Node node =
@@ -24,22 +24,22 @@ class ExternalStateTest {
 
     @Test
     void aLowerLastGcVersionIsRefused() {
-        handIn(100, 100);
-        assertThat(handIn(120, 80)).isFalse();
+        supplyState(100, 100);
+        assertThat(supplyState(120, 80)).isFalse();
         assertThat(state().maxVersion()).isEqualTo(100);
     }
 
     @Test
     void aGreaterMaxVersionAtTheSameLastGcVersionIsTaken() {
-        handIn(50, 10);
-        assertThat(handIn(100, 10, key("k", 50))).isTrue();
+        supplyState(50, 10);
+        assertThat(supplyState(100, 10, key("k", 50))).isTrue();
         assertThat(state().maxVersion()).isEqualTo(100);
     }
 
     @Test
     void aGreaterLastGcVersionWinsAndLeavesNothingOld() {
-        handIn(100, 10, key("old", 90), key("a", 91));
-        assertThat(handIn(5, 11, key("a", 3))).isTrue();
+        supplyState(100, 10, key("old", 90), key("a", 91));
+        assertThat(supplyState(5, 11, key("a", 3))).isTrue();
 
         assertThat(state().entries()).containsExactly(key("a", 3));
         assertThat(state().maxVersion()).isEqualTo(5);
@@ -47,9 +47,9 @@ class ExternalStateTest {
 
     @Test
     void versionsAreUnsigned() {
-        handIn(Long.MAX_VALUE, 0);
-        assertThat(handIn(Long.MIN_VALUE, 0, key("k", Long.MIN_VALUE))).isTrue();
-        assertThat(handIn(5, 0)).isFalse();
+        supplyState(Long.MAX_VALUE, 0);
+        assertThat(supplyState(Long.MIN_VALUE, 0, key("k", Long.MIN_VALUE))).isTrue();
+        assertThat(supplyState(5, 0)).isFalse();
     }
 
     @Test
@@ -59,37 +59,38 @@ class ExternalStateTest {
     }
 
     @Test
-    void inconsistentInputIsRefusedAndListsNobody() {
-        assertThatThrownBy(() -> handIn(5, 0, key("k", 6))).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> handIn(5, 0, key("k", 1), key("l", 1))).isInstanceOf(IllegalArgumentException.class);
+    void rejectsInconsistentStateWithoutAddingMember() {
+        assertThatThrownBy(() -> supplyState(5, 0, key("k", 6))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> supplyState(5, 0, key("k", 1), key("l", 1)))
+                .isInstanceOf(IllegalArgumentException.class);
         assertThat(node.snapshot().members()).hasSize(1);
     }
 
     @Test
-    void whoIsInTheMemoryOfTheDeadStaysThere() {
-        VirtualCluster.Outsider peer = cluster.outsider(77);
+    void doesNotBringBackRemovedMember() {
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(77);
         peer.syn(node, entry(member, 5));
         cluster.run(Duration.ofSeconds(3));
-        assertThat(handIn(5, 0)).isFalse();
+        assertThat(supplyState(5, 0)).isFalse();
         assertThat(node.snapshot().members()).hasSize(1);
     }
 
     @Test
-    void whoStaysSilentIsRemovedOneDay() {
-        handIn(5, 0, key("k", 1));
+    void removesMemberThatNeverSendsHeartbeats() {
+        supplyState(5, 0, key("k", 1));
         cluster.run(Duration.ofSeconds(3));
         assertThat(node.snapshot().members()).hasSize(1);
     }
 
     @Test
-    void aGoodbyeHandedInCounts() {
-        handIn(5, 0, new KeyMutation(ReservedKeys.STATE, ReservedKeys.LEAVING, 5, EntryStatus.SET));
+    void appliesLeaveFromExternalState() {
+        supplyState(5, 0, new KeyMutation(ReservedKeys.STATE, ReservedKeys.LEAVING, 5, EntryStatus.SET));
         assertThat(node.snapshot().members().get(1).state()).isEqualTo(io.gossip.core.event.MemberState.LEFT);
     }
 
     @Test
     void oneMessageWithManyResetsSuggestsToCatchUpOnce() {
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
         NodeIdentity one = peer.identity("peer", 1);
         peer.syn(node, entry(member, 1));
         node.effects.clear();
@@ -108,7 +109,7 @@ class ExternalStateTest {
 
     @Test
     void aBareNodeOpEmptiesNothing() {
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
         peer.ack(node, new NodeDelta(peer.identity("peer", 1), 0, 0, List.of(key("k", 1)), 1));
         peer.ack(node, new NodeDelta(peer.identity("peer", 1), 100, 0, List.of(), 0));
 
@@ -116,7 +117,7 @@ class ExternalStateTest {
         assertThat(held).hasSize(1);
     }
 
-    private boolean handIn(long max, long gc, KeyMutation... entries) {
+    private boolean supplyState(long max, long gc, KeyMutation... entries) {
         return node.with(a -> a.resetNodeStateIfUpdate(member, List.of(entries), max, gc));
     }
 

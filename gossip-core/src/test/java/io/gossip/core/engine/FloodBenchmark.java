@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/** Prints what one datagram of a flood costs. Not a test: times are asserted nowhere. */
+/** Prints the CPU time per datagram of a flood. It is a program and not a test, because tests never assert on time. */
 final class FloodBenchmark {
     private static final int SYNS = 20_000;
 
@@ -24,13 +24,13 @@ final class FloodBenchmark {
     public static void main(String[] args) {
         for (ProtocolVersion version : ProtocolVersion.values()) {
             for (int members : new int[] {0, 500, 7_000}) {
-                floodOfStrangers(version, members);
+                floodOfUnverifiedSenders(version, members);
             }
             bigDigestOfNewMembers(version);
         }
     }
 
-    private static void floodOfStrangers(ProtocolVersion version, int members) {
+    private static void floodOfUnverifiedSenders(ProtocolVersion version, int members) {
         GossipAddress seed = GossipAddress.parse("10.0.0.1:7000");
         Gossiper engine = engine(seed);
         MessageCodec codec = new MessageCodec(1 << 24, new IdentityTable());
@@ -49,7 +49,7 @@ final class FloodBenchmark {
             now += 20_000;
             engine.handle(new Input.Received(syn, source), now);
         }
-        print(version + ": strangers speaking for themselves beside " + members + " members", start, SYNS);
+        print(version + ": unverified senders beside " + members + " members", start, SYNS);
     }
 
     private static void bigDigestOfNewMembers(ProtocolVersion version) {

@@ -3,7 +3,7 @@ package io.gossip.core.engine;
 
 import java.util.List;
 
-/** Turns fuzz bytes into choices; zeros when they are used up. */
+/** Turns fuzzer input into choices, and returns zeros when the input is exhausted. */
 final class FuzzChoices {
     private static final long[] EDGES = {
         0,
@@ -41,7 +41,7 @@ final class FuzzChoices {
         return at < bytes.length ? bytes[at++] & 0xff : 0;
     }
 
-    /** 0 to {@code bound} - 1, at most 256 choices. */
+    /** Returns a number from 0 to {@code bound} - 1. The bound is at most 256. */
     int below(int bound) {
         return octet() % bound;
     }
@@ -50,7 +50,7 @@ final class FuzzChoices {
         return choices.get(below(choices.size()));
     }
 
-    /** Mostly small and growing with use, sometimes at an edge of the 64-bit numbers. */
+    /** Returns a number that is usually small or near {@code base}, and sometimes at a boundary of the 64-bit range. */
     long number(long base) {
         int choice = octet();
         if (choice < 96) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Who could be named and what an enemy could say: decodable messages, and some that are only nearly so. */
+/** Generates adversarial identities and messages, most of which can be decoded. */
 final class FuzzMessageGenerator {
     static final NodeIdentity SELF = identity("self", 5, "10.0.0.1:7000");
     static final List<GossipAddress> SEEDS =
@@ -100,7 +100,7 @@ final class FuzzMessageGenerator {
         return feed.oneOf(IDENTITIES);
     }
 
-    /** A datagram; also carries numbers forward, so that heartbeats and versions tend to rise. */
+    /** Returns a datagram. It also advances the base number, so that heartbeats and versions tend to rise. */
     byte[] datagram() {
         base += feed.below(3);
         ProtocolVersion version = feed.oneOf(List.of(ProtocolVersion.values()));
@@ -124,7 +124,7 @@ final class FuzzMessageGenerator {
         return writer.finish();
     }
 
-    /** Any order, duplicates allowed. */
+    /** Writes a digest in any order, possibly with duplicates. */
     private void digest() {
         int size = feed.below(12);
         List<NodeIdentity> named = new ArrayList<>();
@@ -159,7 +159,7 @@ final class FuzzMessageGenerator {
         return new NodeDelta(identity(), feed.number(0), feed.below(2) == 0 ? 0 : feed.number(base), mutations, max);
     }
 
-    /** Key-values as a delta could have them: versions mostly rise. */
+    /** Returns key-values for a delta, with mostly rising versions. */
     List<KeyMutation> mutations() {
         List<KeyMutation> mutations = new ArrayList<>();
         long version = feed.number(base);

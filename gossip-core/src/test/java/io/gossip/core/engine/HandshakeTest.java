@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The server behaviours of the reference, asked of the engine message by message. */
+/** Tests chitchat's handshake behaviour against the engine, message by message. */
 class HandshakeTest {
     private final VirtualCluster cluster = new VirtualCluster(1);
 
     @Test
     void sendsASynToItsSeedNodeInTheFirstRound() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         cluster.start("a", 1, 9);
 
         cluster.run(Duration.ofMillis(10));
@@ -34,9 +34,9 @@ class HandshakeTest {
     }
 
     @Test
-    void answersASynWithItsDigestAndWhatTheOpenerLacks() {
+    void respondsToSynWithDigestAndMissingEntries() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of("color", "red"), b -> b);
-        VirtualCluster.Outsider peer = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(9);
 
         peer.syn(node, VirtualCluster.entry(peer.identity("peer", 1), 5));
 
@@ -52,7 +52,7 @@ class HandshakeTest {
 
     @Test
     void answersASynAckWithAnAckOfWhatTheOtherLacks() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of("color", "red"), b -> b, 9);
         cluster.run(Duration.ofMillis(10));
 
@@ -66,7 +66,7 @@ class HandshakeTest {
 
     @ParameterizedTest
     @EnumSource(ProtocolVersion.class)
-    void answersInTheVersionOfTheQuestionNotInItsOwn(ProtocolVersion asked) {
+    void respondsInTheVersionOfTheRequest(ProtocolVersion asked) {
         ProtocolVersion configured = asked == ProtocolVersion.V0 ? ProtocolVersion.V1 : ProtocolVersion.V0;
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.protocolVersion(configured));
         VirtualCluster.Node peer = cluster.start("b", 1, 2, Map.of(), b -> b.protocolVersion(asked), 1);
@@ -82,7 +82,7 @@ class HandshakeTest {
     @Test
     void answersAForeignClusterWithBadClusterAndRemembersNothing() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider peer = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(9);
 
         peer.send(node, new Message.Syn(Digest.of(List.of(VirtualCluster.entry(peer.identity("x", 1), 5))), "other"));
 
@@ -96,7 +96,7 @@ class HandshakeTest {
     @Test
     void raisesItsHeartbeatForEveryMessageThatDecodesAndForNoOther() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider peer = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(9);
         cluster.run(Duration.ofMillis(10)); // the first round is over
         long before = heartbeat(node);
 
@@ -124,7 +124,7 @@ class HandshakeTest {
     }
 
     @Test
-    void aSilentMemberIsDeadAndComesBackWhenItBeatsAgain() {
+    void silentMemberIsDeadUntilHeartbeatsResume() {
         VirtualCluster.Node a = cluster.start("a", 1);
         VirtualCluster.Node b = cluster.start("b", 2, 1);
         cluster.runUntil(() -> a.live().size() == 2 && b.live().size() == 2, Duration.ofSeconds(5));
@@ -139,7 +139,7 @@ class HandshakeTest {
     }
 
     @Test
-    void neverWritesToItself() {
+    void neverSendsToItself() {
         VirtualCluster.Node a = cluster.start("a", 1, 1, 2);
         cluster.start("b", 2, 1, 2);
         cluster.run(Duration.ofSeconds(3));

@@ -7,18 +7,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever strangers, peers and callers do, what {@link EngineFuzzRun} checks holds. {@code JAZZER_FUZZ=1 mvn -pl gossip-core
- * test -Dtest=HostileEngineFuzzTest} explores; without it, random bytes.
+ * Checks the invariants of {@link EngineFuzzRun} for arbitrary messages and calls. {@code JAZZER_FUZZ=1 mvn -pl
+ * gossip-core test -Dtest=HostileEngineFuzzTest} explores new inputs. Otherwise the test uses random bytes.
  */
 class HostileEngineFuzzTest {
     @FuzzTest(maxDuration = "5m")
-    void nothingAnEnemySaysBreaksAnEngine(byte[] choices) {
+    void keepsInvariantsForFuzzedInput(byte[] choices) {
         new EngineFuzzRun(choices).run();
     }
 
     @ParameterizedTest(name = "random seed {0}")
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
-    void nothingARandomEnemySaysBreaksAnEngine(long randomSeed) {
+    void keepsInvariantsForRandomInput(long randomSeed) {
         Random random = new Random(randomSeed);
         for (int i = 0; i < 10; i++) {
             byte[] choices = new byte[8_000];

@@ -16,12 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Sizes and rates: what is refused, what is cut, and that nothing beyond a limit stops the node. */
+/**
+ * Tests the size and rate limits: what is rejected, what is truncated, and that exceeding a limit never stops the node.
+ */
 class LimitsTest {
     private final VirtualCluster cluster = new VirtualCluster(4);
 
     @Test
-    void refusesAnEntryThatIsTooLargeNamingKeySizeAndLimit() {
+    void rejectsOversizedEntryWithKeySizeAndLimit() {
         VirtualCluster.Node node = cluster.start("a", 1);
 
         assertThatThrownBy(() -> node.with(a -> a.set("big", "x".repeat(40_000))))
@@ -31,7 +33,7 @@ class LimitsTest {
     }
 
     @Test
-    void refusesAKeyThatWouldStopRustPeersUnlessThereAreNone() {
+    void rejectsKeyThatStopsRustPeersExceptInJvmProfile() {
         VirtualCluster.Node interop = cluster.start("a", 1);
         VirtualCluster.Node jvm = cluster.start("b", 1, 2, Map.of(), b -> b.profile(Profile.JVM));
 
@@ -52,21 +54,21 @@ class LimitsTest {
     }
 
     @Test
-    void largeAnswersToStrangersAreBoundedPerSecondButEveryoneIsAnswered() {
+    void rateLimitsLargeResponsesToUnverifiedSendersButStillResponds() {
         VirtualCluster.Node node = cluster.start("a", 1);
         for (int i = 0; i < 30; i++) {
             String key = "k" + i;
             node.with(a -> a.set(key, randomText(30_000)));
         }
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
 
         for (int i = 0; i < 200; i++) {
-            stranger.syn(node);
+            sender.syn(node);
         }
 
-        long bytes = stranger.inbox.stream().mapToLong(d -> d.length).sum();
+        long bytes = sender.inbox.stream().mapToLong(d -> d.length).sum();
         assertThat(bytes).isLessThan((long) (1.6 * 1024 * 1024));
-        assertThat(stranger.inbox.size()).isGreaterThan(20);
+        assertThat(sender.inbox.size()).isGreaterThan(20);
         assertThat(node.with(ClusterAccess::stats).repliesLimited()).isPositive();
 
         VirtualCluster.Node late = cluster.start("b", 2, 1);
@@ -83,23 +85,23 @@ class LimitsTest {
                 1,
                 Map.of("k", randomText(30_000)),
                 b -> b.replyLimitBytes(1_000).authenticated(true));
-        VirtualCluster.Outsider newcomer = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer joiner = cluster.scriptedPeer(9);
 
-        newcomer.syn(node);
+        joiner.syn(node);
 
-        assertThat(newcomer.inbox).anyMatch(answer -> answer.length > 20_000);
+        assertThat(joiner.inbox).anyMatch(answer -> answer.length > 20_000);
     }
 
     @Test
-    void anAnswerThatNeededNoCuttingDoesNotCountAsLimited() {
+    void untruncatedResponseDoesNotCountAsLimited() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of("k", "v"), b -> b.replyLimitBytes(1_000));
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
 
         for (int i = 0; i < 5; i++) {
-            stranger.syn(node, entry(stranger.identity("peer", 1), i + 1));
+            sender.syn(node, entry(sender.identity("peer", 1), i + 1));
         }
 
-        assertThat(stranger.inbox).hasSizeGreaterThanOrEqualTo(5);
+        assertThat(sender.inbox).hasSizeGreaterThanOrEqualTo(5);
         assertThat(node.with(ClusterAccess::stats).repliesLimited()).isZero();
     }
 
@@ -112,10 +114,10 @@ class LimitsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"V0", "V1"}) // in V2 so many fit
+    @EnumSource(names = {"V0", "V1"}) // this many fit in V2
     void aDigestBeyondADatagramIsSentInPartAndNeverStopsTheNode(ProtocolVersion version) {
         int count = version == ProtocolVersion.V0 ? 2_000 : 9_000;
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of("k", "v"), b -> b.protocolVersion(version), 9);
         for (int from = 0; from < count; from += 500) {
             int first = from;
@@ -147,8 +149,8 @@ class LimitsTest {
     }
 
     @Test
-    void theCapOnMembersHolds() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void enforcesMemberLimit() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.maxMembers(10), 9);
         seed.syn(
                 node,

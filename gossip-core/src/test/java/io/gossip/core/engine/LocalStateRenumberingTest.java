@@ -10,7 +10,9 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** When peers know more of us than we do: how far they are believed, how often, and who. */
+/**
+ * Tests the reaction to peers that hold a newer state of this node: how far, how often and from whom it is accepted.
+ */
 class LocalStateRenumberingTest {
     private static final long GAP = 1L << 32;
     private static final long STEP = 1L << 20;
@@ -19,8 +21,8 @@ class LocalStateRenumberingTest {
     private final VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of("k", "v"), b -> b);
 
     @Test
-    void aGreaterMaxVersionMovesOurKeysBehindIt() {
-        claim(cluster.liveOutsider(node, 9, "peer"), 0, 0, 100);
+    void movesVersionsPastGreaterMaxVersion() {
+        claim(cluster.liveScriptedPeer(node, 9, "peer"), 0, 0, 100);
 
         assertThat(own().lastGcVersion()).isEqualTo(100 + STEP);
         assertThat(own().maxVersion()).isEqualTo(101 + STEP);
@@ -29,7 +31,7 @@ class LocalStateRenumberingTest {
 
     @Test
     void aGreaterHeartbeatIsPassedByOne() {
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
 
         claim(peer, 1_000_000, 0, 0);
 
@@ -39,14 +41,14 @@ class LocalStateRenumberingTest {
 
     @Test
     void aLastGcVersionInTheMiddleOfAResetIsPassedToo() {
-        claim(cluster.liveOutsider(node, 9, "peer"), 0, 5_000_000, 100);
+        claim(cluster.liveScriptedPeer(node, 9, "peer"), 0, 5_000_000, 100);
 
         assertThat(own().lastGcVersion()).isEqualTo(5_000_000 + STEP);
     }
 
     @Test
-    void theFirstClaimBeyondBeliefIsToldOfWhateverElseWasRefusedBefore() {
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+    void reportsFirstImplausibleClaimDespiteEarlierRejections() {
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
         peer.syn(node, VirtualCluster.entry(peer.identity("y".repeat(1_025), 1), 1));
 
         claim(peer, -1, 0, 0);
@@ -58,8 +60,8 @@ class LocalStateRenumberingTest {
     }
 
     @Test
-    void claimsUpToTheGapAreBelievedAndGreaterOnesCounted() {
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+    void acceptsPlausibleClaimsAndCountsOthers() {
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
 
         claim(peer, -1, 0, -1);
         claim(peer, own().heartbeat() + 10 + GAP, 0, 1 + GAP + 1);
@@ -73,8 +75,8 @@ class LocalStateRenumberingTest {
     }
 
     @Test
-    void ourVersionsMoveAtMostOnceAMinute() {
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+    void renumbersAtMostOncePerMinute() {
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
 
         claim(peer, 0, 0, 100);
         for (int second = 0; second < 59; second++) {
@@ -89,21 +91,21 @@ class LocalStateRenumberingTest {
     }
 
     @Test
-    void onlyLiveMembersAndSeedNodesAreHeardAboutUs() {
-        claim(cluster.outsider(8), 1_000, 0, 100);
+    void acceptsClaimsOnlyFromLiveMembersAndSeedNodes() {
+        claim(cluster.scriptedPeer(8), 1_000, 0, 100);
         assertThat(own().maxVersion()).isEqualTo(1);
 
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node seeded = cluster.start("b", 2, 9);
         seed.syn(seeded, new NodeDigest(seeded.identity(), 0, 0, 100));
         assertThat(seeded.with(ClusterAccess::stats).renumberings()).isEqualTo(1);
     }
 
-    private void claim(VirtualCluster.Outsider who, long heartbeat, long lastGc, long max) {
+    private void claim(VirtualCluster.ScriptedPeer who, long heartbeat, long lastGc, long max) {
         who.syn(node, new NodeDigest(node.identity(), heartbeat, lastGc, max));
     }
 
-    private void beatAndClaim(VirtualCluster.Outsider who, long beat, long max) {
+    private void beatAndClaim(VirtualCluster.ScriptedPeer who, long beat, long max) {
         who.syn(node, entry(who.identity("peer", 1), beat), new NodeDigest(node.identity(), 0, 0, max));
     }
 

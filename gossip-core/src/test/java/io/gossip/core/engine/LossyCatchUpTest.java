@@ -180,7 +180,7 @@ class LossyCatchUpTest {
                 .as("tries in 120 rounds")
                 .hasSizeBetween(60, 121);
         assertThat(peer.sent()).as("datagrams of the peer in 120 rounds").hasSizeLessThan(5 * 120);
-        assertNobodyDied(owner, peer);
+        assertNoFalsePositives(owner, peer);
 
         cluster.carries = bytes -> true;
         cluster.runUntil(() -> large.equals(peer.valueOf(owner, "large")), Duration.ofSeconds(3));
@@ -239,7 +239,7 @@ class LossyCatchUpTest {
     @Test
     void keepsFullDatagramsForAPeerThatDoesNotRetryUntilNoneArrive() {
         Node owner = start(1, randomKeys(1_000, 500), config -> config.replyLimitBytes(0));
-        VirtualCluster.Outsider rust = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer rust = cluster.scriptedPeer(9);
 
         for (int heartbeat = 1; heartbeat <= 9; heartbeat++) {
             rust.syn(owner, VirtualCluster.entry(rust.identity("rust", 1), heartbeat));
@@ -265,7 +265,7 @@ class LossyCatchUpTest {
 
     @Test
     void retriesAreBoundedByTheDataThatArrives() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         Node node = start(1, Map.of(), config -> config.gossipInterval(Duration.ofHours(1)), 9);
         cluster.run(Duration.ofMillis(1));
         int answers = 50;
@@ -280,7 +280,7 @@ class LossyCatchUpTest {
     }
 
     private long requestsAfterOneAnswer(boolean isSeedNode) {
-        VirtualCluster.Outsider peer = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(9);
         Node node = start(1, Map.of(), config -> config, isSeedNode ? 9 : 8);
         cluster.run(Duration.ofMillis(1));
         node.handle(new Input.GossipRequested(peer.address));
@@ -290,7 +290,7 @@ class LossyCatchUpTest {
         return requests(node);
     }
 
-    private static Message.SynAck truncatedAnswer(VirtualCluster.Outsider from, long version) {
+    private static Message.SynAck truncatedAnswer(VirtualCluster.ScriptedPeer from, long version) {
         KeyMutation mutation = new KeyMutation("key-" + version, "value", version, EntryStatus.SET);
         return new Message.SynAck(
                 Digest.of(List.of(new NodeDigest(from.identity("peer", 1), 5, 0, 1_000))),
@@ -331,7 +331,7 @@ class LossyCatchUpTest {
 
         keys.forEach((key, value) -> assertThat(joiner.valueOf(owner, key)).isEqualTo(value));
         cluster.run(Duration.ofSeconds(20));
-        assertNobodyDied(owner, joiner);
+        assertNoFalsePositives(owner, joiner);
         assertThat(warnings(owner)).isEmpty();
         assertThat(owner.snapshot().members()).allMatch(member -> member.node().heartbeat() < 3_000);
         return time;
@@ -386,7 +386,7 @@ class LossyCatchUpTest {
         cluster.carries = bytes -> bytes <= UNFRAGMENTED_BYTES;
     }
 
-    private static void assertNobodyDied(Node... nodes) {
+    private static void assertNoFalsePositives(Node... nodes) {
         for (Node node : nodes) {
             assertThat(node.events).noneMatch(ClusterEvent.MemberDead.class::isInstance);
         }

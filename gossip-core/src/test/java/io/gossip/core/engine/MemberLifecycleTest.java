@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Restart, goodbye, death, removal and return. */
+/** Tests restart, graceful leave, failure, removal and return. */
 class MemberLifecycleTest {
     private final VirtualCluster cluster = new VirtualCluster(3);
 
@@ -75,7 +75,7 @@ class MemberLifecycleTest {
     }
 
     @Test
-    void whoLearnsTheGoodbyeCountsTheMemberAsLeftAtOnce() {
+    void listsMemberAsLeftAsSoonAsItsLeaveArrives() {
         VirtualCluster.Node a = cluster.start("a", 1);
         VirtualCluster.Node b = cluster.start("b", 2, 1);
         cluster.runUntil(() -> a.live().size() == 2 && b.live().size() == 2, Duration.ofSeconds(5));
@@ -93,7 +93,7 @@ class MemberLifecycleTest {
     }
 
     @Test
-    void aGoodbyeLapsesWhenTheMemberGoesOnBeating() {
+    void leaveExpiresIfHeartbeatsContinue() {
         VirtualCluster.Node a = cluster.start("a", 1);
         VirtualCluster.Node b = cluster.start("b", 2, 1);
         cluster.runUntil(() -> a.live().size() == 2 && b.live().size() == 2, Duration.ofSeconds(5));
@@ -107,7 +107,7 @@ class MemberLifecycleTest {
     }
 
     @Test
-    void tellsHowSuspiciousTheSilenceWasThatMadeAMemberDead() {
+    void reportsPhiWhenMemberIsDeclaredDead() {
         VirtualCluster.Node a = cluster.start("a", 1);
         VirtualCluster.Node b = cluster.start("b", 2, 1);
         cluster.runUntil(() -> a.live().size() == 2 && b.live().size() == 2, Duration.ofSeconds(5));
@@ -125,21 +125,21 @@ class MemberLifecycleTest {
     @Test
     void aDeadMemberIsHiddenAfterHalfItsGraceRemovedAfterAllOfItAndRemembered() {
         VirtualCluster.Node a = cluster.start("a", 1, 1, Map.of(), x -> x.deadNodeGrace(Duration.ofSeconds(20)));
-        VirtualCluster.Outsider peer = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(9);
         for (int heartbeat = 6; heartbeat <= 8; heartbeat++) {
             peer.syn(a, entry(peer.identity("peer", 1), heartbeat));
         }
         cluster.runUntil(() -> a.live().contains("peer"), Duration.ofSeconds(1));
         cluster.runUntil(() -> !a.live().contains("peer"), Duration.ofSeconds(5));
-        VirtualCluster.Outsider asker = cluster.outsider(10);
+        VirtualCluster.ScriptedPeer initiator = cluster.scriptedPeer(10);
 
         cluster.run(Duration.ofSeconds(9));
-        asker.syn(a);
-        assertThat(digestIds(asker)).contains("peer");
+        initiator.syn(a);
+        assertThat(digestIds(initiator)).contains("peer");
         assertThat(scheduledForDeletion(a)).isEmpty();
         cluster.run(Duration.ofSeconds(3));
-        asker.syn(a);
-        assertThat(digestIds(asker)).doesNotContain("peer");
+        initiator.syn(a);
+        assertThat(digestIds(initiator)).doesNotContain("peer");
         assertThat(idsListedBy(a)).contains("peer");
         assertThat(scheduledForDeletion(a)).containsExactly("peer");
         cluster.run(Duration.ofSeconds(9));
@@ -168,15 +168,15 @@ class MemberLifecycleTest {
         assertThat(deadOne).isTrue();
 
         assertThat(idsListedBy(a)).containsExactly("a");
-        VirtualCluster.Outsider asker = cluster.outsider(10);
-        asker.syn(a);
-        assertThat(digestIds(asker))
-                .as("hiding it would make peers send it in full for ever")
+        VirtualCluster.ScriptedPeer initiator = cluster.scriptedPeer(10);
+        initiator.syn(a);
+        assertThat(digestIds(initiator))
+                .as("hiding it would make peers send it in full forever")
                 .contains("b");
     }
 
     @Test
-    void aRemovedMemberThatBeatsAgainIsListedAgainWithItsKeys() {
+    void removedMemberReturnsWithItsKeys() {
         VirtualCluster.Node a = cluster.start("a", 1);
         VirtualCluster.Node b = cluster.start("b", 1, 2, Map.of("k", "v"), x -> x, 1);
         cluster.runUntil(() -> a.live().size() == 2 && "v".equals(a.valueOf(b, "k")), Duration.ofSeconds(5));
@@ -222,21 +222,21 @@ class MemberLifecycleTest {
         VirtualCluster.Node a = cluster.start("a", 1);
         VirtualCluster.Node b = cluster.start("b", 2, 1);
         cluster.runUntil(() -> a.live().size() == 2 && b.live().size() == 2, Duration.ofSeconds(5));
-        VirtualCluster.Outsider liar = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer forger = cluster.scriptedPeer(9);
         for (int beat = 1; beat < 4; beat++) {
-            liar.syn(a, entry(liar.identity("liar", 1), beat));
+            forger.syn(a, entry(forger.identity("liar", 1), beat));
         }
         cluster.run(VirtualCluster.INTERVAL);
         assertThat(a.live()).contains("liar");
 
         for (long forged : new long[] {-1L, Long.MAX_VALUE, 1L << 40, 100_000, 2_000}) {
             for (int beat = 0; beat < 50; beat++) {
-                liar.syn(a, entry(liar.identity("liar", 1), 4 + beat), entry(b.identity(), forged + beat));
+                forger.syn(a, entry(forger.identity("liar", 1), 4 + beat), entry(b.identity(), forged + beat));
                 cluster.run(VirtualCluster.INTERVAL);
             }
             assertThat(a.live()).as("forged " + Long.toUnsignedString(forged)).contains("b");
         }
-        liar.inbox.clear();
+        forger.inbox.clear();
         cluster.run(Duration.ofMinutes(1));
         assertThat(a.live()).contains("b");
     }
@@ -261,8 +261,8 @@ class MemberLifecycleTest {
                 .toList();
     }
 
-    private static List<String> digestIds(VirtualCluster.Outsider outsider) {
-        Message.SynAck answer = outsider.last(Message.SynAck.class);
+    private static List<String> digestIds(VirtualCluster.ScriptedPeer scriptedPeer) {
+        Message.SynAck answer = scriptedPeer.last(Message.SynAck.class);
         return java.util.stream.IntStream.range(0, answer.digest().size())
                 .mapToObj(i -> answer.digest().identity(i).nodeId())
                 .toList();

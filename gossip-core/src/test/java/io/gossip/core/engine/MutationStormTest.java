@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A storm of damaged golden vectors beats on a node, while a healthy peer goes on living beside it. How many:
- * {@code -Dgossip.storm.datagrams=N}.
+ * Sends a node a flood of corrupted test vectors, while a healthy peer must stay live.
+ * {@code -Dgossip.storm.datagrams=N} sets their number.
  */
 class MutationStormTest {
     private static final int DATAGRAMS = Integer.getInteger("gossip.storm.datagrams", 50_000);
@@ -94,14 +94,14 @@ class MutationStormTest {
     }
 
     private static byte[] splice(byte[] head, byte[] tail, Random random) {
-        int cut = random.nextInt(head.length + 1);
-        int from = Math.min(cut, tail.length);
-        byte[] spliced = Arrays.copyOf(head, cut + tail.length - from);
-        System.arraycopy(tail, from, spliced, cut, tail.length - from);
+        int restrictLinks = random.nextInt(head.length + 1);
+        int from = Math.min(restrictLinks, tail.length);
+        byte[] spliced = Arrays.copyOf(head, restrictLinks + tail.length - from);
+        System.arraycopy(tail, from, spliced, restrictLinks, tail.length - from);
         return spliced;
     }
 
-    // Else the SYNs among them would all be answered with BadCluster.
+    // Otherwise every SYN among them would be rejected with BadCluster.
     private static String inOurCluster(String hex) {
         return hex.replace("0900636c75737465722d61", "040074657374");
     }

@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What operators are told: each change once, and of a flood no more than they can read. */
+/** Tests that notices report each change once, and are rate-limited during a flood. */
 class NoticesTest {
     private final VirtualCluster cluster = new VirtualCluster(7);
 
     @Test
-    void aStateThatIsFullIsToldOfOnceCountedAndToldOfAgainAfterThereWasRoom() {
+    void reportsStateLimitOnceUntilCapacityIsFreed() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.maxStateBytes(1 << 20));
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
 
         peer.ack(node, large(peer, 0, 13));
         cluster.run(VirtualCluster.INTERVAL);
@@ -55,7 +55,7 @@ class NoticesTest {
     }
 
     @Test
-    void entriesThatAreTooLongToBePassedOnAreToldOfOnceForEachMember() {
+    void reportsOversizedEntriesOncePerMember() {
         VirtualCluster.Node small = cluster.start("small", 1, 1, Map.of(), b -> b.maxDatagramBytes(1_232));
         VirtualCluster.Node owner = cluster.start("owner", 1, 2, Map.of("fits", "x".repeat(1_100)), b -> b, 1);
         VirtualCluster.Node usual = cluster.start("usual", 3, 1);
@@ -74,7 +74,7 @@ class NoticesTest {
     }
 
     @Test
-    void theKeyOfALongWebSessionIsNotTold() {
+    void omitsSessionKeyFromNotice() {
         VirtualCluster.Node small = cluster.start("small", 1, 1, Map.of(), b -> b.maxDatagramBytes(1_232));
         VirtualCluster.Node owner = cluster.start("owner", 2, 1);
 
@@ -89,9 +89,9 @@ class NoticesTest {
     }
 
     @Test
-    void whatIsReplacedTakesNoRoom() {
+    void overwritesNeedNoCapacity() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.maxStateBytes(1 << 20));
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
 
         for (int i = 0; i < 5; i++) {
             long before = 8L * i;
@@ -105,10 +105,10 @@ class NoticesTest {
     }
 
     @Test
-    void ofAFloodOfNoticesFiveAMinuteAreHandedOutAndTheLastSaysSo() {
+    void emitsFiveNoticesPerMinuteAndMarksTheLast() {
         VirtualCluster.Node node = cluster.start("a", 1);
         for (int port = 100; port < 400; port++) {
-            sayForeignCluster(node, port);
+            sendSynOfOtherCluster(node, port);
         }
 
         assertThat(notices(node, Effect.Notice.Kind.BAD_CLUSTER)).hasSize(5);
@@ -117,19 +117,19 @@ class NoticesTest {
         assertThat(node.with(ClusterAccess::stats).noticesWithheld()).isEqualTo(295);
 
         cluster.run(Duration.ofSeconds(61));
-        sayForeignCluster(node, 500);
+        sendSynOfOtherCluster(node, 500);
         assertThat(notices(node, Effect.Notice.Kind.BAD_CLUSTER)).hasSize(6);
     }
 
     @Test
-    void aFloodOfOneKindKeepsNoNoticeOfAnotherBack() {
+    void limitsEachKindOfNoticeSeparately() {
         VirtualCluster.Node node = cluster.start("a", 1);
         for (int port = 100; port < 120; port++) {
-            sayForeignCluster(node, port);
+            sendSynOfOtherCluster(node, port);
         }
 
         for (int port : new int[] {9, 10}) {
-            VirtualCluster.Outsider twin = cluster.outsider(port);
+            VirtualCluster.ScriptedPeer twin = cluster.scriptedPeer(port);
             twin.syn(node, entry(twin.identity("twin", 1), 1));
         }
 
@@ -137,13 +137,13 @@ class NoticesTest {
     }
 
     @Test
-    void strangersReplaceOneAnotherNoFasterThanTwentyASecond() {
+    void replacesAtMostTwentyUnverifiedMembersPerSecond() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.maxMembers(40));
         long begin = cluster.nowNanos;
         int port = 1_000;
         while (cluster.nowNanos - begin < Duration.ofSeconds(4).toNanos()) {
-            VirtualCluster.Outsider stranger = cluster.outsider(port);
-            stranger.syn(node, entry(stranger.identity("x" + port, 1), 1));
+            VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(port);
+            sender.syn(node, entry(sender.identity("x" + port, 1), 1));
             port++;
         }
 
@@ -154,8 +154,8 @@ class NoticesTest {
         assertThat(node.with(ClusterAccess::stats).membersCapped()).isGreaterThan(1_000);
     }
 
-    private void sayForeignCluster(VirtualCluster.Node node, int port) {
-        cluster.outsider(port).send(node, new Message.Syn(Digest.of(List.of()), "foreign"));
+    private void sendSynOfOtherCluster(VirtualCluster.Node node, int port) {
+        cluster.scriptedPeer(port).send(node, new Message.Syn(Digest.of(List.of()), "foreign"));
     }
 
     private static List<String> notices(VirtualCluster.Node node, Effect.Notice.Kind kind) {
@@ -171,7 +171,7 @@ class NoticesTest {
                 .toList();
     }
 
-    private static NodeDelta large(VirtualCluster.Outsider owner, long from, long to) {
+    private static NodeDelta large(VirtualCluster.ScriptedPeer owner, long from, long to) {
         List<KeyMutation> mutations = LongStream.rangeClosed(from + 1, to)
                 .mapToObj(version -> new KeyMutation("k" + version, "x".repeat(60_000), version, EntryStatus.SET))
                 .toList();

@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What follows when the process of a member is known to have ended. */
+/** Tests what happens when the process of a member is known to have ended. */
 class ProcessGoneTest {
     private static final Duration ROUNDS = VirtualCluster.INTERVAL.multipliedBy(3);
 
@@ -29,20 +29,20 @@ class ProcessGoneTest {
     }
 
     @Test
-    void itIsDeadAtOnceAndStaysSoThoughOthersStillTellOfIt() {
-        cut((from, to) -> !isBetween(a, c, from, to));
+    void memberIsDeadImmediatelyDespiteRelayedHeartbeats() {
+        restrictLinks((from, to) -> !isBetween(a, c, from, to));
 
         a.handle(new Input.ProcessGone(c.identity()));
 
         assertThat(a.events).last().isEqualTo(new ClusterEvent.MemberDead(c.identity()));
         assertThat(a.live()).containsExactly("a", "b");
         cluster.run(ROUNDS);
-        assertThat(a.live()).as("b tells of it, and phi is low").containsExactly("a", "b");
+        assertThat(a.live()).as("b relays its heartbeats, and phi is low").containsExactly("a", "b");
     }
 
     @Test
-    void itIsLiveAgainAsSoonAsItSpeaksForItself() {
-        cut((from, to) -> !from.equals(c.address));
+    void directHeartbeatRevivesMember() {
+        restrictLinks((from, to) -> !from.equals(c.address));
         a.handle(new Input.ProcessGone(c.identity()));
         cluster.links((from, to) -> from.equals(c.address) || to.equals(c.address));
 
@@ -53,16 +53,16 @@ class ProcessGoneTest {
     }
 
     @Test
-    void whoStillBeatsLongAfterItsEndLives() {
-        cut((from, to) -> !isBetween(a, c, from, to));
+    void relayedHeartbeatsReviveMemberAfterTenSeconds() {
+        restrictLinks((from, to) -> !isBetween(a, c, from, to));
         a.handle(new Input.ProcessGone(c.identity()));
 
         cluster.runUntil(() -> a.live().contains("c"), Duration.ofSeconds(12));
     }
 
     @Test
-    void aSuccessorAtTheSameAddressDoesNotSpeakForIt() {
-        VirtualCluster.Outsider place = cluster.liveOutsider(a, 9, "old");
+    void successorAtSameAddressDoesNotReviveMember() {
+        VirtualCluster.ScriptedPeer place = cluster.liveScriptedPeer(a, 9, "old");
         NodeIdentity old = place.identity("old", 1);
         a.handle(new Input.ProcessGone(old));
 
@@ -70,10 +70,10 @@ class ProcessGoneTest {
         assertThat(a.live()).doesNotContain("old");
     }
 
-    /** Its clock was set back, so its generation is the lesser one. */
+    /** The successor's clock was set back, so it has the lower generation. */
     @Test
-    void neitherDoesASuccessorWithAnEarlierClock() {
-        VirtualCluster.Outsider place = cluster.liveOutsider(a, 9, "old");
+    void successorWithLowerGenerationDoesNotReviveMember() {
+        VirtualCluster.ScriptedPeer place = cluster.liveScriptedPeer(a, 9, "old");
         NodeIdentity old = place.identity("old", 1);
         NodeIdentity successor = place.identity("old", 0);
         a.handle(new Input.ProcessGone(old));
@@ -91,8 +91,8 @@ class ProcessGoneTest {
     }
 
     @Test
-    void whoTellsOfAPredecessorSpeaksForItself() {
-        VirtualCluster.Outsider place = cluster.liveOutsider(a, 9, "old");
+    void heartbeatIsDirectEvenIfDigestListsPredecessor() {
+        VirtualCluster.ScriptedPeer place = cluster.liveScriptedPeer(a, 9, "old");
         NodeIdentity old = place.identity("old", 1);
         place.syn(a, entry(old, 49), entry(place.identity("elder", 0), 1));
         cluster.run(VirtualCluster.INTERVAL);
@@ -104,7 +104,7 @@ class ProcessGoneTest {
     }
 
     @Test
-    void whoSaidGoodbyeHasLeftAndIsNotDead() {
+    void memberThatLeftStaysLeft() {
         c.handle(new Input.LeaveRequested());
         cluster.runUntil(() -> !a.live().contains("c"), ROUNDS);
 
@@ -117,7 +117,7 @@ class ProcessGoneTest {
     }
 
     @Test
-    void nothingHappensForWhoIsNoMember() {
+    void ignoresUnknownAndLocalIdentity() {
         int events = a.events.size();
 
         a.handle(new Input.ProcessGone(new NodeIdentity("nobody", 1, VirtualCluster.address(77))));
@@ -126,8 +126,8 @@ class ProcessGoneTest {
         assertThat(a.events).hasSize(events);
     }
 
-    /** What is on its way arrives all the same. */
-    private void cut(BiPredicate<GossipAddress, GossipAddress> passes) {
+    /** Changes the links, and lets the datagrams in transit arrive. */
+    private void restrictLinks(BiPredicate<GossipAddress, GossipAddress> passes) {
         cluster.links(passes);
         cluster.run(Duration.ofMillis(2));
     }

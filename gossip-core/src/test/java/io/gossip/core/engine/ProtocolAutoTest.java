@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** V1 while every live member is known to read it, V0 otherwise; nobody dies of a question. */
+/** Tests that V1 is used while every live member is known to support it, and that probes cause no false positives. */
 class ProtocolAutoTest {
     private final VirtualCluster cluster = new VirtualCluster(4711);
     private final List<VirtualCluster.Node> nodes = new ArrayList<>();
@@ -42,7 +42,7 @@ class ProtocolAutoTest {
                 .toList();
     }
 
-    private void assertNobodyDied() {
+    private void assertNoFalsePositives() {
         for (VirtualCluster.Node node : nodes) {
             assertThat(node.events).noneMatch(event -> event instanceof ClusterEvent.MemberDead);
         }
@@ -57,7 +57,7 @@ class ProtocolAutoTest {
     }
 
     @Test
-    void goesOverToV1AmongMembersThatReadItWhateverTheyUseThemselves() {
+    void switchesToV1IfAllMembersSupportIt() {
         VirtualCluster.Node auto = start(1, ProtocolChoice.AUTO);
         start(2, ProtocolChoice.AUTO);
         start(3, ProtocolChoice.V0);
@@ -65,11 +65,11 @@ class ProtocolAutoTest {
         cluster.run(Duration.ofSeconds(10));
         assertThat(version(auto)).isEqualTo(ProtocolVersion.V1);
         assertThat(auto.live()).hasSize(4);
-        assertNobodyDied();
+        assertNoFalsePositives();
     }
 
     @Test
-    void staysInV0BesideAMemberThatCannotReadV1AndAsksItLessAndLess() {
+    void staysInV0AndBacksOffProbesForV0Member() {
         VirtualCluster.Node auto = start(1, ProtocolChoice.AUTO);
         start(2, ProtocolChoice.AUTO);
         VirtualCluster.Node old = startReadingOnlyV0(3);
@@ -82,7 +82,7 @@ class ProtocolAutoTest {
                 .count();
         assertThat(rounds).isGreaterThan(5_000);
         assertThat(asked).isBetween(8L, 9 + rounds / 512);
-        assertNobodyDied();
+        assertNoFalsePositives();
     }
 
     @Test
@@ -97,7 +97,7 @@ class ProtocolAutoTest {
         assertThat(version(auto)).isEqualTo(ProtocolVersion.V0);
         assertThat(auto.live()).hasSize(3);
         assertThat(old.live()).hasSize(3);
-        assertNobodyDied();
+        assertNoFalsePositives();
 
         old.stop();
         cluster.runUntil(() -> version(auto) == ProtocolVersion.V1, Duration.ofMinutes(5));
@@ -105,7 +105,7 @@ class ProtocolAutoTest {
     }
 
     @Test
-    void oneForgedDatagramKeepsNobodyFromAMemberThatCannotReadV1ForEver() {
+    void forgedV1ConfirmationExpires() {
         VirtualCluster.Node auto = start(1, ProtocolChoice.AUTO);
         VirtualCluster.Node other = start(2, ProtocolChoice.AUTO);
         VirtualCluster.Node old = startReadingOnlyV0(3);
@@ -117,11 +117,11 @@ class ProtocolAutoTest {
         cluster.runUntil(() -> version(auto) == ProtocolVersion.V1, Duration.ofSeconds(5));
 
         cluster.runUntil(() -> version(auto) == ProtocolVersion.V0, Duration.ofMinutes(5));
-        assertNobodyDied();
+        assertNoFalsePositives();
     }
 
     @Test
-    void believesAMemberThatSaysItReadsV1WithoutAsking() {
+    void acceptsAnnouncedV1WithoutProbe() {
         VirtualCluster.Node auto = start(1, ProtocolChoice.AUTO);
         auto.with(a -> a.setReserved(ReservedKeys.PROTOCOL, Optional.of("0,1")));
         VirtualCluster.Node other = start(2, ProtocolChoice.V0);

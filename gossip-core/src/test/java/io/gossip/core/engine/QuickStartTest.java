@@ -58,18 +58,18 @@ class QuickStartTest {
     }
 
     @Test
-    void aNewcomerIsSeenByAllWithinASecond() {
+    void allMembersSeeJoinerWithinASecond() {
         List<VirtualCluster.Node> nodes = startLongBefore(50);
 
-        VirtualCluster.Node newcomer = start(51, 1);
+        VirtualCluster.Node joiner = start(51, 1);
         cluster.run(SECOND);
 
-        assertThat(newcomer.live()).hasSize(51);
+        assertThat(joiner.live()).hasSize(51);
         assertThat(nodes).allSatisfy(node -> assertThat(node.live()).hasSize(51));
     }
 
     @Test
-    void greetingsDoNotMakeAHeartbeatLeapAndReachTheNewcomerBefore() {
+    void joinAnnouncementsCauseNoHeartbeatJumpAndReachEarlierJoiner() {
         startLongBefore(60);
         VirtualCluster.Node first = start(61, 1);
         cluster.run(Duration.ofMillis(1_200));
@@ -82,31 +82,31 @@ class QuickStartTest {
     }
 
     @Test
-    void answersThatAreReadSomeRoundsAfterTheGreetingsMakeNoLeapEither() {
+    void lateResponsesCauseNoHeartbeatJump() {
         startLongBefore(30);
-        VirtualCluster.Node newcomer = start(31, 1);
+        VirtualCluster.Node joiner = start(31, 1);
         cluster.run(Duration.ofMillis(550));
 
-        VirtualCluster.Outsider late = cluster.outsider(99);
+        VirtualCluster.ScriptedPeer late = cluster.scriptedPeer(99);
         for (int i = 0; i < 100; i++) {
-            late.send(newcomer, new Message.Ack(Delta.EMPTY));
+            late.send(joiner, new Message.Ack(Delta.EMPTY));
         }
 
-        assertThat(heartbeat(newcomer)).isLessThan(100);
+        assertThat(heartbeat(joiner)).isLessThan(100);
     }
 
     @Test
-    void whomARoundHappenedToWriteToIsGreetedAgainLikeAllOthers() {
+    void contactsEveryMemberTwiceInV2IncludingRoundTargets() {
         List<VirtualCluster.Node> nodes = startAll(40);
         nodes.forEach(node -> node.with(access -> access.setReserved(ReservedKeys.PROTOCOL, Optional.of("0,1,2"))));
         cluster.run(Duration.ofSeconds(30));
 
-        VirtualCluster.Node newcomer =
+        VirtualCluster.Node joiner =
                 cluster.start("new", 1, 41, Map.of(), s -> quick(s).protocolVersion(ProtocolVersion.V2), 1);
         cluster.run(Duration.ofMillis(250));
 
         assertThat(nodes)
-                .allSatisfy(node -> assertThat(newcomer.effects)
+                .allSatisfy(node -> assertThat(joiner.effects)
                         .filteredOn(effect -> effect instanceof Effect.Send send
                                 && send.purpose() == Effect.Purpose.LIVE
                                 && send.target().equals(node.address))
@@ -114,7 +114,7 @@ class QuickStartTest {
     }
 
     @Test
-    void manyNewcomersAtOnceDoNotEachGreetAll() {
+    void skipsJoinAnnouncementsDuringMassJoin() {
         List<VirtualCluster.Node> nodes = startLongBefore(50);
         for (int port = 51; port <= 70; port++) {
             nodes.add(start(port, 1));
@@ -150,7 +150,7 @@ class QuickStartTest {
 
     @ParameterizedTest
     @EnumSource
-    void whoAsksAndIsNotLiveIsAskedBackOncePerRoundInItsVersion(ProtocolVersion version) {
+    void sendsOneSynInReturnPerRoundInTheInitiatorsVersion(ProtocolVersion version) {
         VirtualCluster.Node node =
                 cluster.start("a", 1, 1, Map.of(), s -> quick(s).gossipInterval(Duration.ofHours(1)));
         VirtualCluster.Node peer = cluster.start("b", 1, 2, Map.of(), s -> s.protocolVersion(version), 1);
@@ -170,9 +170,9 @@ class QuickStartTest {
     }
 
     @Test
-    void oneRiseOfItsHeartbeatMakesAMemberLiveButNoVoucher() {
+    void oneHeartbeatIncreaseMakesMemberLiveButNotTrusted() {
         VirtualCluster.Node node = start(1);
-        VirtualCluster.Outsider peer = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(9);
         NodeIdentity self = peer.identity("peer", 1);
         NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
 
@@ -182,17 +182,19 @@ class QuickStartTest {
         assertThat(node.live()).containsExactly("n101", "peer");
 
         peer.syn(node, VirtualCluster.entry(named, 5));
-        assertThat(node.snapshot().members()).as("not named by a stranger").hasSize(2);
+        assertThat(node.snapshot().members())
+                .as("not admitted on the word of an unverified member")
+                .hasSize(2);
         peer.syn(node, VirtualCluster.entry(self, 3));
         peer.syn(node, VirtualCluster.entry(named, 5));
         assertThat(node.snapshot().members()).hasSize(3);
     }
 
     @Test
-    void theRuleOfTheReferenceStaysAsItIs() {
+    void referenceModeHasNoQuickStart() {
         VirtualCluster.Node node = cluster.start(
                 "a", 1, 1, Map.of(), s -> quick(s).detector(DetectorSettings.DEFAULT.with(DetectorRule.REFERENCE)));
-        VirtualCluster.Outsider peer = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(9);
 
         peer.syn(node, VirtualCluster.entry(peer.identity("peer", 1), 1));
         peer.syn(node, VirtualCluster.entry(peer.identity("peer", 1), 2));

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(ProtocolVersion.class)
 class ReceiptTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration PUSH_PAUSE = Duration.ofMillis(20);
     private static final Duration MOMENT = Duration.ofMillis(10);
 
@@ -32,14 +32,14 @@ class ReceiptTest {
         this.protocol = protocol;
     }
 
-    /** The last {@code older} of them neither push nor give receipts. */
+    /** Starts a cluster in which the last {@code older} members support neither eager push nor receipts. */
     private void startAll(int count, int older) {
         for (int port = 1; port <= count; port++) {
             Duration pause = port > count - older ? Duration.ZERO : PUSH_PAUSE;
             nodes.add(start("n" + (100 + port), port, pause));
         }
         cluster.runUntil(() -> nodes.stream().allMatch(node -> node.live().size() == count), Duration.ofSeconds(20));
-        long interval = VirtualCluster.INTERVAL.toNanos(); // all began at a multiple of it
+        long interval = VirtualCluster.INTERVAL.toNanos(); // all members started at a multiple of it
         cluster.run(Duration.ofNanos(11 * interval - cluster.nowNanos % interval + interval / 10));
         nodes.forEach(node -> node.effects.clear());
     }
@@ -59,7 +59,7 @@ class ReceiptTest {
 
     private void writeAndAwait(VirtualCluster.Node node, String value) {
         long version = node.with(access -> access.set("color", value)).version();
-        node.handle(new Input.KnowledgeAwaited(version, version, Set.of(), PATIENCE.toNanos()));
+        node.handle(new Input.KnowledgeAwaited(version, version, Set.of(), TIMEOUT.toNanos()));
     }
 
     private static List<Set<NodeIdentity>> settled(VirtualCluster.Node node) {
@@ -96,7 +96,7 @@ class ReceiptTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsNamedWhenThePatienceIsOver() {
+    void reportsUnresponsiveMemberAfterTimeout() {
         startAll(4, 0);
         VirtualCluster.Node deaf = nodes.get(3);
         cluster.links((from, to) -> !to.equals(deaf.address) && !from.equals(deaf.address));
@@ -113,18 +113,18 @@ class ReceiptTest {
     }
 
     @Test
-    void whatWasLostIsAskedAgain() {
+    void retriesLostRequests() {
         startAll(10, 0);
 
         cluster.lose(0.3);
         writeAndAwait(nodes.get(0), "red");
-        cluster.runUntil(() -> !settled(nodes.get(0)).isEmpty(), PATIENCE);
+        cluster.runUntil(() -> !settled(nodes.get(0)).isEmpty(), TIMEOUT);
 
         assertThat(settled(nodes.get(0))).containsExactly(Set.of());
     }
 
     @Test
-    void whoLacksMoreThanTheLastChangeGetsIt() {
+    void sendsEarlierChangesThatPeerLacks() {
         startAll(3, 0);
         VirtualCluster.Node writer = nodes.get(0);
 
@@ -143,7 +143,7 @@ class ReceiptTest {
     }
 
     @Test
-    void aValueThatLeavesNoRoomForAQuestionIsConfirmedWithoutARound() {
+    void confirmsValueThatFillsDatagramWithoutARound() {
         datagramBytes = 1_232;
         startAll(3, 0);
         VirtualCluster.Node writer = nodes.get(0);
@@ -155,17 +155,17 @@ class ReceiptTest {
     }
 
     @Test
-    void whoTakesOverAnAddressHasToConfirmItself() {
+    void successorAtSameAddressMustConfirmAgain() {
         startAll(2, 0);
         VirtualCluster.Node writer = nodes.get(0);
-        writer.reconfigure(s -> s.detector(new DetectorSettings(1_000, 1_000, PATIENCE, PATIENCE)));
+        writer.reconfigure(s -> s.detector(new DetectorSettings(1_000, 1_000, TIMEOUT, TIMEOUT)));
         long version = writer.with(access -> access.set("color", "red")).version();
-        writer.handle(new Input.KnowledgeAwaited(1, version, Set.of(), PATIENCE.toNanos()));
+        writer.handle(new Input.KnowledgeAwaited(1, version, Set.of(), TIMEOUT.toNanos()));
         cluster.run(MOMENT);
 
         nodes.get(1).stop();
         VirtualCluster.Node successor = start("successor", 2, PUSH_PAUSE);
-        cluster.runUntil(() -> writer.with(ClusterAccess::liveNodes).contains(successor.identity()), PATIENCE);
+        cluster.runUntil(() -> writer.with(ClusterAccess::liveNodes).contains(successor.identity()), TIMEOUT);
         cluster.links((from, to) -> false);
         cluster.run(MOMENT);
         writer.handle(new Input.KnowledgeAwaited(2, version, Set.of(), MOMENT.toNanos()));
@@ -175,20 +175,20 @@ class ReceiptTest {
     }
 
     @Test
-    void membersThatGiveNoneAreConfirmedByTheirDigests() {
+    void membersWithoutReceiptsConfirmThroughDigests() {
         startAll(6, 2);
 
         writeAndAwait(nodes.get(0), "red");
         cluster.run(MOMENT);
         assertThat(settled(nodes.get(0))).isEmpty();
-        cluster.runUntil(() -> !settled(nodes.get(0)).isEmpty(), PATIENCE);
+        cluster.runUntil(() -> !settled(nodes.get(0)).isEmpty(), TIMEOUT);
 
         assertThat(settled(nodes.get(0))).containsExactly(Set.of());
         assertThat(receipts(nodes.get(5))).isEmpty();
     }
 
     @Test
-    void nobodyIsAskedWhenNobodyWaits() {
+    void sendsNoRequestsWithoutAWait() {
         startAll(4, 0);
 
         cluster.run(Duration.ofSeconds(3));
@@ -197,7 +197,7 @@ class ReceiptTest {
     }
 
     @Test
-    void whileMuchIsAwaitedTheNodeIsNotWokenMoreAndMore() {
+    void timersDoNotMultiplyWithPendingWaits() {
         startAll(4, 0);
         VirtualCluster.Node deaf = nodes.get(3);
         cluster.links((from, to) -> !to.equals(deaf.address) && !from.equals(deaf.address));
@@ -207,7 +207,7 @@ class ReceiptTest {
             cluster.run(MOMENT);
         }
 
-        // One for each pause between two pushes, and one for each question that is asked again.
+        // One for each pause between two pushes, and one for each repeated request.
         assertThat(nodes.get(0).effects.stream().filter(Effect.WakeLater.class::isInstance))
                 .hasSizeBetween(10, 100);
     }

@@ -14,7 +14,10 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Questions and receipts byte by byte, computed from docs/reference/protocol.md without this code. Member n1 is ours, n2 is played. */
+/**
+ * Test vectors of receipts, computed from docs/reference/protocol.md without this code. Member n1 is the engine, and n2
+ * is scripted.
+ */
 class ReceiptVectorsTest {
     private static final String N1 = "02006e31 0100000000000000 047f0000010100";
     private static final String N2 = "02006e32 0100000000000000 047f0000010200";
@@ -23,10 +26,10 @@ class ReceiptVectorsTest {
     private final VirtualCluster cluster = new VirtualCluster(1);
     private final VirtualCluster.Node node =
             cluster.start("n1", 1, 1, Map.of(), b -> b.pushPause(Duration.ofMillis(20)), 2);
-    private final VirtualCluster.Outsider peer = cluster.liveOutsider(node, 2, "n2");
+    private final VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 2, "n2");
 
     @BeforeEach
-    void sayThatThePeerGivesReceipts() {
+    void announceReceiptsForPeer() {
         KeyMutation can = new KeyMutation(ReservedKeys.CAN, "receipts", 1, EntryStatus.SET);
         peer.ack(node, new NodeDelta(peer.identity("n2", 1), 0, 0, List.of(can), 1));
     }
@@ -80,14 +83,14 @@ class ReceiptVectorsTest {
     }
 
     @Test
-    void answersAQuestionWithAReceipt() {
+    void respondsToRequestWithReceipt() {
         peer.raw(node, ack(knows(N1, 0) + deltaOf(N2, 1) + write(2)));
 
         assertThat(receipts()).containsExactly(ack(knows(N2, 2)));
     }
 
     @Test
-    void whoKnowsNothingIsToldAll() {
+    void sendsWholeStateAfterReceiptForVersionZero() {
         writeAndAwaitVersion(9);
 
         peer.raw(node, ack(knows(N1, 0)));
@@ -96,7 +99,7 @@ class ReceiptVectorsTest {
     }
 
     @Test
-    void whoGetsNoFurtherIsNotAskedAgainAtOnce() {
+    void delaysRetryIfPeerDidNotAdvance() {
         writeAndAwaitVersion(9);
 
         for (int i = 0; i < 10; i++) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A running member takes part in another way; nobody is found dead because of it. */
+/** Tests configuration changes of a running member, none of which may cause a false positive. */
 class ReconfigurationTest {
     private static final DetectorSettings SETTINGS =
             new DetectorSettings(8.0, 1_000, Duration.ofSeconds(10), VirtualCluster.INTERVAL);
@@ -51,7 +51,7 @@ class ReconfigurationTest {
 
     @ParameterizedTest
     @EnumSource(DetectorRule.class)
-    void oneMemberMayGoAtAnotherPaceThanTheRest(DetectorRule rule) {
+    void membersMayUseDifferentIntervals(DetectorRule rule) {
         start(5, rule);
         cluster.run(Duration.ofMinutes(2));
         nodes.get(0).reconfigure(b -> b.gossipInterval(Duration.ofSeconds(2)));
@@ -74,7 +74,7 @@ class ReconfigurationTest {
 
     @ParameterizedTest(name = "random seed {0}")
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
-    void nobodyDiesWhateverChanges(long randomSeed) {
+    void randomChangesCauseNoFalsePositives(long randomSeed) {
         Random random = new Random(randomSeed);
         start(5, DetectorRule.SELF_DOUBTING);
         cluster.run(Duration.ofMinutes(1));
@@ -86,7 +86,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void membersBeyondALowerLimitStayAndNewOnesAreLetInOnceThereIsRoom() {
+    void keepsMembersBeyondLoweredLimitAndAdmitsMoreWhenRaised() {
         start(3, DetectorRule.SELF_DOUBTING);
         cluster.run(Duration.ofSeconds(10));
         VirtualCluster.Node first = nodes.get(0);
@@ -100,7 +100,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void stateBeyondALowerLimitStaysAndMoreComesOnceThereIsRoom() {
+    void keepsStateBeyondLoweredLimitAndStoresMoreWhenRaised() {
         start(2, DetectorRule.SELF_DOUBTING);
         VirtualCluster.Node reader = nodes.get(0);
         VirtualCluster.Node writer = nodes.get(1);
@@ -122,7 +122,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void whatWasWrittenBeforeALowerEntryLimitStays() {
+    void keepsEntriesBeyondLoweredEntryLimit() {
         start(1, DetectorRule.SELF_DOUBTING);
         VirtualCluster.Node node = nodes.get(0);
         node.with(a -> a.set("large", "x".repeat(1_000)));
@@ -133,7 +133,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void streamsAreRefusedByTheLimitInForce() {
+    void appliesChangedStreamLimit() {
         start(2, DetectorRule.SELF_DOUBTING);
         VirtualCluster.Node reader = nodes.get(0);
         VirtualCluster.Node writer = nodes.get(1);
@@ -151,7 +151,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void deadMembersGoByTheGraceInForce() {
+    void appliesChangedDeadNodeGracePeriod() {
         start(3, DetectorRule.SELF_DOUBTING);
         cluster.run(Duration.ofSeconds(20));
         nodes.get(2).stop();
@@ -164,7 +164,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void tombstonesGoByTheGraceInForce() {
+    void appliesChangedTombstoneGracePeriod() {
         start(1, DetectorRule.SELF_DOUBTING);
         VirtualCluster.Node node = nodes.get(0);
         node.with(a -> a.set("k", "1"));
@@ -177,7 +177,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void roundsReachAsManyMembersAsTheFanoutInForceSays() {
+    void appliesChangedFanoutAndProtocolVersion() {
         start(6, DetectorRule.SELF_DOUBTING);
         cluster.run(Duration.ofSeconds(20));
         VirtualCluster.Node first = nodes.get(0);
@@ -192,7 +192,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void refusesAnotherIdentityAndChangesNothing() {
+    void rejectsAnotherIdentityAndChangesNothing() {
         start(1, DetectorRule.SELF_DOUBTING);
         VirtualCluster.Node node = nodes.get(0);
         GossipConfig before = node.engine.config();

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How large an answer may be, to whom, and what is in it when not all fits. */
+/** Tests the size limits of responses, and their content when not everything fits. */
 class ResponseSizeTest {
     private final VirtualCluster cluster = new VirtualCluster(9);
     private final Random random = new Random(9);
@@ -35,9 +35,9 @@ class ResponseSizeTest {
 
     @ParameterizedTest
     @EnumSource(ProtocolVersion.class)
-    void theRoomForValuesIsThatOfTheVersionReallySent(ProtocolVersion version) {
+    void budgetsResponseInTheVersionActuallySent(ProtocolVersion version) {
         ProtocolVersion configured = version == ProtocolVersion.V0 ? ProtocolVersion.V1 : ProtocolVersion.V0;
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start(
                 "a", 1, 1, Map.of(), b -> b.protocolVersion(configured).replyLimitBytes(0), 9);
         seed.syn(
@@ -51,23 +51,23 @@ class ResponseSizeTest {
         for (String key : List.of("k", "l")) {
             node.with(a -> a.set(key, text(27_000)));
         }
-        VirtualCluster.Outsider asker = cluster.outsider(10);
+        VirtualCluster.ScriptedPeer initiator = cluster.scriptedPeer(10);
 
-        asker.raw(node, codec.encode(new Envelope(version, new Message.Syn(Digest.of(List.of()), "test"))));
+        initiator.raw(node, codec.encode(new Envelope(version, new Message.Syn(Digest.of(List.of()), "test"))));
 
-        Message.SynAck answer = asker.last(Message.SynAck.class);
+        Message.SynAck answer = initiator.last(Message.SynAck.class);
         int values = answer.delta().nodeDeltas().stream()
                 .mapToInt(d -> d.mutations().size())
                 .sum();
-        assertThat(asker.inbox.get(0).length).isLessThanOrEqualTo(65_507);
-        assertThat(values).isEqualTo(version == ProtocolVersion.V1 ? 2 : 1); // it alone compresses names
+        assertThat(initiator.inbox.get(0).length).isLessThanOrEqualTo(65_507);
+        assertThat(values).isEqualTo(version == ProtocolVersion.V1 ? 2 : 1); // only V1 compresses identities
     }
 
     @ParameterizedTest
     @ValueSource(ints = {512, 1_200, 9_000, 65_507})
-    void noDatagramIsLongerThanConfiguredAndTheStateStillSpreads(int most) {
-        VirtualCluster.Node a = cluster.start("a", 1, 1, Map.of(), b -> b.maxDatagramBytes(most));
-        VirtualCluster.Node b = cluster.start("b", 1, 2, Map.of(), x -> x.maxDatagramBytes(most), 1);
+    void noDatagramIsLongerThanConfiguredAndTheStateStillSpreads(int limit) {
+        VirtualCluster.Node a = cluster.start("a", 1, 1, Map.of(), b -> b.maxDatagramBytes(limit));
+        VirtualCluster.Node b = cluster.start("b", 1, 2, Map.of(), x -> x.maxDatagramBytes(limit), 1);
         for (int i = 0; i < 60; i++) {
             String key = "k" + i;
             a.with(x -> x.set(key, text(200)));
@@ -77,11 +77,11 @@ class ResponseSizeTest {
 
         assertThat(a.effects)
                 .filteredOn(e -> e instanceof Effect.Send)
-                .allSatisfy(e -> assertThat(((Effect.Send) e).datagram().length).isLessThanOrEqualTo(most));
+                .allSatisfy(e -> assertThat(((Effect.Send) e).datagram().length).isLessThanOrEqualTo(limit));
     }
 
     @Test
-    void aDatagramTooShortForTheNodeItselfIsRefusedAtOnce() {
+    void rejectsMaxDatagramTooSmallForItsOwnIdentity() {
         NodeIdentity self = new NodeIdentity("x".repeat(1_000), 1, VirtualCluster.address(1));
         assertThatThrownBy(() ->
                         GossipConfig.builder(self, "c").maxDatagramBytes(1_200).build())
@@ -90,15 +90,15 @@ class ResponseSizeTest {
     }
 
     @Test
-    void aNodeThatMayHardlyWriteCanStillSayGoodbye() {
+    void leavesGracefullyDespiteTinyEntryLimit() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.maxEntryBytes(1));
         node.handle(new Input.LeaveRequested());
         assertThat(node.valueOf(node, ReservedKeys.STATE)).isEqualTo(ReservedKeys.LEAVING);
     }
 
     @Test
-    void aPartialDigestHoldsOurselvesThenTheLiveThenTheDead() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void partialDigestListsSelfThenLiveThenDeadMembers() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("m", 1, 1, Map.of(), b -> b.maxDatagramBytes(1_200), 9);
         for (int beat = 1; beat <= 3; beat++) {
             int heartbeat = beat;
@@ -125,32 +125,32 @@ class ResponseSizeTest {
     }
 
     @Test
-    void aForeignEntryThatFitsNoDatagramHoldsUpNobodyElse() {
+    void oversizedEntryDoesNotBlockOtherMembers() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.maxDatagramBytes(1_200));
-        VirtualCluster.Outsider big = cluster.liveOutsider(node, 9, "big");
-        VirtualCluster.Outsider small = cluster.liveOutsider(node, 10, "small");
+        VirtualCluster.ScriptedPeer big = cluster.liveScriptedPeer(node, 9, "big");
+        VirtualCluster.ScriptedPeer small = cluster.liveScriptedPeer(node, 10, "small");
         big.ack(node, delta(big.identity("big", 1), text(20_000)));
         small.ack(node, delta(small.identity("small", 1), "v"));
-        VirtualCluster.Outsider asker = cluster.liveOutsider(node, 11, "asker");
+        VirtualCluster.ScriptedPeer initiator = cluster.liveScriptedPeer(node, 11, "asker");
 
-        asker.syn(node);
+        initiator.syn(node);
 
-        assertThat(asker.last(Message.SynAck.class).delta().nodeDeltas())
+        assertThat(initiator.last(Message.SynAck.class).delta().nodeDeltas())
                 .extracting(d -> d.identity().nodeId())
                 .containsExactly("small");
     }
 
     @Test
-    void manyTinyKeysCountAsWhatTheyReallyTake() {
+    void countsPerEntryOverheadOfTinyKeys() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
-        NodeIdentity identity = stranger.identity("x", 1);
-        stranger.syn(node, entry(identity, 1));
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
+        NodeIdentity identity = sender.identity("x", 1);
+        sender.syn(node, entry(identity, 1));
         for (int from = 0; from < 60_000; from += 5_000) {
             List<KeyMutation> mutations = IntStream.range(from, from + 5_000)
                     .mapToObj(i -> new KeyMutation(Integer.toString(i, 36), "", i + 1, EntryStatus.TOMBSTONE))
                     .toList();
-            stranger.ack(node, new NodeDelta(identity, 0, 0, mutations, from + 5_000));
+            sender.ack(node, new NodeDelta(identity, 0, 0, mutations, from + 5_000));
         }
 
         int held = node.with(a -> a.node(identity)).orElseThrow().entries().size();
@@ -158,9 +158,9 @@ class ResponseSizeTest {
     }
 
     @Test
-    void withSolicitedAnswersOnlyNobodyElseIsListenedTo() {
+    void ignoresUnsolicitedResponsesWhenConfigured() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.solicitedAnswersOnly(true));
-        VirtualCluster.Outsider peer = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(9);
         peer.send(node, new Message.SynAck(Digest.of(List.of(entry(peer.identity("p", 1), 1))), Delta.EMPTY));
         assertThat(node.snapshot().members()).hasSize(1);
 
@@ -170,7 +170,7 @@ class ResponseSizeTest {
     }
 
     @Test
-    void nobodyCanMakeANodeAnswerItself() {
+    void ignoresDatagramsFromItsOwnAddress() {
         VirtualCluster.Node node = cluster.start("a", 1);
         byte[] syn = codec.encode(new Envelope(ProtocolVersion.V0, new Message.Syn(Digest.of(List.of()), "test")));
         node.effects.clear();
@@ -181,9 +181,9 @@ class ResponseSizeTest {
     }
 
     @Test
-    void whatStrangersAreCalledForgesNoLineOfTheLog() {
+    void sanitizesNamesInNotices() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        cluster.outsider(9).send(node, new Message.Syn(Digest.of(List.of()), "x\nERROR " + "y".repeat(9_000)));
+        cluster.scriptedPeer(9).send(node, new Message.Syn(Digest.of(List.of()), "x\nERROR " + "y".repeat(9_000)));
 
         assertThat(node.effects)
                 .filteredOn(e -> e instanceof Effect.Notice)

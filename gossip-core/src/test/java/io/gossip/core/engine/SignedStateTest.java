@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A signing owner, a relay that knows nothing of signatures, and a reader that requires them. */
+/** Tests a signing owner, a relay that ignores signatures, and a reader that requires them. */
 final class SignedStateTest {
     private static final Duration GRACE = Duration.ofSeconds(5);
     private static final Duration A_WHILE = Duration.ofSeconds(2);
@@ -92,7 +92,7 @@ final class SignedStateTest {
         return at.with(state -> state.node(of.identity())).orElseThrow().maxVersion();
     }
 
-    private static String doubt(Node at, Node of) {
+    private static String verificationFailure(Node at, Node of) {
         return at.with(ClusterAccess::vitals).stream()
                 .filter(vitals -> vitals.identity().equals(of.identity()))
                 .findFirst()
@@ -101,7 +101,7 @@ final class SignedStateTest {
                 .orElse("");
     }
 
-    private static void handIn(Node at, Node of, List<KeyMutation> entries, long lastGcVersion) {
+    private static void supplyState(Node at, Node of, List<KeyMutation> entries, long lastGcVersion) {
         long max = entries.stream().mapToLong(KeyMutation::version).max().orElseThrow();
         boolean taken = at.with(state -> state.resetNodeStateIfUpdate(of.identity(), entries, max, lastGcVersion));
         assertThat(taken).isTrue();
@@ -140,7 +140,7 @@ final class SignedStateTest {
     }
 
     @AfterEach
-    void eventsTellWhatSnapshotsShow() {
+    void eventsMatchSnapshots() {
         replicas.forEach((node, replica) -> {
             node.handle(new Input.Woken());
             node.events.forEach(replica::apply);
@@ -152,7 +152,7 @@ final class SignedStateTest {
 
     @ParameterizedTest
     @EnumSource
-    void showsSignedStateOnlyAndSaysWhy(SignatureForm form) {
+    void showsOnlySignedStateAndReportsFailures(SignatureForm form) {
         Node owner = owner(form);
         cluster.identityKeys.putAll(Map.of(4, OTHER_KEY, 5, KEY));
         Node untrusted = start("untrusted", 1, 4, rules(form));
@@ -161,11 +161,11 @@ final class SignedStateTest {
         Node reader = reader(form);
 
         assertThat(keys(reader, owner)).isEqualTo(keys(owner, owner)).hasSize(3);
-        assertThat(doubt(reader, owner)).isEmpty();
-        assertThat(doubt(reader, relay)).isEqualTo("no signature has come");
-        assertThat(doubt(reader, untrusted))
+        assertThat(verificationFailure(reader, owner)).isEmpty();
+        assertThat(verificationFailure(reader, relay)).isEqualTo("no signature was received");
+        assertThat(verificationFailure(reader, untrusted))
                 .contains(TrustedSigner.of(OTHER_KEY.getPublic()).publicKey());
-        assertThat(doubt(reader, otherForm)).endsWith("not '" + form.word() + "'");
+        assertThat(verificationFailure(reader, otherForm)).endsWith("not '" + form.word() + "'");
         assertThat(reader.effects.toString())
                 .contains("value=owner")
                 .doesNotContain("value=relay", "value=untrusted", "value=other");
@@ -196,7 +196,7 @@ final class SignedStateTest {
     }
 
     @Test
-    void steadyWritesShareSignaturesAndAreBelievedMeanwhile() {
+    void steadyWritesShareSignaturesAndAreVerifiedMeanwhile() {
         Node owner = owner(SignatureForm.OWN);
         Node reader = reader(SignatureForm.OWN);
         for (int i = 0; i < 500; i++) {
@@ -211,7 +211,7 @@ final class SignedStateTest {
 
     @ParameterizedTest
     @EnumSource
-    void keepsTheLastGoodStateBesideAChangedCopyUntilItsOwnerMendsIt(SignatureForm form) {
+    void keepsLastVerifiedStateUntilOwnerRepairsTamperedCopy(SignatureForm form) {
         Node owner = owner(form);
         Node reader = reader(form);
         long version = version(owner, owner);
@@ -224,7 +224,7 @@ final class SignedStateTest {
                         version + 3,
                         EntryStatus.SET));
 
-        handIn(reader, owner, changed, 0);
+        supplyState(reader, owner, changed, 0);
         assertThat(keys(reader, owner)).isEqualTo(keys(owner, owner));
         assertThat(reader.live()).contains("owner");
 
@@ -235,11 +235,11 @@ final class SignedStateTest {
     }
 
     @Test
-    void nobodyWearsTheSignedKeysOfAnother() {
+    void rejectsSignedKeysOfAnotherMember() {
         Node owner = owner(SignatureForm.OWN);
         Node reader = reader(SignatureForm.OWN);
         cluster.links((from, to) -> false);
-        handIn(reader, relay, keys(owner, owner), 1);
+        supplyState(reader, relay, keys(owner, owner), 1);
         assertThat(keys(reader, relay)).isEmpty();
     }
 
@@ -250,32 +250,32 @@ final class SignedStateTest {
         List<KeyMutation> old = keys(owner, owner);
         owner.with(state -> state.set("name", "new"));
         cluster.run(A_WHILE);
-        handIn(reader, owner, old, 1);
+        supplyState(reader, owner, old, 1);
         assertThat(reader.valueOf(owner, "name")).isEqualTo("new");
     }
 
     @Test
-    void believesWhoSignsByHandInAnyOrderAndNamesWhatIsWrong() {
+    void verifiesExternalSignatureInAnyOrderAndReportsFailures() {
         Node owner = owner(SignatureForm.COMPATIBLE);
         Node reader = reader(SignatureForm.COMPATIBLE);
         String key = SignatureForm.COMPATIBLE.key();
         relay.with(state -> state.set(key, "none"));
         cluster.run(A_WHILE);
-        assertThat(doubt(reader, relay)).isEqualTo("its signature is not 96 bytes in base64");
+        assertThat(verificationFailure(reader, relay)).isEqualTo("its signature is not 96 bytes in base64");
 
         String signature = Objects.requireNonNull(owner.valueOf(owner, key));
         relay.with(state -> state.set(key, signature));
         cluster.run(A_WHILE);
-        assertThat(doubt(reader, relay)).isEqualTo("its signature does not fit its keys");
+        assertThat(verificationFailure(reader, relay)).isEqualTo("its signature does not match its keys");
 
         relay.with(state -> state.set("name", "owner"));
         cluster.run(A_WHILE);
         assertThat(reader.valueOf(relay, "name")).isEqualTo("owner");
-        assertThat(doubt(reader, relay)).isEmpty();
+        assertThat(verificationFailure(reader, relay)).isEmpty();
     }
 
     @Test
-    void onlyABelievedGenerationRetiresAnEarlierOne() {
+    void onlyVerifiedGenerationRetiresPredecessor() {
         Node owner = owner(SignatureForm.OWN);
         Node reader = reader(SignatureForm.OWN);
         start("owner", 2, 4, rules(SignatureForm.OWN));
@@ -322,7 +322,7 @@ final class SignedStateTest {
 
     @ParameterizedTest
     @EnumSource
-    void aTimeToLiveEndsByTheReadersClockAndHoldsNothingUp(SignatureForm form) {
+    void keyExpiresByReadersClockWithoutBlockingVerification(SignatureForm form) {
         Node owner = owner(form);
         Node reader = reader(form);
         reader.reconfigure(config -> config.tombstoneGrace(Duration.ofSeconds(1)));
@@ -336,8 +336,8 @@ final class SignedStateTest {
         assertThat(reader.valueOf(owner, "lease")).isNull();
 
         cluster.run(GRACE);
-        Node newcomer = start("newcomer", 1, 4, rules(form, KEY));
-        assertThat(keys(newcomer, owner)).isEqualTo(keys(owner, owner)).hasSize(3);
+        Node joiner = start("newcomer", 1, 4, rules(form, KEY));
+        assertThat(keys(joiner, owner)).isEqualTo(keys(owner, owner)).hasSize(3);
     }
 
     @ParameterizedTest
@@ -347,8 +347,8 @@ final class SignedStateTest {
         Node reader = reader(form);
         Random random = new Random(4);
         for (int phase = 0; phase < 6; phase++) {
-            boolean isCut = phase % 2 == 1;
-            cluster.links((from, to) -> random.nextInt(4) > 0 && !(isCut && to.equals(reader.address)));
+            boolean isPartitioned = phase % 2 == 1;
+            cluster.links((from, to) -> random.nextInt(4) > 0 && !(isPartitioned && to.equals(reader.address)));
             writeMany(owner, random);
             for (int i = 0; i < 30; i++) {
                 String key = "k" + random.nextInt(20);

@@ -197,7 +197,7 @@ class StateLimitTest {
     void doesNotConfirmSkippedVersionsToAnOwnerThatIsTakenForDead(ProtocolChoice choice) {
         protocol = choice;
         Node node = start(1, LIMIT);
-        VirtualCluster.Outsider relay = cluster.liveOutsider(node, 9, "relay");
+        VirtualCluster.ScriptedPeer relay = cluster.liveScriptedPeer(node, 9, "relay");
         Node owner = start(2, LARGE_LIMIT, 1);
         await(() -> node.live().contains("n2") && owner.live().contains("n1"));
         cluster.links((from, to) -> !from.equals(owner.address));
@@ -298,7 +298,7 @@ class StateLimitTest {
     @Test
     void boundsWhatASenderStoresUnderControlKeysOrARepeatedKey() {
         Node node = start(1, LIMIT);
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
         String filler = "x".repeat(30_000);
         long version = 0;
         for (int i = 0; i < 200; i++) {
@@ -323,7 +323,7 @@ class StateLimitTest {
     void doesNotLetASenderTurnTheReserveIntoData() {
         Node node = start(1, LIMIT);
         fill(node, "k", 103);
-        VirtualCluster.Outsider peer = cluster.liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
         String filler = "x".repeat(30_000);
         for (int i = 0; i < 100; i++) {
             long version = 3L * i;

@@ -22,14 +22,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Hearsay: strangers speak only for themselves; what they invent neither fills our memory nor reaches our peers. */
+/**
+ * Tests that an unverified sender speaks only for itself, and that invented members neither fill memory nor reach
+ * peers.
+ */
 class UnverifiedSenderTest {
     private final VirtualCluster cluster = new VirtualCluster(2);
 
     @Test
-    void admitsAtOnceWhoSpeaksFromItsAdvertisedAddress() {
+    void admitsSenderAtItsAdvertisedAddressImmediately() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider peer = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(9);
 
         peer.syn(node, entry(peer.identity("peer", 1), 1));
 
@@ -37,69 +40,69 @@ class UnverifiedSenderTest {
     }
 
     @Test
-    void listsAnIdentityNamedByAStrangerOnlyWhenItsHeartbeatHasRisen() {
+    void admitsIdentityFromUnverifiedSenderOnlyAfterHeartbeatRises() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
         NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
 
-        stranger.syn(node, entry(named, 5));
-        stranger.syn(node, entry(named, 5));
+        sender.syn(node, entry(named, 5));
+        sender.syn(node, entry(named, 5));
         assertThat(idsListedBy(node)).containsExactly("a");
-        assertThat(digestSentTo(stranger)).doesNotContain("named");
+        assertThat(digestSentTo(sender)).doesNotContain("named");
 
-        stranger.syn(node, entry(named, 6));
+        sender.syn(node, entry(named, 6));
         assertThat(idsListedBy(node)).containsExactly("a", "named");
     }
 
     @Test
-    void theRiseThatAdmitsIsTheFirstSignOfLife() {
+    void admittingHeartbeatCountsAsFirstArrival() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
         NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
 
-        stranger.syn(node, entry(named, 5));
-        stranger.syn(node, entry(named, 6));
-        stranger.syn(node, entry(named, 7));
+        sender.syn(node, entry(named, 5));
+        sender.syn(node, entry(named, 6));
+        sender.syn(node, entry(named, 7));
         cluster.run(VirtualCluster.INTERVAL);
 
         assertThat(node.live()).containsExactly("a", "named");
     }
 
     @Test
-    void nobodyIsAStrangerWhereDatagramsAreAuthenticated() {
+    void trustsEverySenderIfAuthenticated() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.authenticated(true));
 
-        cluster.outsider(9).syn(node, entry(new NodeIdentity("named", 1, VirtualCluster.address(77)), 5));
+        cluster.scriptedPeer(9).syn(node, entry(new NodeIdentity("named", 1, VirtualCluster.address(77)), 5));
 
         assertThat(idsListedBy(node)).containsExactly("a", "named");
     }
 
     @Test
-    void hearsayIsToldAsItIsBelievedOnlyWhileDatagramsAreAuthenticated() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void relaysHeartbeatsUnlimitedOnlyIfAuthenticated() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.authenticated(true), 9);
         NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
         seed.syn(node, entry(named, 5));
         seed.syn(node, entry(named, 505));
-        assertThat(toldOf(named, seed)).isEqualTo(505);
+        assertThat(relayedHeartbeat(named, seed)).isEqualTo(505);
 
         node.reconfigure(b -> b.authenticated(false));
         seed.syn(node, entry(named, 1_005));
 
-        assertThat(toldOf(named, seed)).isEqualTo(505 + 16);
+        assertThat(relayedHeartbeat(named, seed)).isEqualTo(505 + 16);
     }
 
     @Test
-    void aForgeryFromBeforeTheClusterWasClosedIsStillOutvoted() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void refutesForgeryFromBeforeAuthentication() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 1, 9);
         NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
         for (int beat = 1; beat <= 80; beat++) {
             if (beat == 40) {
-                cluster.outsider(77).syn(node, entry(named, 1L << 40));
+                cluster.scriptedPeer(77).syn(node, entry(named, 1L << 40));
                 node.reconfigure(b -> b.authenticated(true));
             }
-            // Faster than before, so that the votes are in before the verdict.
+            // Faster than before, so that the evidence is complete before the timeout.
             for (int i = 0; i < (beat < 40 ? 1 : 4); i++) {
                 seed.syn(node, entry(named, 10L * beat + i));
             }
@@ -109,12 +112,12 @@ class UnverifiedSenderTest {
             }
         }
 
-        assertThat(toldOf(named, seed)).isEqualTo(803);
+        assertThat(relayedHeartbeat(named, seed)).isEqualTo(803);
     }
 
     @Test
-    void closingMakesNoNewsOfWhatWasBelievedButNotYetTold() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void enablingAuthenticationDoesNotCountAcceptedHeartbeatAgain() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 1, 9);
         NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
         seed.syn(node, entry(named, 5));
@@ -129,8 +132,8 @@ class UnverifiedSenderTest {
     }
 
     @Test
-    void closingMakesNoNewsOfALiveMemberEither() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void enablingAuthenticationDoesNotCountStaleHeartbeatsOfLiveMember() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 1, 9);
         NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
         for (long heartbeat : List.of(5, 6, 7, 505)) {
@@ -150,9 +153,9 @@ class UnverifiedSenderTest {
 
     @ParameterizedTest(name = "beside generation {0}, live {1}: {2}")
     @CsvSource({"4, false, true", "4, true, false", "6, false, false"})
-    void oldHeartbeatsBringARemovedMemberBackUnlessItsSuccessorTellsThem(
+    void oldHeartbeatsReviveRemovedMemberUnlessSuccessorRelaysThem(
             long otherGeneration, boolean isOtherLive, boolean isBack) {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.deadNodeGrace(Duration.ofSeconds(5)), 9);
         NodeIdentity removed = seed.identity("removed", 5);
         seed.syn(node, entry(removed, 771));
@@ -171,15 +174,15 @@ class UnverifiedSenderTest {
         assertThat(idsListedBy(node).contains("removed")).isEqualTo(isBack);
     }
 
-    private static long toldOf(NodeIdentity member, VirtualCluster.Outsider asker) {
-        Digest told = asker.last(Message.SynAck.class).digest();
-        assertThat(told.identity(1)).isEqualTo(member);
-        return told.heartbeat(1);
+    private static long relayedHeartbeat(NodeIdentity member, VirtualCluster.ScriptedPeer initiator) {
+        Digest digest = initiator.last(Message.SynAck.class).digest();
+        assertThat(digest.identity(1)).isEqualTo(member);
+        return digest.heartbeat(1);
     }
 
     @Test
-    void aSeedNodeMayNameAnyone() {
-        VirtualCluster.Outsider seed = cluster.outsider(9);
+    void seedNodeMayIntroduceMembers() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node node = cluster.start("a", 1, 9);
         NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
 
@@ -189,9 +192,9 @@ class UnverifiedSenderTest {
     }
 
     @Test
-    void aLiveMemberMayNameAnyone() {
+    void liveMemberMayIntroduceMembers() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider peer = liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = liveScriptedPeer(node, 9, "peer");
         NodeIdentity named = new NodeIdentity("named", 1, VirtualCluster.address(77));
 
         peer.syn(node, entry(named, 5));
@@ -200,15 +203,15 @@ class UnverifiedSenderTest {
     }
 
     @Test
-    void aHundredThousandInventionsAreNeitherListedNorPassedOnNorRemembered() {
+    void neitherListsNorRelaysAHundredThousandInventedMembers() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.maxMembers(1_000));
         VirtualCluster.Node peer = cluster.start("b", 2, 1);
         cluster.runUntil(() -> node.live().size() == 2 && peer.live().size() == 2, Duration.ofSeconds(5));
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
 
         for (int batch = 0; batch < 200; batch++) {
             int from = batch * 500;
-            stranger.syn(
+            sender.syn(
                     node,
                     IntStream.range(from, from + 500)
                             .mapToObj(i ->
@@ -225,12 +228,12 @@ class UnverifiedSenderTest {
     @Test
     void risingInventionsTakeAtMostAQuarterOfTheMemberListAndFewReachPeers() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.maxMembers(2_000));
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
         for (int heartbeat = 1; heartbeat < 4; heartbeat++) {
             for (int batch = 0; batch < 4; batch++) {
                 int beat = heartbeat;
                 int from = batch * 500;
-                stranger.syn(
+                sender.syn(
                         node,
                         IntStream.range(from, from + 500)
                                 .mapToObj(i ->
@@ -241,18 +244,18 @@ class UnverifiedSenderTest {
         cluster.run(VirtualCluster.INTERVAL.multipliedBy(2));
 
         assertThat(idsListedBy(node)).hasSize(1 + 500);
-        stranger.syn(node);
-        assertThat(digestSentTo(stranger)).hasSize(1 + 256);
+        sender.syn(node);
+        assertThat(digestSentTo(sender)).hasSize(1 + 256);
     }
 
     @Test
-    void whoWasNeverLiveIsToldWhatWeHoldOfItButNobodyElseIs() {
+    void listsUnverifiedMemberOnlyInResponsesToItself() {
         VirtualCluster.Node node = cluster.start("a", 1);
         VirtualCluster.Node peer = cluster.start("b", 2, 1);
         cluster.runUntil(() -> node.live().size() == 2 && peer.live().size() == 2, Duration.ofSeconds(5));
 
         for (int port = 100; port < 400; port++) {
-            VirtualCluster.Outsider speaker = cluster.outsider(port);
+            VirtualCluster.ScriptedPeer speaker = cluster.scriptedPeer(port);
             speaker.syn(node, entry(speaker.identity("x" + port, 1), 1));
             assertThat(digestSentTo(speaker)).contains("x" + port);
         }
@@ -263,40 +266,40 @@ class UnverifiedSenderTest {
     }
 
     @Test
-    void oneAddressHoldsFewUnprovenIdentities() {
+    void limitsUnverifiedMembersPerAddress() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
 
         for (int i = 0; i < 1_000; i++) {
-            stranger.syn(node, entry(stranger.identity("x" + i, 1), 1));
+            sender.syn(node, entry(sender.identity("x" + i, 1), 1));
         }
 
         assertThat(idsListedBy(node)).hasSize(1 + 8);
     }
 
     @Test
-    void aStrangerCannotMoveTheHeartbeatOfAMember() {
+    void unverifiedSenderCannotChangeHeartbeatOfMember() {
         VirtualCluster.Node node = cluster.start("a", 1);
         VirtualCluster.Node peer = cluster.start("b", 2, 1);
         cluster.runUntil(() -> node.live().size() == 2, Duration.ofSeconds(5));
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
-        long believed = heartbeatOf(node, peer);
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
+        long accepted = heartbeatOf(node, peer);
 
-        stranger.syn(node, entry(peer.identity(), believed + 500));
+        sender.syn(node, entry(peer.identity(), accepted + 500));
 
-        assertThat(heartbeatOf(node, peer)).isLessThan(believed + 100);
+        assertThat(heartbeatOf(node, peer)).isLessThan(accepted + 100);
     }
 
     @Test
-    void aStrangerCannotWriteTheStateOfAMemberButItsOwn() {
+    void unverifiedSenderCanWriteOnlyItsOwnState() {
         VirtualCluster.Node node = cluster.start("a", 1);
         VirtualCluster.Node peer = cluster.start("b", 1, 2, Map.of("k", "true"), b -> b, 1);
         cluster.runUntil(() -> "true".equals(node.valueOf(peer, "k")), Duration.ofSeconds(5));
-        VirtualCluster.Outsider stranger = cluster.outsider(9);
-        NodeIdentity own = stranger.identity("own", 1);
-        stranger.syn(node, entry(own, 1));
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(9);
+        NodeIdentity own = sender.identity("own", 1);
+        sender.syn(node, entry(own, 1));
 
-        stranger.ack(node, set(peer.identity(), "k", "forged", 99), set(own, "k", "mine", 1));
+        sender.ack(node, set(peer.identity(), "k", "forged", 99), set(own, "k", "mine", 1));
 
         assertThat(node.valueOf(peer, "k")).isEqualTo("true");
         Optional<VersionedValue> mine = node.with(a -> a.getVersioned(own, "k"));
@@ -306,7 +309,7 @@ class UnverifiedSenderTest {
     @Test
     void anyDeltaAboutOurselvesIsIgnored() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of("k", "true"), b -> b);
-        VirtualCluster.Outsider peer = liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = liveScriptedPeer(node, 9, "peer");
 
         peer.ack(node, set(node.identity(), "k", "forged", 99));
 
@@ -315,22 +318,22 @@ class UnverifiedSenderTest {
     }
 
     @Test
-    void aMemberIsNeverToldAboutItself() {
+    void neverSendsMemberItsOwnState() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider peer = liveOutsider(node, 9, "peer");
+        VirtualCluster.ScriptedPeer peer = liveScriptedPeer(node, 9, "peer");
         peer.ack(node, set(peer.identity("peer", 1), "k", "v", 7));
 
-        peer.syn(node); // an empty digest: it lacks everything
+        peer.syn(node); // an empty digest, so it lacks everything
 
         assertThat(peer.last(Message.SynAck.class).delta().nodeDeltas())
                 .noneMatch(d -> d.identity().nodeId().equals("peer"));
     }
 
     @Test
-    void aKeyThatStopsRustPeersIsKeptButNotPassedOn() {
+    void storesButDoesNotRelayKeyThatStopsRustPeers() {
         VirtualCluster.Node node = cluster.start("a", 1);
-        VirtualCluster.Outsider peer = liveOutsider(node, 9, "peer");
-        VirtualCluster.Outsider other = liveOutsider(node, 10, "other");
+        VirtualCluster.ScriptedPeer peer = liveScriptedPeer(node, 9, "peer");
+        VirtualCluster.ScriptedPeer other = liveScriptedPeer(node, 10, "other");
         NodeIdentity writer = peer.identity("peer", 1);
         peer.ack(
                 node,
@@ -355,8 +358,8 @@ class UnverifiedSenderTest {
                         assertThat(d.mutations()).extracting(KeyMutation::key).containsExactly("a", "c"));
     }
 
-    private VirtualCluster.Outsider liveOutsider(VirtualCluster.Node node, int port, String id) {
-        VirtualCluster.Outsider peer = cluster.outsider(port);
+    private VirtualCluster.ScriptedPeer liveScriptedPeer(VirtualCluster.Node node, int port, String id) {
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(port);
         for (int heartbeat = 1; heartbeat <= 3; heartbeat++) {
             peer.syn(node, entry(peer.identity(id, 1), heartbeat));
         }
@@ -376,8 +379,8 @@ class UnverifiedSenderTest {
                 .toList();
     }
 
-    private static List<String> digestSentTo(VirtualCluster.Outsider outsider) {
-        Message.SynAck answer = outsider.last(Message.SynAck.class);
+    private static List<String> digestSentTo(VirtualCluster.ScriptedPeer scriptedPeer) {
+        Message.SynAck answer = scriptedPeer.last(Message.SynAck.class);
         return IntStream.range(0, answer.digest().size())
                 .mapToObj(i -> answer.digest().identity(i).nodeId())
                 .toList();

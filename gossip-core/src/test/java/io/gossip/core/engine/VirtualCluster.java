@@ -35,7 +35,10 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Several engines in one thread under virtual time: real datagrams, one millisecond on the way, faults by a predicate. */
+/**
+ * Runs several engines on one thread in virtual time, with real datagrams, a latency of 1 ms, and faults chosen by
+ * predicates.
+ */
 final class VirtualCluster {
     static final Duration INTERVAL = Duration.ofMillis(100);
 
@@ -106,13 +109,13 @@ final class VirtualCluster {
         }
     }
 
-    /** Someone with an address who writes what it likes and keeps what it gets. */
-    final class Outsider {
+    /** A scripted peer that sends arbitrary messages and records what it receives. */
+    final class ScriptedPeer {
         final GossipAddress address;
         final List<byte[]> inbox = new ArrayList<>();
         private final MessageCodec codec = new MessageCodec(1 << 24, new IdentityTable());
 
-        private Outsider(GossipAddress address) {
+        private ScriptedPeer(GossipAddress address) {
             this.address = address;
         }
 
@@ -137,7 +140,7 @@ final class VirtualCluster {
             run(Duration.ofMillis(2));
         }
 
-        /** The last message received of a type. */
+        /** Returns the last received message of a type. */
         <T extends Message> T last(Class<T> type) {
             for (int i = inbox.size() - 1; i >= 0; i--) {
                 if (codec.decode(inbox.get(i)) instanceof Envelope envelope && type.isInstance(envelope.message())) {
@@ -148,13 +151,13 @@ final class VirtualCluster {
         }
     }
 
-    Outsider outsider(int port) {
-        return outsiders.computeIfAbsent(address(port), Outsider::new);
+    ScriptedPeer scriptedPeer(int port) {
+        return scriptedPeers.computeIfAbsent(address(port), ScriptedPeer::new);
     }
 
-    /** An outsider that spoke for itself until it was live at a node. */
-    Outsider liveOutsider(Node node, int port, String id) {
-        Outsider peer = outsider(port);
+    /** Returns a scripted peer that has sent direct heartbeats until the node considers it live. */
+    ScriptedPeer liveScriptedPeer(Node node, int port, String id) {
+        ScriptedPeer peer = scriptedPeer(port);
         for (int heartbeat = 1; heartbeat <= 3; heartbeat++) {
             peer.syn(node, entry(peer.identity(id, 1), heartbeat));
         }
@@ -169,20 +172,20 @@ final class VirtualCluster {
         return new NodeDigest(identity, heartbeat, 0, 0);
     }
 
-    private final Map<GossipAddress, Outsider> outsiders = new LinkedHashMap<>();
+    private final Map<GossipAddress, ScriptedPeer> scriptedPeers = new LinkedHashMap<>();
     private final PriorityQueue<Due> agenda = new PriorityQueue<>(
             (a, b) -> a.atNanos != b.atNanos ? Long.compare(a.atNanos, b.atNanos) : Long.compare(a.order, b.order));
     private final Map<GossipAddress, Node> nodes = new LinkedHashMap<>();
     private final RandomGenerator random;
     private BiPredicate<GossipAddress, GossipAddress> passes = (from, to) -> true;
     private long order;
-    /** Who knows nothing of V1 and drops it. */
+    /** The addresses that support only V0, and drop other datagrams. */
     final Set<GossipAddress> readOnlyV0 = new java.util.HashSet<>();
 
-    /** With what those sign that start from now on, by port. */
+    /** The identity keys of members that start from now on, by port. */
     final Map<Integer, KeyPair> identityKeys = new HashMap<>();
 
-    /** The time on the way, by the length of the datagram. */
+    /** The latency for a datagram of a given length. */
     IntToLongFunction latencyNanos = bytes -> 1_000_000;
 
     /** Decides by its length whether a datagram arrives. */
@@ -262,17 +265,17 @@ final class VirtualCluster {
         if (passes.test(from, to) && !unreadable && carries.test(datagram.length)) {
             later(latencyNanos.applyAsLong(datagram.length), () -> {
                 Node receiver = nodes.get(to);
-                Outsider outsider = outsiders.get(to);
+                ScriptedPeer scriptedPeer = scriptedPeers.get(to);
                 if (receiver != null && receiver.running) {
                     receiver.handle(new Input.Received(datagram, from));
-                } else if (outsider != null) {
-                    outsider.inbox.add(datagram);
+                } else if (scriptedPeer != null) {
+                    scriptedPeer.inbox.add(datagram);
                 }
             });
         }
     }
 
-    /** Decides from now on which datagrams arrive. */
+    /** Sets the links on which datagrams arrive from now on. */
     void links(BiPredicate<GossipAddress, GossipAddress> passing) {
         passes = passing;
     }
@@ -291,12 +294,12 @@ final class VirtualCluster {
         nowNanos = end;
     }
 
-    /** Runs until a condition holds, checked every 10 ms; fails after {@code most}. */
-    Duration runUntil(BooleanSupplier condition, Duration most) {
+    /** Runs until a condition holds, which is checked every 10 ms. Fails after {@code limit}. */
+    Duration runUntil(BooleanSupplier condition, Duration limit) {
         long start = nowNanos;
         while (!condition.getAsBoolean()) {
-            if (nowNanos - start > most.toNanos()) {
-                throw new AssertionError("condition not met within " + most);
+            if (nowNanos - start > limit.toNanos()) {
+                throw new AssertionError("condition not met within " + limit);
             }
             run(Duration.ofMillis(10));
         }

@@ -34,39 +34,39 @@ public final class MemberAdmission {
     private static final int EVICTIONS_PER_SECOND = 20;
 
     private final MemberRegistry members;
-    private final UnverifiedMembers strangers;
+    private final UnverifiedMembers unverified;
     private final DeadNodeMemory deadNodes;
-    private final HearsayTable hearsay;
+    private final HearsayTable candidates;
     private final EffectBuffer effects;
     private final EngineCounters counters;
     private final RandomGenerator random;
     private final TokenBucket evictions = new TokenBucket(EVICTIONS_PER_SECOND);
-    private boolean toldOfCap;
+    private boolean reportedLimit;
 
     public MemberAdmission(
             MemberRegistry members, EffectBuffer effects, EngineCounters counters, RandomGenerator random) {
 
         this.members = members;
-        this.strangers = members.strangers;
+        this.unverified = members.unverified;
         this.deadNodes = members.deadNodes;
         this.effects = effects;
         this.counters = counters;
         this.random = random;
-        this.hearsay = new HearsayTable(members.config().maxMembers(), hearsayNanos(members.config()));
+        this.candidates = new HearsayTable(members.config().maxMembers(), candidateExpiryNanos(members.config()));
     }
 
-    private static long hearsayNanos(GossipConfig config) {
+    private static long candidateExpiryNanos(GossipConfig config) {
         return Math.max(60_000_000_000L, 10 * config.gossipInterval().toNanos());
     }
 
-    public int hearsaySize() {
-        return hearsay.size();
+    public int candidateCount() {
+        return candidates.size();
     }
 
     public void sweep(long nowNanos) {
-        hearsay.resize(members.config().maxMembers(), hearsayNanos(members.config()));
-        hearsay.sweep(nowNanos);
-        toldOfCap &= members.isFull();
+        candidates.resize(members.config().maxMembers(), candidateExpiryNanos(members.config()));
+        candidates.sweep(nowNanos);
+        reportedLimit &= members.isFull();
     }
 
     /** Considers an unknown identity from a digest, and returns the new member, or null if it is not admitted. */
@@ -82,26 +82,26 @@ public final class MemberAdmission {
             return null;
         }
         boolean remembered = deadNodes.contains(identity);
-        boolean ownVoice = identity.gossipAddress().equals(source);
+        boolean isDirect = identity.gossipAddress().equals(source);
         if (remembered && Long.compareUnsigned(heartbeat, deadNodes.heartbeatOf(identity)) <= 0) {
             // The remembered heartbeat may be forged. Rising direct heartbeats refute it, as for a listed member.
-            if (!ownVoice
+            if (!isDirect
                     || members.sender.listsSuccessor(digest, identity)
-                    || !hearsay.hearVoice(identity, heartbeat, nowNanos, random)) {
+                    || !candidates.hearVoice(identity, heartbeat, nowNanos, random)) {
                 return null;
             }
         }
-        if (level == SourceTrust.Level.VOUCHES) {
-            return admit(identity, Member.Origin.PROVEN, heartbeat, nowNanos);
+        if (level == SourceTrust.Level.TRUSTED) {
+            return admit(identity, Member.Origin.VERIFIED, heartbeat, nowNanos);
         }
-        if (ownVoice && roomForSpeaker(source, nowNanos)) {
-            return admit(identity, Member.Origin.SPOKE, heartbeat, nowNanos);
+        if (isDirect && hasCapacityForSender(source, nowNanos)) {
+            return admit(identity, Member.Origin.SELF_ANNOUNCED, heartbeat, nowNanos);
         }
-        boolean rose = remembered || hearsay.hear(identity, heartbeat, nowNanos, random);
-        if (!rose || strangers.isFull()) {
+        boolean rose = remembered || candidates.hear(identity, heartbeat, nowNanos, random);
+        if (!rose || unverified.isFull()) {
             return null;
         }
-        return admit(identity, Member.Origin.RISEN, heartbeat, nowNanos);
+        return admit(identity, Member.Origin.RELAYED, heartbeat, nowNanos);
     }
 
     private static int nodeIdBytes(NodeIdentity identity) {
@@ -109,11 +109,11 @@ public final class MemberAdmission {
         return identity.wireLength() - (v6 ? WIRE_BYTES_BESIDE_ID_V6 : WIRE_BYTES_BESIDE_ID_V4);
     }
 
-    private boolean roomForSpeaker(GossipAddress source, long nowNanos) {
-        if (!strangers.hasRoomAt(source)) {
+    private boolean hasCapacityForSender(GossipAddress source, long nowNanos) {
+        if (!unverified.hasRoomAt(source)) {
             return false;
         }
-        if (!strangers.isFull() || evictForStranger(nowNanos)) {
+        if (!unverified.isFull() || evictWithinRate(nowNanos)) {
             return true;
         }
         counters.membersCapped++;
@@ -121,26 +121,26 @@ public final class MemberAdmission {
     }
 
     private @Nullable Member admit(NodeIdentity identity, Member.Origin origin, long heartbeat, long nowNanos) {
-        boolean proven = origin == Member.Origin.PROVEN;
-        if (members.isFull() && !(proven ? evictStranger() : evictForStranger(nowNanos))) {
+        boolean verified = origin == Member.Origin.VERIFIED;
+        if (members.isFull() && !(verified ? evictUnverified() : evictWithinRate(nowNanos))) {
             counters.membersCapped++;
-            tellOfCap();
+            reportLimit();
             return null;
         }
-        hearsay.forget(identity);
+        candidates.forget(identity);
         return members.admit(identity, origin, heartbeat, nowNanos);
     }
 
-    private boolean evictForStranger(long nowNanos) {
-        if (evictions.available(nowNanos) < 1 || !evictStranger()) {
+    private boolean evictWithinRate(long nowNanos) {
+        if (evictions.available(nowNanos) < 1 || !evictUnverified()) {
             return false;
         }
         evictions.take(1, nowNanos);
         return true;
     }
 
-    private boolean evictStranger() {
-        Member victim = strangers.pickForEviction(random);
+    private boolean evictUnverified() {
+        Member victim = unverified.pickForEviction(random);
         if (victim == null) {
             return false;
         }
@@ -148,12 +148,13 @@ public final class MemberAdmission {
         return true;
     }
 
-    private void tellOfCap() {
-        if (!toldOfCap) {
-            toldOfCap = true;
+    private void reportLimit() {
+        if (!reportedLimit) {
+            reportedLimit = true;
             effects.notice(
                     Effect.Notice.Kind.MEMBERS_CAPPED,
-                    "the cap on members is reached; further members are not admitted (raise max-members)");
+                    "the limit of " + members.config().maxMembers()
+                            + " members is reached, so no more are admitted; raise max-members");
         }
     }
 }

@@ -29,14 +29,14 @@ public final class ReplyLimiter {
     }
 
     /** Returns the maximum length of the response to a request. */
-    public int mostBytes(int requestBytes, GossipAddress source, long nowNanos) {
-        int most = config.get().maxDatagramBytes();
+    public int maxResponseBytes(int requestBytes, GossipAddress source, long nowNanos) {
+        int max = config.get().maxDatagramBytes();
         if (isFree(source)) {
-            return most;
+            return max;
         }
         allowance.limit(config.get().replyLimitBytes());
         int free = FREE_REPLY_FACTOR * requestBytes;
-        return (int) Math.min(most, Math.max(free, allowance.available(nowNanos)));
+        return (int) Math.min(max, Math.max(free, allowance.available(nowNanos)));
     }
 
     /** Charges a response to the allowance. */

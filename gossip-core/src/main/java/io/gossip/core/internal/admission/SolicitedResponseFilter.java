@@ -33,9 +33,9 @@ public final class SolicitedResponseFilter {
         if (!config.get().solicitedAnswersOnly()) {
             return true;
         }
-        long patienceNanos =
+        long timeoutNanos =
                 Math.max(5_000_000_000L, 5 * config.get().gossipInterval().toNanos());
         Long asked = askedAt.get(source);
-        return asked != null && nowNanos - asked <= patienceNanos;
+        return asked != null && nowNanos - asked <= timeoutNanos;
     }
 }

@@ -44,9 +44,10 @@ public final class CatchUpDriver {
      * A SYN-ACK or ACK whose delta has been applied.
      *
      * @param bytes the length of the datagram
-     * @param broughtNews whether any of its entries were new
+     * @param hadNewEntries whether any of its entries were new
      */
-    public record Answer(GossipAddress source, ProtocolVersion version, Delta delta, int bytes, boolean broughtNews) {}
+    public record Response(
+            GossipAddress source, ProtocolVersion version, Delta delta, int bytes, boolean hadNewEntries) {}
 
     private final MemberRegistry members;
     private final OutgoingMessages outgoing;
@@ -97,31 +98,31 @@ public final class CatchUpDriver {
     /**
      * Handles a SYN-ACK, and requests more data if its digest shows more.
      *
-     * @param answeredBack whether this node responded with a SYN-ACK, which already requests what it lacks
+     * @param sentSynAck whether this node responded with a SYN-ACK, which already requests what it lacks
      */
-    public void synAck(Answer answer, Digest digest, boolean answeredBack, long nowNanos) {
-        Long askedNanos = unanswered.remove(answer.source());
-        PeerTransfer running = transfers.get(answer.source());
+    public void synAck(Response response, Digest digest, boolean sentSynAck, long nowNanos) {
+        Long askedNanos = unanswered.remove(response.source());
+        PeerTransfer running = transfers.get(response.source());
         if (running != null && (running.isTimed() || askedNanos == null)) {
             if (askedNanos != null) {
                 running.want(digest);
             }
-            proceed(running, answer, nowNanos);
-        } else if (askedNanos != null && (answer.broughtNews() || answeredBack) && isVerified(answer.source())) {
-            PeerTransfer transfer = new PeerTransfer(members, answer.version(), nowNanos - askedNanos);
+            proceed(running, response, nowNanos);
+        } else if (askedNanos != null && (response.hadNewEntries() || sentSynAck) && isVerified(response.source())) {
+            PeerTransfer transfer = new PeerTransfer(members, response.version(), nowNanos - askedNanos);
             transfer.want(digest);
-            start(transfer, answer, answeredBack, nowNanos);
+            start(transfer, response, sentSynAck, nowNanos);
         }
     }
 
     /** Handles an ACK, and requests more data if it responds to a request and the transfer is not complete. */
-    public void ack(Answer answer, long nowNanos) {
-        PeerTransfer transfer = transfers.get(answer.source());
+    public void ack(Response response, long nowNanos) {
+        PeerTransfer transfer = transfers.get(response.source());
         // Updates are pushed in ACKs too, but never in V2.
         if (transfer != null
-                && answer.version() == transfer.version()
-                && (answer.version() == ProtocolVersion.V2 || members.config().adaptive())) {
-            proceed(transfer, answer, nowNanos);
+                && response.version() == transfer.version()
+                && (response.version() == ProtocolVersion.V2 || members.config().adaptive())) {
+            proceed(transfer, response, nowNanos);
         }
     }
 
@@ -148,44 +149,44 @@ public final class CatchUpDriver {
         }
     }
 
-    private void start(PeerTransfer transfer, Answer answer, boolean isRequested, long nowNanos) {
-        transfers.remove(answer.source());
+    private void start(PeerTransfer transfer, Response response, boolean isRequested, long nowNanos) {
+        transfers.remove(response.source());
         if (transfer.remaining().isEmpty() || transfers.size() >= MAX_TRANSFERS) {
             return;
         }
-        transfers.put(answer.source(), transfer);
+        transfers.put(response.source(), transfer);
         if (isRequested) {
             awaitAnswer(transfer, nowNanos);
         } else {
-            followUp(transfer, answer, nowNanos);
+            followUp(transfer, response, nowNanos);
         }
     }
 
-    private void proceed(PeerTransfer transfer, Answer answer, long nowNanos) {
-        if (transfer.received(answer.delta(), answer.broughtNews(), nowNanos)) {
+    private void proceed(PeerTransfer transfer, Response response, long nowNanos) {
+        if (transfer.received(response.delta(), response.hadNewEntries(), nowNanos)) {
             if (transfer.isRetrying()) {
                 retries.retriesSucceeded();
             }
-            followUp(transfer, answer, nowNanos);
+            followUp(transfer, response, nowNanos);
         }
     }
 
-    private void followUp(PeerTransfer transfer, Answer answer, long nowNanos) {
-        GossipAddress peer = answer.source();
+    private void followUp(PeerTransfer transfer, Response response, long nowNanos) {
+        GossipAddress peer = response.source();
         progress++;
-        retries.earn(answer.bytes());
-        transfer.noteTruncation(answer.delta());
+        retries.earn(response.bytes());
+        transfer.noteTruncation(response.delta());
         if (!mayAsk(peer)) {
             transfers.remove(peer);
         } else if (!transfer.remaining().isEmpty()) {
-            send(request(peer, transfer, transfer.hasLoss()), answer.bytes(), nowNanos);
+            send(request(peer, transfer, transfer.hasLoss()), response.bytes(), nowNanos);
             transfer.followedUp();
             awaitAnswer(transfer, nowNanos);
         } else {
             transfers.remove(peer);
             // ACKs have no digest, so they did not show what was written during the transfer.
             if (transfer.hasFollowedUp() && (transfer.version() == ProtocolVersion.V2 || transfer.hasLoss())) {
-                send(syn(peer, transfer.version()), answer.bytes(), nowNanos);
+                send(syn(peer, transfer.version()), response.bytes(), nowNanos);
             }
         }
     }
@@ -243,6 +244,6 @@ public final class CatchUpDriver {
     }
 
     private boolean isVerified(GossipAddress peer) {
-        return members.trust.of(peer) == SourceTrust.Level.VOUCHES;
+        return members.trust.of(peer) == SourceTrust.Level.TRUSTED;
     }
 }

@@ -94,22 +94,22 @@ final class PeerTransfer {
      * response to the last request. If the response of an overlapping handshake were enough, two chains of requests
      * would fetch everything twice.
      */
-    boolean received(Delta delta, boolean broughtNews, long nowNanos) {
+    boolean received(Delta delta, boolean hadNewEntries, long nowNanos) {
         boolean isAnswer = false;
         boolean isWanted = false;
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
             Wanted versions = wanted.get(members.find(nodeDelta.identity()));
             long from = nodeDelta.fromVersionExcluded();
-            boolean isReset = from == 0 && nodeDelta.lastGcVersion() != 0 && broughtNews;
+            boolean isReset = from == 0 && nodeDelta.lastGcVersion() != 0 && hadNewEntries;
             isWanted |= versions != null;
             isAnswer |= versions != null && (from == versions.requested || isReset);
         }
-        hasAdvanced |= isWanted && broughtNews;
+        hasAdvanced |= isWanted && hadNewEntries;
         if (isAnswer && hasAdvanced) {
             answered(nowNanos);
             return true;
         }
-        if (isWanted && !broughtNews) {
+        if (isWanted && !hadNewEntries) {
             answeredAgain(nowNanos);
         }
         return false;

@@ -37,13 +37,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EagerPush {
     /** The size of a push. Updates that do not fit wait for the next push, but not beyond the next round. */
-    public static final int MOST_BYTES = OutgoingMessages.UNFRAGMENTED_BYTES;
+    public static final int MAX_BYTES = OutgoingMessages.UNFRAGMENTED_BYTES;
 
     /**
      * The number of versions that are repeated. A delta that starts beyond the receiver's version is rejected, as are
      * all later ones.
      */
-    private static final int REACH_BACK = 2;
+    private static final int REPEATED_VERSIONS = 2;
 
     /**
      * The number of rounds for which versions are repeated. By then, gossip has delivered them to members that missed
@@ -56,25 +56,25 @@ public final class EagerPush {
      * about 500 changes per second, and a member that falls behind rejects all that follow. Bulk pushes are therefore
      * rarer, longer and compressed, and repeat no versions.
      */
-    private static final int CROWD = 8;
+    private static final int BULK_MEMBERS = 8;
 
-    private static final int CROWD_BYTES = 16_384;
-    private static final int CROWD_PAUSES = 3;
+    private static final int BULK_BYTES = 16_384;
+    private static final int BULK_PAUSES = 3;
 
     /** The version above which a state has recently grown, and the last round in which it grew. */
     private record Recent(long above, long round) {}
 
     /** The versions of one state that other members may not have yet: all above {@code above}. */
-    private static final class News {
+    private static final class Update {
         final NodeState node;
         long above;
         /** The peer that sent all of these versions, or null if they are local or came from several peers. */
         @Nullable
         GossipAddress source;
 
-        boolean isRest;
+        boolean isRemainder;
 
-        News(NodeState node, long above, @Nullable GossipAddress source) {
+        Update(NodeState node, long above, @Nullable GossipAddress source) {
             this.node = node;
             this.above = above;
             this.source = source;
@@ -94,11 +94,11 @@ public final class EagerPush {
     private final ProtocolNegotiator versions;
     private final EffectBuffer effects;
     private final RandomGenerator random;
-    private final Map<NodeState, News> pending = new LinkedHashMap<>();
+    private final Map<NodeState, Update> pending = new LinkedHashMap<>();
     private final Map<NodeState, Recent> recent = new HashMap<>();
     private long round;
 
-    /** How many pauses follow the last push; 0 before the first. */
+    /** The number of pauses that follow the last push, or 0 before the first. */
     private int pauses;
 
     private long pushedAtNanos;
@@ -134,7 +134,7 @@ public final class EagerPush {
         if (before == null || before.round != round) {
             recent.put(node, new Recent(before == null ? above : before.above, round));
         }
-        News known = pending.putIfAbsent(node, new News(node, above, source));
+        Update known = pending.putIfAbsent(node, new Update(node, above, source));
         if (known != null && !Objects.equals(known.source, source)) {
             known.source = null;
         }
@@ -142,7 +142,7 @@ public final class EagerPush {
 
     /** Leaves the updates that have not fit so far to the gossip rounds. */
     public void roundBegins() {
-        pending.values().removeIf(news -> news.isRest);
+        pending.values().removeIf(update -> update.isRemainder);
         round++;
         recent.values().removeIf(growth -> round - growth.round > RECENT_ROUNDS);
     }
@@ -165,44 +165,45 @@ public final class EagerPush {
 
     private void push(long nowNanos) {
         pending.values()
-                .removeIf(news -> news.isOver() || !news.node.equals(members.cluster.find(news.node.identity())));
-        boolean isCrowd = pending.size() > CROWD;
-        Map<NodeState, Long> from = fromVersions(!isCrowd);
-        OutgoingMessages.News shared = null;
-        OutgoingMessages.News last = null;
+                .removeIf(
+                        update -> update.isOver() || !update.node.equals(members.cluster.find(update.node.identity())));
+        boolean isBulk = pending.size() > BULK_MEMBERS;
+        Map<NodeState, Long> from = fromVersions(!isBulk);
+        OutgoingMessages.Push shared = null;
+        OutgoingMessages.Push last = null;
         for (GossipAddress target : targets()) {
             // No member is sent its own state, so only an owner of an update needs a datagram of its own.
-            boolean isOwner = pending.values().stream().anyMatch(news -> news.isOwnedBy(target));
-            last = isOwner || shared == null ? write(from, target, isCrowd) : shared;
+            boolean isOwner = pending.values().stream().anyMatch(update -> update.isOwnedBy(target));
+            last = isOwner || shared == null ? write(from, target, isBulk) : shared;
             shared = isOwner ? shared : last;
-            if (tellsSomething(last.delta())) {
-                pauses = isCrowd ? CROWD_PAUSES : 1;
+            if (hasNewVersions(last.delta())) {
+                pauses = isBulk ? BULK_PAUSES : 1;
                 pushedAtNanos = nowNanos;
                 effects.send(
                         new Effect.Send(last.datagram(), target, Effect.Purpose.PUSH, EngineStats.DatagramType.ACK));
             }
         }
-        if (last != null && last.isCut() && tellsSomething(last.delta())) {
-            keepRest(last.delta());
+        if (last != null && last.isTruncated() && hasNewVersions(last.delta())) {
+            keepRemainder(last.delta());
         } else {
             pending.clear();
         }
     }
 
     /** Writes a push. Repeated versions are omitted if they would leave no space for new ones. */
-    private OutgoingMessages.News write(Map<NodeState, Long> from, GossipAddress target, boolean isCrowd) {
-        OutgoingMessages.News written =
-                outgoing.news(versions.version(), from, target, isCrowd ? CROWD_BYTES : MOST_BYTES);
-        if (isCrowd || !written.isCut() || tellsSomething(written.delta())) {
+    private OutgoingMessages.Push write(Map<NodeState, Long> from, GossipAddress target, boolean isBulk) {
+        OutgoingMessages.Push written =
+                outgoing.push(versions.version(), from, target, isBulk ? BULK_BYTES : MAX_BYTES);
+        if (isBulk || !written.isTruncated() || hasNewVersions(written.delta())) {
             return written;
         }
-        return outgoing.news(versions.version(), fromVersions(false), target, MOST_BYTES);
+        return outgoing.push(versions.version(), fromVersions(false), target, MAX_BYTES);
     }
 
     private Map<NodeState, Long> fromVersions(boolean repeats) {
         Map<NodeState, Long> from = new LinkedHashMap<>();
-        for (News news : pending.values()) {
-            from.put(news.node, repeats ? reachBack(news.node, news.above) : news.above);
+        for (Update update : pending.values()) {
+            from.put(update.node, repeats ? reachBack(update.node, update.above) : update.above);
         }
         return from;
     }
@@ -213,31 +214,33 @@ public final class EagerPush {
         if (growth == null || Long.compareUnsigned(growth.above, version) >= 0) {
             return version;
         }
-        return Long.compareUnsigned(version - growth.above, REACH_BACK) > 0 ? version - REACH_BACK : growth.above;
+        return Long.compareUnsigned(version - growth.above, REPEATED_VERSIONS) > 0
+                ? version - REPEATED_VERSIONS
+                : growth.above;
     }
 
-    private boolean tellsSomething(Delta delta) {
+    private boolean hasNewVersions(Delta delta) {
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
-            News news = newsOf(nodeDelta);
-            if (news != null && Long.compareUnsigned(nodeDelta.maxVersion(), news.above) > 0) {
+            Update update = updateOf(nodeDelta);
+            if (update != null && Long.compareUnsigned(nodeDelta.maxVersion(), update.above) > 0) {
                 return true;
             }
         }
         return false;
     }
 
-    private void keepRest(Delta sent) {
+    private void keepRemainder(Delta sent) {
         for (NodeDelta nodeDelta : sent.nodeDeltas()) {
-            News news = newsOf(nodeDelta);
-            if (news != null && Long.compareUnsigned(nodeDelta.maxVersion(), news.above) > 0) {
-                news.above = nodeDelta.maxVersion();
+            Update update = updateOf(nodeDelta);
+            if (update != null && Long.compareUnsigned(nodeDelta.maxVersion(), update.above) > 0) {
+                update.above = nodeDelta.maxVersion();
             }
         }
-        pending.values().removeIf(News::isOver);
-        pending.values().forEach(news -> news.isRest = true);
+        pending.values().removeIf(Update::isOver);
+        pending.values().forEach(update -> update.isRemainder = true);
     }
 
-    private @Nullable News newsOf(NodeDelta nodeDelta) {
+    private @Nullable Update updateOf(NodeDelta nodeDelta) {
         NodeState node = members.cluster.find(nodeDelta.identity());
         return node == null ? null : pending.get(node);
     }
@@ -257,12 +260,12 @@ public final class EagerPush {
         if (fanout > 2) {
             addNeighbour(others, others.size() - 1, -1, targets);
         }
-        int most = fanout;
-        for (int tries = 4 * fanout; tries > 0 && targets.size() < Math.min(most, others.size()); tries--) {
+        int maxTargets = fanout;
+        for (int tries = 4 * fanout; tries > 0 && targets.size() < Math.min(maxTargets, others.size()); tries--) {
             Member other = others.get(random.nextInt(others.size()));
             GossipAddress address = other.identity().gossipAddress();
-            if (isNewsTo(address) && targets.add(address) && !passesOn(other)) {
-                most = fanout + 1;
+            if (hasUpdateFor(address) && targets.add(address) && !forwardsPushes(other)) {
+                maxTargets = fanout + 1;
             }
         }
         return targets;
@@ -271,23 +274,23 @@ public final class EagerPush {
     private void addNeighbour(List<Member> others, int from, int step, Set<GossipAddress> targets) {
         Member neighbour = others.get(from);
         for (int i = from; i >= 0 && i < others.size(); i += step) {
-            if (passesOn(others.get(i))) {
+            if (forwardsPushes(others.get(i))) {
                 neighbour = others.get(i);
                 break;
             }
         }
-        if (isNewsTo(neighbour.identity().gossipAddress())) {
+        if (hasUpdateFor(neighbour.identity().gossipAddress())) {
             targets.add(neighbour.identity().gossipAddress());
         }
     }
 
-    private boolean isNewsTo(GossipAddress address) {
+    private boolean hasUpdateFor(GossipAddress address) {
         return pending.values().stream()
-                .anyMatch(news -> !Objects.equals(address, news.source) && !news.isOwnedBy(address));
+                .anyMatch(update -> !Objects.equals(address, update.source) && !update.isOwnedBy(address));
     }
 
-    private static boolean passesOn(Member member) {
-        return member.capabilities().passesOn();
+    private static boolean forwardsPushes(Member member) {
+        return member.capabilities().forwardsPushes();
     }
 
     /**
@@ -301,7 +304,7 @@ public final class EagerPush {
             for (Member member : members.inOrder()) {
                 if (member.isLive()
                         && !member.isUnlisted()
-                        && members.canBeElsewhere(member.identity().gossipAddress())) {
+                        && members.isPeerAddress(member.identity().gossipAddress())) {
                     boolean isBehind = member.identity().compareTo(members.self.identity()) > 0;
                     (isBehind ? others : before).add(member);
                 }

@@ -14,7 +14,7 @@ public final class EffectBuffer {
 
     private final List<Effect> pending = new ArrayList<>();
     private final NoticeRateLimiter limit = new NoticeRateLimiter();
-    private final WakeUpTimer alarm = new WakeUpTimer();
+    private final WakeUpTimer timer = new WakeUpTimer();
     private final EngineCounters counters;
     private Predicate<ClusterEvent> filter = event -> true;
     private long nowNanos;
@@ -48,12 +48,12 @@ public final class EffectBuffer {
      * it again.
      */
     public void wakeWithin(long delayNanos) {
-        alarm.want(nowNanos + delayNanos);
+        timer.want(nowNanos + delayNanos);
     }
 
     /** Records that a wake-up has occurred. */
     public void woken() {
-        alarm.rings(nowNanos);
+        timer.fired(nowNanos);
     }
 
     /** Sets the filter that decides which events observers receive. */
@@ -73,9 +73,9 @@ public final class EffectBuffer {
     }
 
     public void notice(Effect.Notice.Kind kind, String text) {
-        switch (limit.judge(kind, nowNanos)) {
-            case SAY -> pending.add(new Effect.Notice(kind, oneLine(text)));
-            case SAY_AS_LAST ->
+        switch (limit.decide(kind, nowNanos)) {
+            case EMIT -> pending.add(new Effect.Notice(kind, oneLine(text)));
+            case EMIT_AS_LAST ->
                 pending.add(new Effect.Notice(
                         kind, oneLine(text) + " (further " + kind + " notices of the next minute are only counted)"));
             case COUNT -> counters.noticesWithheld++;
@@ -99,8 +99,8 @@ public final class EffectBuffer {
     }
 
     public List<Effect> drain() {
-        if (alarm.isDueSooner()) {
-            pending.add(new Effect.WakeLater(alarm.wantedNanos() - nowNanos));
+        if (timer.isDueSooner()) {
+            pending.add(new Effect.WakeLater(timer.wantedNanos() - nowNanos));
         }
         List<Effect> drained = List.copyOf(pending);
         pending.clear();

@@ -15,14 +15,14 @@ final class NoticeRateLimiter {
 
     /** The decision about one notice. */
     enum Verdict {
-        SAY,
-        SAY_AS_LAST,
+        EMIT,
+        EMIT_AS_LAST,
         COUNT
     }
 
     private static final class Period {
         private final long beganNanos;
-        private int said;
+        private int emitted;
 
         Period(long beganNanos) {
             this.beganNanos = beganNanos;
@@ -35,22 +35,22 @@ final class NoticeRateLimiter {
      * Decides about a notice. The period of a kind starts with its first notice, and restarts with the last one
      * allowed.
      */
-    Verdict judge(Effect.Notice.Kind kind, long nowNanos) {
+    Verdict decide(Effect.Notice.Kind kind, long nowNanos) {
         Period period = periods.get(kind);
         if (period == null || nowNanos - period.beganNanos >= PERIOD_NANOS) {
             period = new Period(nowNanos);
             periods.put(kind, period);
         }
-        if (period.said >= PER_PERIOD) {
+        if (period.emitted >= PER_PERIOD) {
             return Verdict.COUNT;
         }
-        period.said++;
-        if (period.said < PER_PERIOD) {
-            return Verdict.SAY;
+        period.emitted++;
+        if (period.emitted < PER_PERIOD) {
+            return Verdict.EMIT;
         }
         Period silent = new Period(nowNanos);
-        silent.said = PER_PERIOD;
+        silent.emitted = PER_PERIOD;
         periods.put(kind, silent);
-        return Verdict.SAY_AS_LAST;
+        return Verdict.EMIT_AS_LAST;
     }
 }

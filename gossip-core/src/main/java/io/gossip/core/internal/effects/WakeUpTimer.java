@@ -24,7 +24,7 @@ final class WakeUpTimer {
         }
     }
 
-    void rings(long nowNanos) {
+    void fired(long nowNanos) {
         if (nowNanos + NEAR_NANOS - setNanos >= 0) {
             isSet = false;
         }

@@ -6,7 +6,7 @@ import io.gossip.core.internal.membership.MemberRegistry;
 
 /** Reports heartbeat arrivals to the detector, and decides which of them yield a valid inter-arrival time. */
 public final class HeartbeatArrivals {
-    private static final int FEW_GAPS = 5;
+    private static final int FEW_SAMPLES = 5;
 
     private HeartbeatArrivals() {}
 
@@ -31,20 +31,20 @@ public final class HeartbeatArrivals {
         boolean isWaking = members.hearing().isWaking();
         long shortestEarlyNanos = members.hearing().shortestEarlyGapNanos();
         long shortestNanos = members.hearing().shortestGapNanos();
-        int inRhythm = 0;
+        int sampled = 0;
         for (int i = 0; i < count; i++) {
             int slot = slots[i];
-            int gaps = detector.samples(slot);
-            boolean isTooSoon = gaps > 0
+            int samples = detector.samples(slot);
+            boolean isTooSoon = samples > 0
                     && detector.silenceNanos(slot, listenedNanos)
-                            < (gaps < FEW_GAPS ? shortestEarlyNanos : shortestNanos);
+                            < (samples < FEW_SAMPLES ? shortestEarlyNanos : shortestNanos);
             if (isWaking || isTooSoon) {
                 detector.signOutOfRhythm(slot, listenedNanos);
             } else {
-                slots[inRhythm++] = slot;
+                slots[sampled++] = slot;
             }
         }
-        for (int i = 0; i < inRhythm; i++) {
+        for (int i = 0; i < sampled; i++) {
             detector.signOfLife(slots[i], listenedNanos);
         }
     }

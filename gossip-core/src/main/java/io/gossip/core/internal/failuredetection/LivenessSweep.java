@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class LivenessSweep {
     private final MemberRegistry members;
     private final EffectBuffer effects;
-    private final List<Member> over = new ArrayList<>();
+    private final List<Member> expired = new ArrayList<>();
     private final SuspectSelector suspects;
     private boolean superseded;
 
@@ -49,7 +49,7 @@ public final class LivenessSweep {
             assert members.index.isOrdinary(slot) == inOrder.get(i).isOrdinary()
                     : inOrder.get(i).identity();
             double phi = members.detector.phi(slot, listenedNanos);
-            if (members.index.isOrdinary(slot) && phi <= phiThreshold && !suspects.isWorthALook(phi)) {
+            if (members.index.isOrdinary(slot) && phi <= phiThreshold && !suspects.isSuspicious(phi)) {
                 continue; // nothing changes, as for almost all members
             }
             Member member = inOrder.get(i);
@@ -59,18 +59,18 @@ public final class LivenessSweep {
                     && ((successor != null && Successors.hasTakenNodeId(successor, identity))
                             || Successors.hasTakenNodeId(self, identity));
             members.setRetired(member, retired);
-            judge(member, phi, phi <= phiThreshold, nowNanos);
+            evaluate(member, phi, phi <= phiThreshold, nowNanos);
             if (mayBeOld && member.isLive() && member.maySucceed()) {
                 successor = identity;
                 successorOfSelf |= Successors.hasTakenNodeId(identity, self);
             }
         }
-        over.forEach(members::remove);
-        over.clear();
+        expired.forEach(members::remove);
+        expired.clear();
         noticeSuccessor(successorOfSelf);
     }
 
-    private void judge(Member member, double phi, boolean beats, long nowNanos) {
+    private void evaluate(Member member, double phi, boolean beats, long nowNanos) {
         boolean live = beats && !member.isRetired() && !member.isLeaving() && !member.isGone();
         if (live && !member.isLive()) {
             members.becomeLive(member, nowNanos);
@@ -112,7 +112,7 @@ public final class LivenessSweep {
         long graceNanos = members.config().deadNodeGrace().toNanos();
         members.setScheduledForDeletion(member, deadNanos > graceNanos / 2);
         if (deadNanos >= graceNanos) {
-            over.add(member);
+            expired.add(member);
         }
     }
 
@@ -122,8 +122,8 @@ public final class LivenessSweep {
             effects.notice(
                     Effect.Notice.Kind.SUPERSEDED,
                     now
-                            ? "a live member has our node id with a greater generation; this node is not ready"
-                            : "no live member has our node id with a greater generation any more");
+                            ? "a live member has this node's id with a greater generation, so this node is not ready; stop one of the two"
+                            : "no live member has this node's id with a greater generation any more");
         }
     }
 }

@@ -20,8 +20,8 @@ public final class RelayedHeartbeatBatch {
             ThreadLocal.withInitial(RelayedHeartbeatBatch::new);
 
     /** Validates a heartbeat that is not a small increase and may be significant. */
-    public interface Judge {
-        void weigh(int slot, long heartbeat);
+    public interface Validator {
+        void validate(int slot, long heartbeat);
     }
 
     private int[] slots = {};
@@ -31,14 +31,14 @@ public final class RelayedHeartbeatBatch {
     private RelayedHeartbeatBatch() {}
 
     /** Returns an empty batch with the given capacity. It is valid until the next call on this thread. */
-    public static RelayedHeartbeatBatch begin(int most) {
-        RelayedHeartbeatBatch hearsay = OF_THREAD.get();
-        if (hearsay.slots.length < most) {
-            hearsay.slots = new int[SlotArrays.roomFor(most)];
-            hearsay.heartbeats = new long[hearsay.slots.length];
+    public static RelayedHeartbeatBatch begin(int capacity) {
+        RelayedHeartbeatBatch batch = OF_THREAD.get();
+        if (batch.slots.length < capacity) {
+            batch.slots = new int[SlotArrays.capacityFor(capacity)];
+            batch.heartbeats = new long[batch.slots.length];
         }
-        hearsay.size = 0;
-        return hearsay;
+        batch.size = 0;
+        return batch;
     }
 
     /** Adds a heartbeat. A batch may hold at most one per member. */
@@ -48,35 +48,35 @@ public final class RelayedHeartbeatBatch {
     }
 
     /** Applies all heartbeats of the batch. */
-    public void enter(MemberRegistry members, long listenedNanos, long nowNanos, Judge judge) {
+    public void apply(MemberRegistry members, long listenedNanos, long nowNanos, Validator validator) {
         if (members.config().authenticated()) {
-            HeartbeatArrivals.heard(members, slots, riseOnTrust(members.cluster, judge), listenedNanos);
+            HeartbeatArrivals.heard(members, slots, acceptAuthenticated(members.cluster, validator), listenedNanos);
             return;
         }
-        int risen = risePlainly(members.heartbeats, nowNanos);
-        passOn(members.heartbeats, risen, nowNanos);
+        int risen = tryAcceptSmallRise(members.heartbeats, nowNanos);
+        relay(members.heartbeats, risen, nowNanos);
         HeartbeatArrivals.heard(members, slots, risen, listenedNanos);
         for (int i = risen; i < size; i++) {
             if (members.heartbeats.mayMatter(slots[i], heartbeats[i], members.detector.phi(slots[i], listenedNanos))) {
-                judge.weigh(slots[i], heartbeats[i]);
+                validator.validate(slots[i], heartbeats[i]);
             }
         }
     }
 
     /** Accepts the small increases, moves them to the front, and returns their number. */
-    private int risePlainly(HeartbeatTable known, long nowNanos) {
+    private int tryAcceptSmallRise(HeartbeatTable known, long nowNanos) {
         int risen = 0;
         for (int i = 0; i < size; i++) {
-            if (known.risePlainly(slots[i], heartbeats[i], nowNanos)) {
+            if (known.tryAcceptSmallRise(slots[i], heartbeats[i], nowNanos)) {
                 swap(i, risen++);
             }
         }
         return risen;
     }
 
-    private void passOn(HeartbeatTable known, int count, long nowNanos) {
+    private void relay(HeartbeatTable known, int count, long nowNanos) {
         for (int i = 0; i < count; i++) {
-            known.passOn(slots[i], heartbeats[i], nowNanos);
+            known.relay(slots[i], heartbeats[i], nowNanos);
         }
     }
 
@@ -86,7 +86,7 @@ public final class RelayedHeartbeatBatch {
      * refute such a one. A slightly forged value counts even if it was refuted, because a member that learns of a
      * greater heartbeat of its own continues from there. Returns the number of increases, and keeps only their slots.
      */
-    private int riseOnTrust(ClusterState cluster, Judge judge) {
+    private int acceptAuthenticated(ClusterState cluster, Validator validator) {
         int risen = 0;
         for (int i = 0; i < size; i++) {
             int slot = slots[i];
@@ -99,7 +99,7 @@ public final class RelayedHeartbeatBatch {
                 slots[risen] = slot;
                 risen += Integer.signum(rise);
             } else {
-                judge.weigh(slot, heartbeats[i]);
+                validator.validate(slot, heartbeats[i]);
             }
         }
         return risen;

@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class SuspectSelector {
     /** The maximum number of probes per round. When many members fall silent at once, more probes would not help. */
-    private static final int MOST = 2;
+    private static final int MAX_PROBES = 2;
 
     /** Probing starts this many rounds before the timeout, because each probe may be lost. */
     private static final int ROUNDS_BEFORE = 4;
@@ -33,7 +33,7 @@ public final class SuspectSelector {
     private boolean active;
     private double threshold;
     private double intervalNanos;
-    private final List<Suspect> toAsk = new ArrayList<>(MOST + 1);
+    private final List<Suspect> toProbe = new ArrayList<>(MAX_PROBES + 1);
     private long sweep;
     private double soonestNanos;
 
@@ -46,7 +46,7 @@ public final class SuspectSelector {
         active = config.detector().rule().asksFirst();
         threshold = config.detector().phiThreshold();
         intervalNanos = config.gossipInterval().toNanos();
-        toAsk.clear();
+        toProbe.clear();
         soonestNanos = Double.POSITIVE_INFINITY;
         sweep++;
     }
@@ -57,15 +57,15 @@ public final class SuspectSelector {
      * left.
      */
     public void consider(Member member, double phi) {
-        if (active && isWorthALook(phi)) {
+        if (active && isSuspicious(phi)) {
             double leftNanos = (1 - phi / threshold) * detector.detectionTimeoutNanos(member.slot());
             soonestNanos = Math.min(soonestNanos, leftNanos + BEYOND_NANOS);
         }
-        if (active && isWorthALook(phi) && isNearVerdict(member, phi)) {
-            toAsk.add(new Suspect(member, phi));
-            if (toAsk.size() > MOST) {
-                toAsk.sort(IN_TURN);
-                toAsk.remove(MOST);
+        if (active && isSuspicious(phi) && isNearVerdict(member, phi)) {
+            toProbe.add(new Suspect(member, phi));
+            if (toProbe.size() > MAX_PROBES) {
+                toProbe.sort(IN_TURN);
+                toProbe.remove(MAX_PROBES);
             }
         }
     }
@@ -73,12 +73,12 @@ public final class SuspectSelector {
     /**
      * {@return the nanoseconds until the first suspect is dead if it stays silent, or infinity if there is no suspect}
      */
-    public double soonestVerdictNanos() {
+    public double earliestTimeoutNanos() {
         return soonestNanos;
     }
 
     /** Returns whether phi is high enough for {@link #consider} to find a member near its timeout. */
-    public boolean isWorthALook(double phi) {
+    public boolean isSuspicious(double phi) {
         return phi > threshold / 2;
     }
 
@@ -88,9 +88,9 @@ public final class SuspectSelector {
     }
 
     /** Returns the suspects to probe, and records them as probed. */
-    public List<Member> toAsk() {
+    public List<Member> toProbe() {
         List<Member> asked = new ArrayList<>();
-        for (Suspect suspect : toAsk) {
+        for (Suspect suspect : toProbe) {
             suspect.member.markProbed(sweep);
             asked.add(suspect.member);
         }

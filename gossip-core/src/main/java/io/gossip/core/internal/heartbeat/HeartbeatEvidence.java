@@ -5,7 +5,7 @@ import static io.gossip.core.internal.heartbeat.HeartbeatValidator.isAbove;
 
 /** A rising sequence of heartbeats that contradicts the accepted one, and its weight as evidence. */
 final class HeartbeatEvidence {
-    private static final int PATIENCE = 8;
+    private static final int MAX_MISSES = 8;
 
     long reached;
     long nanos;
@@ -13,9 +13,9 @@ final class HeartbeatEvidence {
     int misses;
 
     /** Follows an increase up to a limit. Starts over if other values fall short of the reached one too often. */
-    void follow(long heartbeat, long mostRise, int weightOfRise, long nowNanos) {
-        boolean begins = reached == 0 || (isAbove(reached, heartbeat) && ++misses >= PATIENCE);
-        if (begins || (isAbove(heartbeat, reached) && !isAbove(heartbeat - reached, mostRise))) {
+    void follow(long heartbeat, long maxRise, int weightOfRise, long nowNanos) {
+        boolean begins = reached == 0 || (isAbove(reached, heartbeat) && ++misses >= MAX_MISSES);
+        if (begins || (isAbove(heartbeat, reached) && !isAbove(heartbeat - reached, maxRise))) {
             weight = begins ? 0 : weight + weightOfRise;
             reached = heartbeat;
             nanos = nowNanos;

@@ -30,13 +30,13 @@ public final class HeartbeatRelayLimiter {
     /** The maximum rate of the relayed heartbeat, as a multiple of the member's own rate. */
     private static final int HEADROOM = 2;
 
-    private static final long MOST_PER_SECOND = 1_000_000;
+    private static final long MAX_PER_SECOND = 1_000_000;
 
-    private static final long NO_OVERFLOW_NANOS = Long.MAX_VALUE / (HEADROOM * MOST_PER_SECOND);
+    private static final long NO_OVERFLOW_NANOS = Long.MAX_VALUE / (HEADROOM * MAX_PER_SECOND);
 
     // indexed by slot
-    private byte[] room = {}; // the unused part of a step
-    private long[] roomNanos = {};
+    private byte[] credit = {}; // the unused part of a step
+    private long[] creditNanos = {};
     private boolean[] timed = {};
 
     /** The member's heartbeat rate, or 0 until enough direct heartbeats have arrived. */
@@ -48,18 +48,18 @@ public final class HeartbeatRelayLimiter {
 
     /** Initializes or resets a slot. It must be called before any other method for that slot. */
     public void start(int member) {
-        if (member >= room.length) {
-            makeRoom(SlotArrays.roomFor(member));
+        if (member >= credit.length) {
+            grow(SlotArrays.capacityFor(member));
         }
-        room[member] = STEP;
+        credit[member] = STEP;
         timed[member] = false;
         perSecond[member] = 0;
         marked[member] = false;
     }
 
-    private void makeRoom(int slots) {
-        room = Arrays.copyOf(room, slots);
-        roomNanos = Arrays.copyOf(roomNanos, slots);
+    private void grow(int slots) {
+        credit = Arrays.copyOf(credit, slots);
+        creditNanos = Arrays.copyOf(creditNanos, slots);
         timed = Arrays.copyOf(timed, slots);
         perSecond = Arrays.copyOf(perSecond, slots);
         marked = Arrays.copyOf(marked, slots);
@@ -67,35 +67,35 @@ public final class HeartbeatRelayLimiter {
         markedNanos = Arrays.copyOf(markedNanos, slots);
     }
 
-    /** Returns the value that replaces {@code told} after a direct heartbeat. Heartbeats may arrive out of order. */
-    public long afterOwnVoice(int member, long told, long stated, long nowNanos) {
-        learnPace(member, stated, nowNanos);
-        if (Long.compareUnsigned(stated, told) <= 0) {
-            return told;
+    /** Returns the value that replaces {@code relayed} after a direct heartbeat. Heartbeats may arrive out of order. */
+    public long afterDirect(int member, long relayed, long stated, long nowNanos) {
+        learnRate(member, stated, nowNanos);
+        if (Long.compareUnsigned(stated, relayed) <= 0) {
+            return relayed;
         }
-        leaveRoom(member, STEP, nowNanos);
+        storeCredit(member, STEP, nowNanos);
         return stated;
     }
 
     /**
-     * Returns the value that replaces {@code told} after a relayed heartbeat.
+     * Returns the value that replaces {@code relayed} after a relayed heartbeat.
      *
-     * @param believed the accepted heartbeat, which must be above {@code told}
+     * @param accepted the accepted heartbeat, which must be above {@code relayed}
      * @param usualPerSecond the positive rate to assume for a member whose own rate is not known yet
      */
-    public long afterHearsay(int member, long told, long believed, int usualPerSecond, long nowNanos) {
-        int pace = perSecond[member] == 0 ? usualPerSecond : perSecond[member];
-        long grown = timed[member] ? grown(HEADROOM * (long) pace, nowNanos - roomNanos[member]) : 0;
-        long roomNow = Math.max(1, room[member] + grown);
-        long gap = believed - told;
-        long step = gap >= 0 && gap <= roomNow ? gap : roomNow;
-        leaveRoom(member, roomNow - step, nowNanos);
-        return told + step;
+    public long afterRelayed(int member, long relayed, long accepted, int usualPerSecond, long nowNanos) {
+        int rate = perSecond[member] == 0 ? usualPerSecond : perSecond[member];
+        long grown = timed[member] ? grown(HEADROOM * (long) rate, nowNanos - creditNanos[member]) : 0;
+        long available = Math.max(1, credit[member] + grown);
+        long gap = accepted - relayed;
+        long step = gap >= 0 && gap <= available ? gap : available;
+        storeCredit(member, available - step, nowNanos);
+        return relayed + step;
     }
 
-    private void leaveRoom(int member, long left, long nowNanos) {
-        room[member] = (byte) Math.min(left, STEP);
-        roomNanos[member] = nowNanos;
+    private void storeCredit(int member, long left, long nowNanos) {
+        credit[member] = (byte) Math.min(left, STEP);
+        creditNanos[member] = nowNanos;
         timed[member] = true;
     }
 
@@ -108,7 +108,7 @@ public final class HeartbeatRelayLimiter {
     }
 
     // Measures over at least a second, so that a burst of messages is not mistaken for the rate.
-    private void learnPace(int member, long stated, long nowNanos) {
+    private void learnRate(int member, long stated, long nowNanos) {
         long elapsedNanos = nowNanos - markedNanos[member];
         if (marked[member] && elapsedNanos < NANOS_PER_SECOND) {
             return;
@@ -116,7 +116,7 @@ public final class HeartbeatRelayLimiter {
         long rise = stated - markedHeartbeat[member];
         if (marked[member] && rise > 0) {
             long millis = elapsedNanos / 1_000_000;
-            perSecond[member] = (int) Math.max(1, Math.min(MOST_PER_SECOND, (long) (rise * 1_000.0 / millis)));
+            perSecond[member] = (int) Math.max(1, Math.min(MAX_PER_SECOND, (long) (rise * 1_000.0 / millis)));
         }
         marked[member] = true;
         markedHeartbeat[member] = stated;

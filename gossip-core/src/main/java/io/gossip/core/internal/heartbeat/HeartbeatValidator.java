@@ -60,29 +60,29 @@ public final class HeartbeatValidator {
     private static final long GREATEST = -1;
     private static final int CLAIM_RISES = 2;
     private static final int PROOF = 16;
-    private static final int STRONG_HEARSAY = 4;
-    private static final int WEAK_HEARSAY = 1;
+    private static final int STRONG_EVIDENCE = 4;
+    private static final int WEAK_EVIDENCE = 1;
 
-    private final MeanHeartbeatIncrements usualRises = new MeanHeartbeatIncrements();
+    private final MeanHeartbeatIncrements meanIncrements = new MeanHeartbeatIncrements();
 
-    private float hearsayPhi;
-    private int hearsayGaps; // the same value, rounded down
+    private float evidencePhi;
+    private int evidenceIntervals; // the same value, rounded down
 
     // indexed by slot
-    private long[] believed = {};
+    private long[] accepted = {};
     private long[] floor = {};
     private boolean[] timed = {};
     private long[] riseNanos = {};
     private boolean[] leapt = {};
     private int[] perSecond = {};
-    private @Nullable Doubts[] doubts = {};
+    private @Nullable Evidence[] evidence = {};
 
     /** The evidence against the accepted heartbeat. There is usually none, so it is created on demand. */
-    private static final class Doubts {
+    private static final class Evidence {
         final HeartbeatEvidence claim = new HeartbeatEvidence();
         final HeartbeatEvidence lower = new HeartbeatEvidence();
-        long disowned;
-        long ownLower;
+        long refuted;
+        long directLower;
     }
 
     /** The result of validating a heartbeat. */
@@ -116,7 +116,7 @@ public final class HeartbeatValidator {
         }
 
         /** {@return whether the accepted heartbeat does not continue the previous sequence} */
-        public boolean startsAnew() {
+        public boolean startsNewSequence() {
             return this == FIRST || this == REFUTED || this == OUTVOTED;
         }
     }
@@ -128,13 +128,13 @@ public final class HeartbeatValidator {
 
     /** Changes the threshold, and keeps the recorded heartbeats. */
     public void reconfigure(double phiThreshold) {
-        hearsayPhi = (float) (phiThreshold / 2);
-        hearsayGaps = (int) hearsayPhi;
+        evidencePhi = (float) (phiThreshold / 2);
+        evidenceIntervals = (int) evidencePhi;
     }
 
     /** Returns the accepted heartbeat, or 0 if there is none yet. */
-    public long believed(int member) {
-        return believed[member];
+    public long accepted(int member) {
+        return accepted[member];
     }
 
     /**
@@ -142,51 +142,51 @@ public final class HeartbeatValidator {
      * slot.
      */
     public void start(int member, long heartbeat) {
-        if (member >= believed.length) {
-            makeRoom(SlotArrays.roomFor(member));
+        if (member >= accepted.length) {
+            grow(SlotArrays.capacityFor(member));
         }
-        believed[member] = heartbeat;
+        accepted[member] = heartbeat;
         floor[member] = 0;
         timed[member] = false;
         leapt[member] = true;
         perSecond[member] = (int) ALLOWANCE;
-        usualRises.start(member);
-        doubts[member] = null;
+        meanIncrements.start(member);
+        evidence[member] = null;
     }
 
-    private void makeRoom(int slots) {
-        believed = Arrays.copyOf(believed, slots);
+    private void grow(int slots) {
+        accepted = Arrays.copyOf(accepted, slots);
         floor = Arrays.copyOf(floor, slots);
         timed = Arrays.copyOf(timed, slots);
         riseNanos = Arrays.copyOf(riseNanos, slots);
         leapt = Arrays.copyOf(leapt, slots);
         perSecond = Arrays.copyOf(perSecond, slots);
-        doubts = Arrays.copyOf(doubts, slots);
+        evidence = Arrays.copyOf(evidence, slots);
     }
 
     /**
      * Returns whether a heartbeat is the accepted one and has been observed before, so that {@link #observe} would
      * return {@link Verdict#OLD} for any phi.
      */
-    public boolean isBelieved(int member, long heartbeat) {
-        return heartbeat == believed[member] && timed[member];
+    public boolean isAccepted(int member, long heartbeat) {
+        return heartbeat == accepted[member] && timed[member];
     }
 
     /**
      * Returns whether a relayed heartbeat could affect {@link #observe}, because it is greater or the member is silent.
      */
     public boolean mayMatter(int member, long heartbeat, double phi) {
-        return !timed[member] || isSilent(phi, hearsayPhi) || isAbove(heartbeat, believed[member]);
+        return !timed[member] || isSilent(phi, evidencePhi) || isAbove(heartbeat, accepted[member]);
     }
 
     /**
      * Validates a heartbeat from a digest.
      *
-     * @param ownVoice whether the datagram came from the member's advertised address
+     * @param isDirect whether the datagram came from the member's advertised address
      * @param phi the member's current phi, or NaN if it is undefined
      */
-    public Verdict observe(int member, long heartbeat, boolean ownVoice, double phi, long nowNanos) {
-        if (believed[member] == 0 && heartbeat != 0) {
+    public Verdict observe(int member, long heartbeat, boolean isDirect, double phi, long nowNanos) {
+        if (accepted[member] == 0 && heartbeat != 0) {
             start(member, heartbeat);
             startClock(member, nowNanos);
             return Verdict.FIRST;
@@ -194,34 +194,33 @@ public final class HeartbeatValidator {
         if (!timed[member]) {
             startClock(member, nowNanos);
         }
-        if (isAbove(heartbeat, believed[member])) {
-            return judgeRise(member, heartbeat, ownVoice, phi, nowNanos);
+        if (isAbove(heartbeat, accepted[member])) {
+            return validateRise(member, heartbeat, isDirect, phi, nowNanos);
         }
-        if (heartbeat == 0 || heartbeat == believed[member]) {
+        if (heartbeat == 0 || heartbeat == accepted[member]) {
             return Verdict.OLD;
         }
-        boolean proven = ownVoice
-                ? refutesByOwnVoice(member, heartbeat, phi)
-                : refutesByHearsay(member, heartbeat, phi, nowNanos);
+        boolean proven =
+                isDirect ? refutesDirectly(member, heartbeat, phi) : refutesByRelay(member, heartbeat, phi, nowNanos);
         if (!proven) {
             return Verdict.OLD;
         }
         refute(member, heartbeat, nowNanos);
-        return ownVoice || !Double.isNaN(phi) ? Verdict.REFUTED : Verdict.OUTVOTED;
+        return isDirect || !Double.isNaN(phi) ? Verdict.REFUTED : Verdict.OUTVOTED;
     }
 
-    private Verdict judgeRise(int member, long heartbeat, boolean ownVoice, double phi, long nowNanos) {
-        long rise = heartbeat - believed[member];
+    private Verdict validateRise(int member, long heartbeat, boolean isDirect, double phi, long nowNanos) {
+        long rise = heartbeat - accepted[member];
         long elapsedNanos = nowNanos - riseNanos[member];
         boolean byMuch = isAbove(rise, ALLOWANCE) && isAbove(rise, allowance(perSecond[member], elapsedNanos));
-        if (!ownVoice && heartbeat == disowned(member)) {
+        if (!isDirect && heartbeat == refuted(member)) {
             return Verdict.DISOWNED;
         }
-        if (!ownVoice && byMuch) {
-            return judgeClaim(member, heartbeat, phi, nowNanos);
+        if (!isDirect && byMuch) {
+            return validateClaim(member, heartbeat, phi, nowNanos);
         }
         if (byMuch) {
-            learnPace(member, rise, elapsedNanos);
+            learnRate(member, rise, elapsedNanos);
         }
         return rise(member, heartbeat, phi, nowNanos);
     }
@@ -230,13 +229,13 @@ public final class HeartbeatValidator {
      * Accepts a heartbeat if {@link #observe} would for any source and any phi: it is greater, it is no leap, and there
      * is no contrary evidence. Returns whether it did.
      */
-    public boolean risePlainly(int member, long heartbeat, long nowNanos) {
-        long rise = heartbeat - believed[member];
+    public boolean tryAcceptSmallRise(int member, long heartbeat, long nowNanos) {
+        long rise = heartbeat - accepted[member];
         boolean isPlain = isGreaterByLittle(member, heartbeat)
-                && doubts[member] == null
-                && usualRises.isWithin(member, rise, hearsayGaps);
+                && evidence[member] == null
+                && meanIncrements.isWithin(member, rise, evidenceIntervals);
         if (isPlain) {
-            usualRises.learn(member, rise);
+            meanIncrements.learn(member, rise);
             leapt[member] = false;
             advance(member, heartbeat, nowNanos);
         }
@@ -245,59 +244,59 @@ public final class HeartbeatValidator {
 
     /** Continues from a heartbeat that was accepted without validation in the meantime, if it is greater. */
     public void resume(int member, long heartbeat, long nowNanos) {
-        if (isAbove(heartbeat, believed[member])) {
-            believe(member, heartbeat, nowNanos, Verdict.RISE);
+        if (isAbove(heartbeat, accepted[member])) {
+            accept(member, heartbeat, nowNanos, Verdict.RISE);
             floor[member] = heartbeat;
             leapt[member] = false;
         }
     }
 
     private boolean isGreaterByLittle(int member, long heartbeat) {
-        long before = believed[member];
+        long before = accepted[member];
         return before > 0 && heartbeat > before && heartbeat - before <= ALLOWANCE;
     }
 
     private Verdict rise(int member, long heartbeat, double phi, long nowNanos) {
-        long rise = heartbeat - believed[member];
-        leapt[member] = isLeap(rise, usualRises.of(member), phi, hearsayPhi);
-        usualRises.learn(member, rise);
-        return believe(member, heartbeat, nowNanos, Verdict.RISE);
+        long rise = heartbeat - accepted[member];
+        leapt[member] = isLeap(rise, meanIncrements.of(member), phi, evidencePhi);
+        meanIncrements.learn(member, rise);
+        return accept(member, heartbeat, nowNanos, Verdict.RISE);
     }
 
-    private Verdict judgeClaim(int member, long heartbeat, double phi, long nowNanos) {
-        HeartbeatEvidence claim = doubts(member).claim;
+    private Verdict validateClaim(int member, long heartbeat, double phi, long nowNanos) {
+        HeartbeatEvidence claim = evidence(member).claim;
         long step = heartbeat - claim.reached;
         long stepNanos = nowNanos - claim.nanos;
         int risesBefore = claim.weight;
         claim.follow(heartbeat, FASTEST_PER_SECOND + allowance(FASTEST_PER_SECOND, stepNanos), 1, nowNanos);
-        if (claim.weight <= risesBefore || claim.weight < CLAIM_RISES || !isSilent(phi, hearsayPhi)) {
+        if (claim.weight <= risesBefore || claim.weight < CLAIM_RISES || !isSilent(phi, evidencePhi)) {
             return Verdict.HELD;
         }
-        learnPace(member, step, stepNanos);
+        learnRate(member, step, stepNanos);
         leapt[member] = true;
-        return believe(member, heartbeat, nowNanos, Verdict.ADOPTED_JUMP);
+        return accept(member, heartbeat, nowNanos, Verdict.ADOPTED_JUMP);
     }
 
     // Reordered datagrams cannot cause this: they arrive within a mean inter-arrival time, and the second value must be
     // greater. The comparison is always with the latest direct value, so that a forged one cannot block it.
-    private boolean refutesByOwnVoice(int member, long heartbeat, double phi) {
+    private boolean refutesDirectly(int member, long heartbeat, double phi) {
         boolean isAboveFloor = isAbove(heartbeat, floor[member]);
-        if (!isSilent(phi, Math.min(1, hearsayPhi)) || (isAboveFloor && !leapt[member])) {
+        if (!isSilent(phi, Math.min(1, evidencePhi)) || (isAboveFloor && !leapt[member])) {
             return false;
         }
-        Doubts there = doubts(member);
-        boolean rises = there.ownLower != 0 && isAbove(heartbeat, there.ownLower);
-        there.ownLower = heartbeat;
+        Evidence current = evidence(member);
+        boolean rises = current.directLower != 0 && isAbove(heartbeat, current.directLower);
+        current.directLower = heartbeat;
         return rises || isAboveFloor;
     }
 
-    private boolean refutesByHearsay(int member, long heartbeat, double phi, long nowNanos) {
-        if (!isSilent(phi, hearsayPhi)) {
+    private boolean refutesByRelay(int member, long heartbeat, double phi, long nowNanos) {
+        if (!isSilent(phi, evidencePhi)) {
             return false;
         }
-        HeartbeatEvidence lower = doubts(member).lower;
+        HeartbeatEvidence lower = evidence(member).lower;
         boolean isBelowLeap = leapt[member] && isAbove(heartbeat, floor[member]);
-        lower.follow(heartbeat, GREATEST, isBelowLeap ? STRONG_HEARSAY : WEAK_HEARSAY, nowNanos);
+        lower.follow(heartbeat, GREATEST, isBelowLeap ? STRONG_EVIDENCE : WEAK_EVIDENCE, nowNanos);
         return lower.weight >= PROOF;
     }
 
@@ -305,32 +304,32 @@ public final class HeartbeatValidator {
      * Returns whether an increase was unusually large for its time, which phi gives in mean inter-arrival times. The
      * real heartbeat overtakes a smaller excess before relayed values would count against it.
      */
-    static boolean isLeap(long rise, float usualRise, double phi, float hearsayPhi) {
+    static boolean isLeap(long rise, float usualRise, double phi, float evidencePhi) {
         double gaps = Double.isNaN(phi) ? 0 : phi;
-        return rise < 0 || rise > usualRise * (gaps + hearsayPhi);
+        return rise < 0 || rise > usualRise * (gaps + evidencePhi);
     }
 
-    private Verdict believe(int member, long heartbeat, long nowNanos, Verdict verdict) {
+    private Verdict accept(int member, long heartbeat, long nowNanos, Verdict verdict) {
         advance(member, heartbeat, nowNanos);
-        if (doubts[member] != null) {
-            long disowned = disowned(member);
-            doubtAnew(member, isAbove(disowned, heartbeat) ? disowned : 0);
+        if (evidence[member] != null) {
+            long refuted = refuted(member);
+            resetEvidence(member, isAbove(refuted, heartbeat) ? refuted : 0);
         }
         return verdict;
     }
 
     private void advance(int member, long heartbeat, long nowNanos) {
-        floor[member] = believed[member];
-        believed[member] = heartbeat;
+        floor[member] = accepted[member];
+        accepted[member] = heartbeat;
         startClock(member, nowNanos);
     }
 
     private void refute(int member, long heartbeat, long nowNanos) {
-        doubtAnew(member, believed[member]);
-        believed[member] = heartbeat;
+        resetEvidence(member, accepted[member]);
+        accepted[member] = heartbeat;
         floor[member] = heartbeat;
         perSecond[member] = (int) ALLOWANCE;
-        usualRises.start(member);
+        meanIncrements.start(member);
         startClock(member, nowNanos);
     }
 
@@ -339,31 +338,31 @@ public final class HeartbeatValidator {
         timed[member] = true;
     }
 
-    private Doubts doubts(int member) {
-        Doubts there = doubts[member];
-        if (there == null) {
-            there = new Doubts();
-            doubts[member] = there;
+    private Evidence evidence(int member) {
+        Evidence current = evidence[member];
+        if (current == null) {
+            current = new Evidence();
+            evidence[member] = current;
         }
-        return there;
+        return current;
     }
 
     /** Returns the refuted heartbeat, or 0 if there is none. */
-    private long disowned(int member) {
-        Doubts there = doubts[member];
-        return there == null ? 0 : there.disowned;
+    private long refuted(int member) {
+        Evidence current = evidence[member];
+        return current == null ? 0 : current.refuted;
     }
 
     /** Discards the claim and the evidence, and keeps only the refuted heartbeat. */
-    private void doubtAnew(int member, long disowned) {
-        doubts[member] = null;
-        if (disowned != 0) {
-            doubts(member).disowned = disowned;
+    private void resetEvidence(int member, long refuted) {
+        evidence[member] = null;
+        if (refuted != 0) {
+            evidence(member).refuted = refuted;
         }
     }
 
     // Allows twice the observed rate, so that a member under a growing flood is still followed.
-    private void learnPace(int member, long rise, long elapsedNanos) {
+    private void learnRate(int member, long rise, long elapsedNanos) {
         long seconds = Math.max(1, elapsedNanos / NANOS_PER_SECOND);
         long pace = Long.divideUnsigned(rise, seconds);
         if (isAbove(pace, FASTEST_PER_SECOND / 2)) {

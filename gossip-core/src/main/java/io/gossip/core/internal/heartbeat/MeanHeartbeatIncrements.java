@@ -11,46 +11,46 @@ import java.util.Arrays;
  * heartbeat.
  */
 final class MeanHeartbeatIncrements {
-    private static final int PARTS = 256;
+    private static final int SCALE = 256;
 
     /** The initial value. A heartbeat rises by about ten per round. */
-    private static final int FIRST = 16;
+    private static final int INITIAL = 16;
 
     /** A cap above any real increase that still fits into an {@code int} in fixed-point form. */
-    private static final int GREATEST = 1 << 20;
+    private static final int MAX_INCREMENT = 1 << 20;
 
     /** Each increase moves the average by an eighth of the difference. */
-    private static final int REMEMBERED = 8;
+    private static final int SMOOTHING = 8;
 
     /**
      * The cap on one increase, as a multiple of the average, so that one forgery does not make the next look normal.
      */
-    private static final int MOST_LEARNT = 4;
+    private static final int MAX_SAMPLE_FACTOR = 4;
 
-    private int[] parts = {};
+    private int[] scaledMeans = {};
 
     /** Initializes or resets a slot. It must be called before any other method for that slot. */
     void start(int member) {
-        if (member >= parts.length) {
-            parts = Arrays.copyOf(parts, SlotArrays.roomFor(member));
+        if (member >= scaledMeans.length) {
+            scaledMeans = Arrays.copyOf(scaledMeans, SlotArrays.capacityFor(member));
         }
-        parts[member] = FIRST * PARTS;
+        scaledMeans[member] = INITIAL * SCALE;
     }
 
     /** Returns the average, which like every increase is at least 1. */
     float of(int member) {
-        return (float) parts[member] / PARTS;
+        return (float) scaledMeans[member] / SCALE;
     }
 
     /** Returns whether an unsigned increase is at most a multiple of the average. */
     boolean isWithin(int member, long rise, int times) {
-        return rise >= 0 && rise <= GREATEST && rise * PARTS <= (long) parts[member] * times;
+        return rise >= 0 && rise <= MAX_INCREMENT && rise * SCALE <= (long) scaledMeans[member] * times;
     }
 
     /** Adds an unsigned increase to the average. */
     void learn(int member, long rise) {
-        int usual = parts[member];
-        int beats = rise < 0 || rise > GREATEST ? GREATEST : (int) rise;
-        parts[member] = usual + (Math.min(beats * PARTS, MOST_LEARNT * usual) - usual) / REMEMBERED;
+        int usual = scaledMeans[member];
+        int beats = rise < 0 || rise > MAX_INCREMENT ? MAX_INCREMENT : (int) rise;
+        scaledMeans[member] = usual + (Math.min(beats * SCALE, MAX_SAMPLE_FACTOR * usual) - usual) / SMOOTHING;
     }
 }

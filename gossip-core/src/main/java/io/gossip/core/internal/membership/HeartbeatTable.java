@@ -18,8 +18,8 @@ import java.util.List;
 public final class HeartbeatTable {
 
     private final ClusterState cluster;
-    private final HeartbeatValidator believed;
-    private final HeartbeatRelayLimiter told = new HeartbeatRelayLimiter();
+    private final HeartbeatValidator accepted;
+    private final HeartbeatRelayLimiter relayLimiter = new HeartbeatRelayLimiter();
     private boolean isAuthenticated;
 
     /** The heartbeat rate to assume for a member whose own rate is not known yet. */
@@ -27,7 +27,7 @@ public final class HeartbeatTable {
 
     HeartbeatTable(ClusterState cluster, GossipConfig config) {
         this.cluster = cluster;
-        this.believed = new HeartbeatValidator(config.detector().phiThreshold());
+        this.accepted = new HeartbeatValidator(config.detector().phiThreshold());
         this.isAuthenticated = config.authenticated();
         this.usualPerSecond = usualPerSecond(config);
     }
@@ -39,77 +39,78 @@ public final class HeartbeatTable {
     }
 
     void reconfigure(GossipConfig wanted, List<Member> all, long nowNanos) {
-        believed.reconfigure(wanted.detector().phiThreshold());
+        accepted.reconfigure(wanted.detector().phiThreshold());
         usualPerSecond = usualPerSecond(wanted);
         if (wanted.authenticated() != isAuthenticated) {
-            all.forEach(member -> unite(member.slot(), nowNanos));
+            all.forEach(member -> synchronize(member.slot(), nowNanos));
             isAuthenticated = wanted.authenticated();
         }
     }
 
-    private void unite(int slot, long nowNanos) {
+    private void synchronize(int slot, long nowNanos) {
         resume(slot, nowNanos);
-        tellAnew(slot, believed.believed(slot));
+        restartRelay(slot, accepted.accepted(slot));
     }
 
     /** Initializes the slot of a new member. */
     void start(int slot, long heartbeat) {
-        believed.start(slot, heartbeat);
-        tellAnew(slot, heartbeat);
+        accepted.start(slot, heartbeat);
+        restartRelay(slot, heartbeat);
     }
 
-    private void tellAnew(int slot, long heartbeat) {
-        told.start(slot);
+    private void restartRelay(int slot, long heartbeat) {
+        relayLimiter.start(slot);
         cluster.heartbeat(slot, heartbeat);
     }
 
     /** Returns the accepted heartbeat, unsigned. */
-    public long believed(int slot) {
-        return isAuthenticated ? cluster.heartbeat(slot) : believed.believed(slot);
+    public long accepted(int slot) {
+        return isAuthenticated ? cluster.heartbeat(slot) : accepted.accepted(slot);
     }
 
-    /** Updates the validator. It must be called before {@link #isBelieved} and {@link #observe}. */
+    /** Updates the validator. It must be called before {@link #isAccepted} and {@link #observe}. */
     public void resume(int slot, long nowNanos) {
         if (isAuthenticated) {
-            believed.resume(slot, cluster.heartbeat(slot), nowNanos);
+            accepted.resume(slot, cluster.heartbeat(slot), nowNanos);
         }
     }
 
-    /** See {@link HeartbeatValidator#isBelieved}. */
-    public boolean isBelieved(int slot, long heartbeat) {
-        return believed.isBelieved(slot, heartbeat);
+    /** See {@link HeartbeatValidator#isAccepted}. */
+    public boolean isAccepted(int slot, long heartbeat) {
+        return accepted.isAccepted(slot, heartbeat);
     }
 
     /** See {@link HeartbeatValidator#mayMatter}. */
     public boolean mayMatter(int slot, long heartbeat, double phi) {
-        return believed.mayMatter(slot, heartbeat, phi);
+        return accepted.mayMatter(slot, heartbeat, phi);
     }
 
     /** Validates a heartbeat with {@link HeartbeatValidator#observe}, and updates the relayed one. */
-    public Verdict observe(int slot, long heartbeat, boolean ownVoice, double phi, long nowNanos) {
-        Verdict verdict = believed.observe(slot, heartbeat, ownVoice, phi, nowNanos);
+    public Verdict observe(int slot, long heartbeat, boolean isDirect, double phi, long nowNanos) {
+        Verdict verdict = accepted.observe(slot, heartbeat, isDirect, phi, nowNanos);
         if (isAuthenticated) {
-            cluster.heartbeat(slot, believed.believed(slot));
-        } else if (verdict.startsAnew()) {
-            tellAnew(slot, believed.believed(slot));
-        } else if (ownVoice) {
-            cluster.heartbeat(slot, told.afterOwnVoice(slot, cluster.heartbeat(slot), heartbeat, nowNanos));
+            cluster.heartbeat(slot, accepted.accepted(slot));
+        } else if (verdict.startsNewSequence()) {
+            restartRelay(slot, accepted.accepted(slot));
+        } else if (isDirect) {
+            cluster.heartbeat(slot, relayLimiter.afterDirect(slot, cluster.heartbeat(slot), heartbeat, nowNanos));
         } else if (verdict.isSignOfLife()) {
-            passOn(slot, believed.believed(slot), nowNanos);
+            relay(slot, accepted.accepted(slot), nowNanos);
         }
         return verdict;
     }
 
-    /** See {@link HeartbeatValidator#risePlainly}; what it believes has to be {@linkplain #passOn passed on}. */
-    public boolean risePlainly(int slot, long heartbeat, long nowNanos) {
-        return believed.risePlainly(slot, heartbeat, nowNanos);
+    /** See {@link HeartbeatValidator#tryAcceptSmallRise}; the caller must then {@linkplain #relay relay} an accepted heartbeat. */
+    public boolean tryAcceptSmallRise(int slot, long heartbeat, long nowNanos) {
+        return accepted.tryAcceptSmallRise(slot, heartbeat, nowNanos);
     }
 
     /**
      * Moves the relayed heartbeat towards an accepted one in steps, because Rust members cannot recover from a forged
      * value.
      */
-    public void passOn(int slot, long heartbeat, long nowNanos) {
-        cluster.heartbeat(slot, told.afterHearsay(slot, cluster.heartbeat(slot), heartbeat, usualPerSecond, nowNanos));
+    public void relay(int slot, long heartbeat, long nowNanos) {
+        cluster.heartbeat(
+                slot, relayLimiter.afterRelayed(slot, cluster.heartbeat(slot), heartbeat, usualPerSecond, nowNanos));
     }
 }

@@ -64,7 +64,8 @@ public final class LiveNodesPublisher {
         } catch (RuntimeException e) {
             effects.notice(
                     Effect.Notice.Kind.PREDICATE_FAILED,
-                    "the extra liveness predicate threw for " + snapshot.identity() + ": " + e);
+                    "the extra liveness predicate failed for " + snapshot.identity()
+                            + ", so that member is not published: " + e);
             return false;
         }
     }

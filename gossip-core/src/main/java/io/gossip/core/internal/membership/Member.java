@@ -19,11 +19,11 @@ public final class Member {
     /** The way in which a member became known. It decides which sources may update the member; see {@link SourceTrust}. */
     public enum Origin {
         /** A live member or a seed node listed it, or its direct heartbeats made it live. */
-        PROVEN,
+        VERIFIED,
         /** It sent a datagram from its advertised address, and is not verified yet. */
-        SPOKE,
+        SELF_ANNOUNCED,
         /** Only unverified senders listed it, and its heartbeat increased. */
-        RISEN
+        RELAYED
     }
 
     /** The state of probing whether a member that announces no protocol versions can read V1. */
@@ -99,7 +99,7 @@ public final class Member {
     public Member(NodeState node, Origin origin, long nowNanos) {
         this.node = node;
         this.origin = origin;
-        this.relayable = origin == Origin.PROVEN;
+        this.relayable = origin == Origin.VERIFIED;
         this.deadSinceNanos = nowNanos;
     }
 
@@ -127,7 +127,7 @@ public final class Member {
      * A heartbeat of such a member changes only numbers in tables. {@link MemberIndex} caches the result.
      */
     public boolean isOrdinary() {
-        return isLive() && !isStranger() && isInDigest() && !unlisted && !leaving && !retired && !sharesNodeId;
+        return isLive() && !isUnverified() && isInDigest() && !unlisted && !leaving && !retired && !sharesNodeId;
     }
 
     public boolean isInDigest() {
@@ -258,16 +258,16 @@ public final class Member {
     }
 
     /** Returns whether only unverified senders have reported the member. */
-    public boolean isStranger() {
-        return origin != Origin.PROVEN;
+    public boolean isUnverified() {
+        return origin != Origin.VERIFIED;
     }
 
     void markSelfAnnounced() {
-        origin = Origin.SPOKE;
+        origin = Origin.SELF_ANNOUNCED;
     }
 
     void markVerified() {
-        origin = Origin.PROVEN;
+        origin = Origin.VERIFIED;
         relayable = true;
     }
 

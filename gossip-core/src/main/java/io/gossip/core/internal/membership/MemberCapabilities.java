@@ -9,46 +9,46 @@ import java.util.regex.Pattern;
 /**
  * The optional features that a member announces in {@link ReservedKeys#CAN}, as comma-separated words.
  *
- * @param passesOn whether it forwards eager pushes: {@code push}
- * @param givesReceipts whether it responds to receipt requests: {@code receipts}
+ * @param forwardsPushes whether it forwards eager pushes: {@code push}
+ * @param supportsReceipts whether it responds to receipt requests: {@code receipts}
  * @param intervalMillis its gossip interval in milliseconds, as in {@code interval=1000}, or 0 if it announces none
  */
-public record MemberCapabilities(boolean passesOn, boolean givesReceipts, long intervalMillis) {
+public record MemberCapabilities(boolean forwardsPushes, boolean supportsReceipts, long intervalMillis) {
     static final MemberCapabilities NONE = new MemberCapabilities(false, false, 0);
 
     private static final String PUSH = "push";
     private static final String RECEIPTS = "receipts";
     private static final String INTERVAL = "interval=";
-    private static final Pattern TOLD_INTERVAL = Pattern.compile(INTERVAL + "[0-9]{1,9}");
+    private static final Pattern INTERVAL_WORD = Pattern.compile(INTERVAL + "[0-9]{1,9}");
 
-    private record Read(String said, MemberCapabilities abilities) {}
+    private record Parsed(String text, MemberCapabilities abilities) {}
 
     /**
      * The last parsed value. The members of a cluster mostly announce the same, and each parses that of every other.
      */
-    private static volatile Read last = new Read("", NONE);
+    private static volatile Parsed last = new Parsed("", NONE);
 
-    static MemberCapabilities of(String said) {
-        Read read = last;
-        if (!read.said.equals(said)) {
-            read = new Read(said, parse(said));
+    static MemberCapabilities of(String text) {
+        Parsed read = last;
+        if (!read.text.equals(text)) {
+            read = new Parsed(text, parse(text));
             last = read;
         }
         return read.abilities;
     }
 
-    private static MemberCapabilities parse(String said) {
-        boolean passesOn = false;
-        boolean givesReceipts = false;
+    private static MemberCapabilities parse(String text) {
+        boolean forwardsPushes = false;
+        boolean supportsReceipts = false;
         long intervalMillis = 0;
-        for (String word : said.split(",", -1)) {
-            passesOn |= word.equals(PUSH);
-            givesReceipts |= word.equals(RECEIPTS);
-            if (TOLD_INTERVAL.matcher(word).matches()) {
+        for (String word : text.split(",", -1)) {
+            forwardsPushes |= word.equals(PUSH);
+            supportsReceipts |= word.equals(RECEIPTS);
+            if (INTERVAL_WORD.matcher(word).matches()) {
                 intervalMillis = Long.parseLong(word.substring(INTERVAL.length()));
             }
         }
-        return new MemberCapabilities(passesOn, givesReceipts, intervalMillis);
+        return new MemberCapabilities(forwardsPushes, supportsReceipts, intervalMillis);
     }
 
     /** {@return the engine's new words, followed by those words of the former value that other modules had added} */
@@ -66,10 +66,10 @@ public record MemberCapabilities(boolean passesOn, boolean givesReceipts, long i
     @Override
     public String toString() {
         List<String> words = new ArrayList<>();
-        if (passesOn) {
+        if (forwardsPushes) {
             words.add(PUSH);
         }
-        if (givesReceipts) {
+        if (supportsReceipts) {
             words.add(RECEIPTS);
         }
         if (intervalMillis > 0) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * members, the cost is dominated by cache misses.
  */
 public final class MemberIndex {
-    private static final int NOBODY = -1;
+    private static final int NONE = -1;
 
     private final ClusterState cluster;
     private final Map<NodeIdentity, Member> byIdentity = new HashMap<>();
@@ -47,7 +47,7 @@ public final class MemberIndex {
     public void add(Member member) {
         int slot = member.slot();
         if (slot >= bySlot.length) {
-            makeRoom(SlotArrays.roomFor(slot));
+            grow(SlotArrays.capacityFor(slot));
         }
         byIdentity.put(member.identity(), member);
         bySlot[slot] = member;
@@ -57,7 +57,7 @@ public final class MemberIndex {
         mentioned[slot] = false;
     }
 
-    private void makeRoom(int length) {
+    private void grow(int length) {
         bySlot = Arrays.copyOf(bySlot, length);
         addresses = Arrays.copyOf(addresses, length);
         addressHashes = Arrays.copyOf(addressHashes, length);
@@ -78,7 +78,7 @@ public final class MemberIndex {
     public Member at(int slot) {
         Member member = bySlot[slot];
         if (member == null) {
-            throw new IllegalArgumentException("nobody has slot " + slot);
+            throw new IllegalArgumentException("no member has slot " + slot);
         }
         return member;
     }
@@ -104,7 +104,7 @@ public final class MemberIndex {
         }
         Member member = byIdentity.get(identity);
         if (member == null) {
-            return NOBODY;
+            return NONE;
         }
         found = member.position();
         return member.slot();
@@ -162,7 +162,7 @@ public final class MemberIndex {
         for (int i = 0; i < all.size(); i++) {
             Member member = byIdentity.get(all.get(i));
             if (member != null) {
-                member.reindex(sorted.size(), haveOneNodeId(all, i - 1) || haveOneNodeId(all, i));
+                member.reindex(sorted.size(), haveSameNodeId(all, i - 1) || haveSameNodeId(all, i));
                 sorted.add(member);
                 update(member);
             }
@@ -170,7 +170,7 @@ public final class MemberIndex {
         return sorted;
     }
 
-    private static boolean haveOneNodeId(List<NodeIdentity> all, int i) {
+    private static boolean haveSameNodeId(List<NodeIdentity> all, int i) {
         return i >= 0
                 && i + 1 < all.size()
                 && all.get(i).nodeId().equals(all.get(i + 1).nodeId());

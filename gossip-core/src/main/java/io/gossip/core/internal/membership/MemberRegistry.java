@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  * observer can see emits its event here, and only here.
  */
 public final class MemberRegistry {
-    private static final int RISES_OF_A_VOICE = 2;
+    private static final int HEARTBEATS_TO_VERIFY = 2;
 
     public final ClusterState cluster;
     public final NodeState self;
     public final SourceTrust trust = new SourceTrust(this::config);
-    public final UnverifiedMembers strangers;
+    public final UnverifiedMembers unverified;
     public final DeadNodeMemory deadNodes;
     public final MemberIndex index;
     public final PhiAccrualDetector detector;
@@ -45,9 +45,9 @@ public final class MemberRegistry {
 
     private GossipConfig config;
     private final EffectBuffer effects;
-    private final NodeIdLookup namesakes;
+    private final NodeIdLookup nodeIds;
     private long digestVersion;
-    private long standingVersion;
+    private long livenessVersion;
     private long listingVersion;
     private long revivals;
 
@@ -58,11 +58,11 @@ public final class MemberRegistry {
                 config.sharedInstances() == null ? new ClusterState() : new ClusterState(config.sharedInstances());
         this.self = cluster.create(config.self());
         this.index = new MemberIndex(cluster);
-        this.namesakes = new NodeIdLookup(cluster, index);
+        this.nodeIds = new NodeIdLookup(cluster, index);
         this.detector = new PhiAccrualDetector(config.detector());
         this.heartbeats = new HeartbeatTable(cluster, config);
-        this.strangers = new UnverifiedMembers(this::config);
-        this.sender = new DigestSender(index, strangers);
+        this.unverified = new UnverifiedMembers(this::config);
+        this.sender = new DigestSender(index, unverified);
         this.deadNodes = new DeadNodeMemory(config.deadNodeMemory());
         this.hearing = config.detector().rule().hearing(config.gossipInterval().toNanos(), config.fanout());
     }
@@ -120,7 +120,7 @@ public final class MemberRegistry {
     /**
      * Returns whether another member could be at an address: it is not the local one, and datagrams can be sent to it.
      */
-    public boolean canBeElsewhere(GossipAddress address) {
+    public boolean isPeerAddress(GossipAddress address) {
         return !address.equals(config.self().gossipAddress()) && !address.isWildcard() && address.port() != 0;
     }
 
@@ -133,17 +133,12 @@ public final class MemberRegistry {
         return digestVersion;
     }
 
-    /** Returns a number that increases whenever that set or the liveness of a member changes. */
-    public long standingVersion() {
-        return digestVersion + standingVersion;
-    }
-
     /**
      * Returns a number that increases whenever a member is added, removed, unlisted or relisted, or its liveness
      * changes.
      */
     public long peersVersion() {
-        return cluster.membershipVersion() + standingVersion + listingVersion;
+        return cluster.membershipVersion() + livenessVersion + listingVersion;
     }
 
     public Member admit(NodeIdentity identity, Member.Origin origin, long heartbeat, long nowNanos) {
@@ -155,23 +150,23 @@ public final class MemberRegistry {
         index.add(member);
         detector.begin(member.slot());
         heartbeats.start(member.slot(), heartbeat);
-        if (member.isStranger()) {
-            strangers.add(member);
+        if (member.isUnverified()) {
+            unverified.add(member);
         }
         digestVersion += member.isInDigest() ? 1 : 0;
         effects.changed(new ClusterEvent.MemberJoined(member.identity()));
-        namesakes.warnOfTwin(member.identity(), effects);
+        nodeIds.warnOfDuplicate(member.identity(), effects);
         return member;
     }
 
     /** Marks a member as verified, because a trusted source listed it or its direct heartbeats made it live. */
-    public void prove(Member member) {
-        if (member.isStranger()) {
-            strangers.remove(member);
+    public void verify(Member member) {
+        if (member.isUnverified()) {
+            unverified.remove(member);
             member.markVerified();
             digestVersion++;
             if (member.wasEverLive()) {
-                trust.becameAcquainted(addressOf(member));
+                trust.becameKnown(addressOf(member));
             }
             if (member.isLive()) {
                 trust.becameLive(addressOf(member));
@@ -184,7 +179,7 @@ public final class MemberRegistry {
     public void selfAnnounced(Member member) {
         member.markSelfAnnounced();
         if (member.isLive()) {
-            prove(member);
+            verify(member);
         }
     }
 
@@ -195,19 +190,19 @@ public final class MemberRegistry {
         }
         boolean first = !member.wasEverLive();
         member.markLive();
-        standingVersion++;
+        livenessVersion++;
         setScheduledForDeletion(member, false);
         revivals += first ? 0 : 1;
 
-        if (member.origin() == Member.Origin.SPOKE
-                && (!startsQuickly() || member.directHeartbeats() >= RISES_OF_A_VOICE)) {
-            prove(member);
-        } else if (member.origin() == Member.Origin.PROVEN) {
+        if (member.origin() == Member.Origin.SELF_ANNOUNCED
+                && (!startsQuickly() || member.directHeartbeats() >= HEARTBEATS_TO_VERIFY)) {
+            verify(member);
+        } else if (member.origin() == Member.Origin.VERIFIED) {
             if (first) {
-                trust.becameAcquainted(addressOf(member));
+                trust.becameKnown(addressOf(member));
             }
             trust.becameLive(addressOf(member));
-        } else if (!member.isRelayable() && strangers.takeShare(nowNanos)) {
+        } else if (!member.isRelayable() && unverified.tryTakeRelayPermit(nowNanos)) {
             member.allowRelaying();
             digestVersion++;
         }
@@ -216,7 +211,7 @@ public final class MemberRegistry {
     }
 
     /** With quick start, makes a member live as soon as its heartbeat arrives. Otherwise the next round decides. */
-    public void greet(Member member, long listenedNanos, long nowNanos) {
+    public void tryBecomeLive(Member member, long listenedNanos, long nowNanos) {
         if (!startsQuickly()
                 || member.isLive()
                 || member.isLeaving()
@@ -224,7 +219,7 @@ public final class MemberRegistry {
                 || !detector.isLive(member.slot(), listenedNanos)) {
             return;
         }
-        List<Member> others = namesakes.of(member);
+        List<Member> others = nodeIds.of(member);
         boolean isReplaced = Successors.hasTakenNodeId(self.identity(), member.identity())
                 || others.stream()
                         .anyMatch(other -> other.isLive()
@@ -248,13 +243,13 @@ public final class MemberRegistry {
      * Records an increase of an unverified member's direct heartbeat. With quick start, one increase makes the member
      * live. Anyone can forge that with two datagrams, so the limits for unverified members apply until the second.
      */
-    public void spoke(Member member) {
-        if (member.origin() != Member.Origin.SPOKE) {
+    public void directHeartbeatRose(Member member) {
+        if (member.origin() != Member.Origin.SELF_ANNOUNCED) {
             return;
         }
         member.countDirectHeartbeat();
-        if (member.directHeartbeats() >= RISES_OF_A_VOICE && member.isLive()) {
-            prove(member);
+        if (member.directHeartbeats() >= HEARTBEATS_TO_VERIFY && member.isLive()) {
+            verify(member);
         }
     }
 
@@ -289,7 +284,7 @@ public final class MemberRegistry {
     }
 
     /** Records that a member whose process was reported as ended is running. */
-    public void cameBack(Member member, long listenedNanos, long nowNanos) {
+    public void processReturned(Member member, long listenedNanos, long nowNanos) {
         member.markReturned();
         boolean beats = detector.isLive(member.slot(), listenedNanos);
         if (beats && !member.isLive() && !member.isLeaving() && !member.isRetired()) {
@@ -298,26 +293,26 @@ public final class MemberRegistry {
     }
 
     /** Applies the announced interval and the graceful leave after a member's keys have changed. */
-    public void noticeKeys(Member member, long nowNanos) {
+    public void keysChanged(Member member, long nowNanos) {
         if (!member.isEvicted()) { // a member that has left stays left without its keys
             applyAnnouncedInterval(member);
-            noticeGoodbye(member, nowNanos);
+            applyLeave(member, nowNanos);
         }
     }
 
-    private void noticeGoodbye(Member member, long nowNanos) {
+    private void applyLeave(Member member, long nowNanos) {
         VersionedValue state = member.shown().get(ReservedKeys.STATE);
         if (state == null || state.isDeleted() || !state.value().equals(ReservedKeys.LEAVING)) {
             if (member.isLeaving()) {
-                lapseGoodbye(member);
+                cancelLeave(member);
             }
         } else {
-            noticeGoodbye(member, state.version(), nowNanos);
+            applyLeave(member, state.version(), nowNanos);
         }
     }
 
     /** Records that a member announced its graceful leave at a version, unsigned. */
-    public void noticeGoodbye(Member member, long version, long nowNanos) {
+    public void applyLeave(Member member, long version, long nowNanos) {
         if (member.startLeaving(version, nowNanos)) {
             becomeLeft(member, nowNanos);
         }
@@ -333,7 +328,7 @@ public final class MemberRegistry {
     }
 
     /** Disregards a graceful leave. The member counts as dead until it becomes live. */
-    public void lapseGoodbye(Member member) {
+    public void cancelLeave(Member member) {
         member.cancelLeave();
         index.update(member);
         if (!member.isUnlisted()) {
@@ -344,8 +339,8 @@ public final class MemberRegistry {
     private void ceaseLive(Member member, MemberState state, long nowNanos) {
         if (member.isLive()) {
 
-            standingVersion++;
-            if (member.origin() == Member.Origin.PROVEN) {
+            livenessVersion++;
+            if (member.origin() == Member.Origin.VERIFIED) {
                 trust.ceasedLive(addressOf(member));
             }
         }
@@ -374,7 +369,7 @@ public final class MemberRegistry {
 
     /** Removes a member, and remembers only its identity and last heartbeat. */
     public void remove(Member member) {
-        long heartbeat = heartbeats.believed(member.slot());
+        long heartbeat = heartbeats.accepted(member.slot());
         forget(member);
         deadNodes.remember(member.identity(), heartbeat);
     }
@@ -383,8 +378,8 @@ public final class MemberRegistry {
      * Removes an unverified member without remembering it, so that a flood of them cannot displace real removed
      * members.
      */
-    public void evict(Member stranger) {
-        forget(stranger);
+    public void evict(Member member) {
+        forget(member);
     }
 
     private void forget(Member member) {
@@ -395,8 +390,8 @@ public final class MemberRegistry {
         evicted.release(member);
         index.remove(member);
         cluster.remove(identity);
-        strangers.remove(member);
-        if (member.wasEverLive() && member.origin() == Member.Origin.PROVEN) {
+        unverified.remove(member);
+        if (member.wasEverLive() && member.origin() == Member.Origin.VERIFIED) {
             trust.forgotten(addressOf(member));
         }
         digestVersion += member.isInDigest() ? 1 : 0;

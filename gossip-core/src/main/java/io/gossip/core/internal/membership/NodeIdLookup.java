@@ -27,12 +27,12 @@ final class NodeIdLookup {
     List<Member> of(Member member) {
         List<Member> others = new ArrayList<>(0);
         for (NodeState node = cluster.before(member.identity());
-                node != null && haveOneNodeId(node, member);
+                node != null && haveSameNodeId(node, member);
                 node = cluster.before(node.identity())) {
             addUnlessSelf(node, others);
         }
         for (NodeState node = cluster.after(member.identity());
-                node != null && haveOneNodeId(node, member);
+                node != null && haveSameNodeId(node, member);
                 node = cluster.after(node.identity())) {
             addUnlessSelf(node, others);
         }
@@ -46,31 +46,31 @@ final class NodeIdLookup {
         }
     }
 
-    private static boolean haveOneNodeId(NodeState node, Member member) {
+    private static boolean haveSameNodeId(NodeState node, Member member) {
         return node.identity().nodeId().equals(member.identity().nodeId());
     }
 
-    void warnOfTwin(NodeIdentity identity, EffectBuffer effects) {
-        NodeIdentity other = twinOf(identity);
+    void warnOfDuplicate(NodeIdentity identity, EffectBuffer effects) {
+        NodeIdentity other = duplicateOf(identity);
         if (other != null) {
             effects.notice(
                     Effect.Notice.Kind.DUPLICATE_GENERATION,
                     "two addresses claim the same node id and generation: " + other + " and " + identity
-                            + "; was a member started twice?");
+                            + ". Give each member its own node id, and a greater generation at each restart");
         }
     }
 
     // Duplicates differ only in the address, which is the last sort key of identities, so they are adjacent.
-    private @Nullable NodeIdentity twinOf(NodeIdentity identity) {
+    private @Nullable NodeIdentity duplicateOf(NodeIdentity identity) {
         NodeState before = cluster.before(identity);
-        if (before != null && isTwin(before.identity(), identity)) {
+        if (before != null && isDuplicate(before.identity(), identity)) {
             return before.identity();
         }
         NodeState after = cluster.after(identity);
-        return after != null && isTwin(after.identity(), identity) ? after.identity() : null;
+        return after != null && isDuplicate(after.identity(), identity) ? after.identity() : null;
     }
 
-    private static boolean isTwin(NodeIdentity one, NodeIdentity other) {
+    private static boolean isDuplicate(NodeIdentity one, NodeIdentity other) {
         return one.generation() == other.generation() && one.nodeId().equals(other.nodeId());
     }
 }

@@ -23,33 +23,33 @@ public final class SourceTrust {
     /** The information about other members that is accepted from an address. */
     public enum Level {
         /** Anything, including unknown members. */
-        VOUCHES,
+        TRUSTED,
         /** Updates of known members. */
-        ACQUAINTED,
+        KNOWN,
         /** Nothing. */
-        STRANGER
+        UNVERIFIED
     }
 
     /** The number of members at an address that are live, and that have ever been live. Both are almost always one. */
-    private record Standing(int live, int everLive) {
-        private static final Standing NONE = new Standing(0, 0);
-        private static final Standing ACQUAINTANCE = new Standing(0, 1);
-        private static final Standing MEMBER = new Standing(1, 1);
+    private record Counts(int live, int everLive) {
+        private static final Counts NONE = new Counts(0, 0);
+        private static final Counts FORMER_MEMBER = new Counts(0, 1);
+        private static final Counts MEMBER = new Counts(1, 1);
 
-        Standing plus(int moreLive, int moreEverLive) {
-            Standing sum = new Standing(live + moreLive, everLive + moreEverLive);
+        Counts plus(int moreLive, int moreEverLive) {
+            Counts sum = new Counts(live + moreLive, everLive + moreEverLive);
             if (sum.everLive != 1) {
                 return sum;
             }
             return switch (sum.live) {
-                case 0 -> ACQUAINTANCE;
+                case 0 -> FORMER_MEMBER;
                 case 1 -> MEMBER;
                 default -> sum;
             };
         }
     }
 
-    private final Map<GossipAddress, Standing> members = new HashMap<>();
+    private final Map<GossipAddress, Counts> members = new HashMap<>();
     private final Supplier<GossipConfig> config;
     private Set<GossipAddress> seedNodes = Set.of();
 
@@ -59,37 +59,37 @@ public final class SourceTrust {
 
     public Level of(GossipAddress source) {
         if (config.get().authenticated()) {
-            return Level.VOUCHES;
+            return Level.TRUSTED;
         }
-        Standing standing = members.get(source);
-        if ((standing != null && standing.live > 0) || seedNodes.contains(source)) {
-            return Level.VOUCHES;
+        Counts counts = members.get(source);
+        if ((counts != null && counts.live > 0) || seedNodes.contains(source)) {
+            return Level.TRUSTED;
         }
-        return standing != null ? Level.ACQUAINTED : Level.STRANGER;
+        return counts != null ? Level.KNOWN : Level.UNVERIFIED;
     }
 
     public boolean isLiveMember(GossipAddress source) {
-        Standing standing = members.get(source);
-        return standing != null && standing.live > 0;
+        Counts counts = members.get(source);
+        return counts != null && counts.live > 0;
     }
 
     public void seedNodes(Set<GossipAddress> addresses) {
         seedNodes = addresses;
     }
 
-    public void becameAcquainted(GossipAddress address) {
-        members.put(address, members.getOrDefault(address, Standing.NONE).plus(0, 1));
+    public void becameKnown(GossipAddress address) {
+        members.put(address, members.getOrDefault(address, Counts.NONE).plus(0, 1));
     }
 
     public void forgotten(GossipAddress address) {
-        members.computeIfPresent(address, (a, standing) -> standing.everLive > 1 ? standing.plus(0, -1) : null);
+        members.computeIfPresent(address, (a, counts) -> counts.everLive > 1 ? counts.plus(0, -1) : null);
     }
 
     public void becameLive(GossipAddress address) {
-        members.computeIfPresent(address, (a, standing) -> standing.plus(1, 0));
+        members.computeIfPresent(address, (a, counts) -> counts.plus(1, 0));
     }
 
     public void ceasedLive(GossipAddress address) {
-        members.computeIfPresent(address, (a, standing) -> standing.plus(-1, 0));
+        members.computeIfPresent(address, (a, counts) -> counts.plus(-1, 0));
     }
 }

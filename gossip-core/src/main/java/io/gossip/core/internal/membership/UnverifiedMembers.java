@@ -20,20 +20,20 @@ import org.jspecify.annotations.Nullable;
  * it on this node's word, list it in their digests, and so verify it. A member that direct heartbeats have made live is
  * verified.
  *
- * <p>While Rust members are allowed, at most {@value #SHARED_WITH_RUST_PEERS} members that only relayed heartbeats have
+ * <p>While Rust members are allowed, at most {@value #MAX_RELAYED_WITH_RUST_PEERS} members that only relayed heartbeats have
  * made live are relayed per dead node grace period. Peers keep them for that long, and a chitchat node fails when its
  * digest outgrows a datagram.
  *
  * <p>The arrival rate is not limited, because a restarting cluster looks like an attack.
  */
 public final class UnverifiedMembers {
-    private static final int SHARED_WITH_RUST_PEERS = 256;
-    private static final int PER_ADDRESS = 8;
+    private static final int MAX_RELAYED_WITH_RUST_PEERS = 256;
+    private static final int MAX_PER_ADDRESS = 8;
 
     private final List<Member> members = new ArrayList<>();
     private final Map<GossipAddress, List<Member>> perAddress = new HashMap<>();
     private final Supplier<GossipConfig> config;
-    private int shares;
+    private int permits;
     private long periodStartNanos;
 
     public UnverifiedMembers(Supplier<GossipConfig> config) {
@@ -45,8 +45,10 @@ public final class UnverifiedMembers {
         return Math.max(1, config.get().maxMembers() / 4);
     }
 
-    private int sharesPerPeriod() {
-        return config.get().profile() == Profile.INTEROP ? Math.min(SHARED_WITH_RUST_PEERS, capacity()) : capacity();
+    private int permitsPerPeriod() {
+        return config.get().profile() == Profile.INTEROP
+                ? Math.min(MAX_RELAYED_WITH_RUST_PEERS, capacity())
+                : capacity();
     }
 
     public boolean isFull() {
@@ -54,7 +56,7 @@ public final class UnverifiedMembers {
     }
 
     public boolean hasRoomAt(GossipAddress address) {
-        return at(address).size() < PER_ADDRESS;
+        return at(address).size() < MAX_PER_ADDRESS;
     }
 
     /** Returns the unverified members that advertise an address. Do not keep the list. */
@@ -71,16 +73,16 @@ public final class UnverifiedMembers {
     }
 
     /** Returns whether one more unverified live member may be relayed, and if so counts it. */
-    public boolean takeShare(long nowNanos) {
-        if (shares == 0
+    public boolean tryTakeRelayPermit(long nowNanos) {
+        if (permits == 0
                 || nowNanos - periodStartNanos >= config.get().deadNodeGrace().toNanos()) {
             periodStartNanos = nowNanos;
-            shares = 0;
+            permits = 0;
         }
-        if (shares >= sharesPerPeriod()) {
+        if (permits >= permitsPerPeriod()) {
             return false;
         }
-        shares++;
+        permits++;
         return true;
     }
 

@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProtocolNegotiator {
     private static final int FIRST_PAUSE_ROUNDS = 2;
-    private static final int LONGEST_PAUSE_ROUNDS = 512;
+    private static final int MAX_PAUSE_ROUNDS = 512;
 
     /**
-     * How long a V1 message counts as support for V1. It grows with the cluster, in which each member is heard more
+     * The rounds for which a V1 message counts as support. It grows with the cluster, in which each member is heard more
      * rarely.
      */
-    private static final int SHORTEST_BELIEF_ROUNDS = 256;
+    private static final int MIN_CONFIRMED_ROUNDS = 256;
 
-    private static final int BELIEF_ROUNDS_PER_MEMBER = 4;
+    private static final int CONFIRMED_ROUNDS_PER_MEMBER = 4;
 
     /** During these first rounds, most members that announce nothing are those whose keys have not arrived yet. */
     private static final int JOINING_ROUNDS = 10;
@@ -72,7 +72,7 @@ public final class ProtocolNegotiator {
     }
 
     /** Returns whether V0 or V1 digests are sent regularly, and not only on first contact. */
-    public boolean needsNames() {
+    public boolean needsFullDigests() {
         return forReaderOf(ProtocolVersion.V2) != ProtocolVersion.V2
                 || (round > JOINING_ROUNDS && readByAll != ProtocolVersion.V2);
     }
@@ -85,15 +85,15 @@ public final class ProtocolNegotiator {
     }
 
     /**
-     * Like {@link #inTurn}, for a member that was live when the round began. It skips the lookup if all members support
+     * Like {@link #forRound}, for a member that was live when the round began. It skips the lookup if all members support
      * V2.
      */
-    public ProtocolVersion inTurnOfLive(GossipAddress target) {
-        return !isAlone && readByAll == ProtocolVersion.V2 ? forReaderOf(readByAll) : inTurn(target);
+    public ProtocolVersion forLiveTarget(GossipAddress target) {
+        return !isAlone && readByAll == ProtocolVersion.V2 ? forReaderOf(readByAll) : forRound(target);
     }
 
     /** Returns the version for the SYN of a round. It may be a guess, because more SYNs will follow. */
-    public ProtocolVersion inTurn(GossipAddress target) {
+    public ProtocolVersion forRound(GossipAddress target) {
         Member member = byAddress.get(target);
         if (member != null && member.isLive()) {
             return forReaderOf(readBy(member));
@@ -124,7 +124,7 @@ public final class ProtocolNegotiator {
         if (member != null && member.isLive()) {
             member.v1Probe()
                     .confirmUntil(round
-                            + Math.max(SHORTEST_BELIEF_ROUNDS, BELIEF_ROUNDS_PER_MEMBER * (long) byAddress.size()));
+                            + Math.max(MIN_CONFIRMED_ROUNDS, CONFIRMED_ROUNDS_PER_MEMBER * (long) byAddress.size()));
         }
     }
 
@@ -144,12 +144,12 @@ public final class ProtocolNegotiator {
         }
         unannounced.removeIf(this::announces);
         readByAll = leastAnnounced;
-        boolean asks = choice() == ProtocolChoice.AUTO && (!announcesV2 || round > JOINING_ROUNDS);
+        boolean probes = choice() == ProtocolChoice.AUTO && (!announcesV2 || round > JOINING_ROUNDS);
         Member due = null;
         for (Member member : unannounced) {
             ProtocolVersion best = readBy(member);
             readByAll = lower(readByAll, best);
-            if (asks
+            if (probes
                     && best == ProtocolVersion.V0
                     && member.v1Probe().nextRound() <= round
                     && (due == null
@@ -157,11 +157,11 @@ public final class ProtocolNegotiator {
                 due = member;
             }
         }
-        return due == null ? null : ask(due);
+        return due == null ? null : probe(due);
     }
 
-    private GossipAddress ask(Member member) {
-        member.v1Probe().sent(round, FIRST_PAUSE_ROUNDS, LONGEST_PAUSE_ROUNDS);
+    private GossipAddress probe(Member member) {
+        member.v1Probe().sent(round, FIRST_PAUSE_ROUNDS, MAX_PAUSE_ROUNDS);
         return member.identity().gossipAddress();
     }
 
@@ -204,7 +204,7 @@ public final class ProtocolNegotiator {
         unannounced.clear();
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
-            if (!member.isUnlisted() && members.canBeElsewhere(address)) {
+            if (!member.isUnlisted() && members.isPeerAddress(address)) {
                 reachable.add(member);
                 if (member.isLive()) {
                     unannounced.add(member);

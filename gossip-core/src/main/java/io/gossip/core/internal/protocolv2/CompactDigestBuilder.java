@@ -22,7 +22,7 @@ final class CompactDigestBuilder {
     private static final Comparator<Bucket> BY_PLACE =
             Comparator.comparingInt(bucket -> bucket.range().start());
 
-    private final HashOrderedMembers roster;
+    private final HashOrderedMembers ordered;
     private final RandomGenerator random;
     private final List<NodeDigest> entries = new ArrayList<>();
     private final List<Bucket> buckets = new ArrayList<>();
@@ -30,12 +30,12 @@ final class CompactDigestBuilder {
     /** The members that are already listed individually, and need not be repeated in their range. */
     private final List<NodeState> introduced = new ArrayList<>();
 
-    private int roomBytes;
-    private boolean isCut;
+    private int availableBytes;
+    private boolean isTruncated;
 
-    CompactDigestBuilder(HashOrderedMembers roster, int roomBytes, RandomGenerator random) {
-        this.roster = roster;
-        this.roomBytes = roomBytes - CompactDigestWriter.FRAME_BYTES;
+    CompactDigestBuilder(HashOrderedMembers ordered, int availableBytes, RandomGenerator random) {
+        this.ordered = ordered;
+        this.availableBytes = availableBytes - CompactDigestWriter.FRAME_BYTES;
         this.random = random;
     }
 
@@ -44,12 +44,12 @@ final class CompactDigestBuilder {
     }
 
     /** Returns whether something did not fit. */
-    boolean isCut() {
-        return isCut;
+    boolean isTruncated() {
+        return isTruncated;
     }
 
-    void leaveHalfOfTheRoom() {
-        roomBytes /= 2;
+    void reserveHalf() {
+        availableBytes /= 2;
     }
 
     /** Lists one member, and returns whether it fit. */
@@ -69,18 +69,18 @@ final class CompactDigestBuilder {
 
     /** Adds the ranges, and returns whether all of them fit. */
     boolean addNumbers(List<HashRange> ranges) {
-        return inTurn(
+        return forRound(
                 ranges,
-                range -> (members(range) <= Bucket.MOST_MEMBERS && add(roster.numbers(range)))
+                range -> (members(range) <= Bucket.MOST_MEMBERS && add(ordered.numbers(range)))
                         || (members(range) > 1 && addNumbers(range.halves())));
     }
 
     /** Adds the ranges, and returns whether all of them fit. */
     boolean addNames(List<HashRange> ranges) {
-        return inTurn(ranges, range -> name(range) || (members(range) > 1 && addNames(range.halves())));
+        return forRound(ranges, range -> name(range) || (members(range) > 1 && addNames(range.halves())));
     }
 
-    private boolean inTurn(List<HashRange> ranges, Predicate<HashRange> fits) {
+    private boolean forRound(List<HashRange> ranges, Predicate<HashRange> fits) {
         int first = ranges.size() > 1 ? random.nextInt(ranges.size()) : 0;
         for (int i = 0; i < ranges.size(); i++) {
             if (!fits.test(ranges.get((first + i) % ranges.size()))) {
@@ -91,17 +91,17 @@ final class CompactDigestBuilder {
     }
 
     private int members(HashRange range) {
-        return roster.end(range) - roster.start(range);
+        return ordered.end(range) - ordered.start(range);
     }
 
     private boolean name(HashRange range) {
         Bucket bucket = new Bucket.Names(range);
         List<NodeDigest> named = new ArrayList<>();
         int bytes = CompactDigestWriter.bytesOf(bucket);
-        int end = roster.end(range);
-        for (int at = roster.start(range); at < end && bytes <= roomBytes; at++) {
-            if (!introduced.contains(roster.node(at))) {
-                NodeDigest entry = entryOf(roster.node(at));
+        int end = ordered.end(range);
+        for (int at = ordered.start(range); at < end && bytes <= availableBytes; at++) {
+            if (!introduced.contains(ordered.node(at))) {
+                NodeDigest entry = entryOf(ordered.node(at));
                 named.add(entry);
                 bytes += CompactDigestWriter.bytesOf(entry);
             }
@@ -115,11 +115,11 @@ final class CompactDigestBuilder {
     }
 
     private boolean take(int bytes) {
-        if (bytes > roomBytes) {
-            isCut = true;
+        if (bytes > availableBytes) {
+            isTruncated = true;
             return false;
         }
-        roomBytes -= bytes;
+        availableBytes -= bytes;
         return true;
     }
 

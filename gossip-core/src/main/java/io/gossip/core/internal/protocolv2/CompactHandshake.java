@@ -40,15 +40,15 @@ public final class CompactHandshake {
     private final EngineCounters counters;
     private final RandomGenerator random;
 
-    private HashOrderedMembers roster;
-    private long rosterVersion;
+    private HashOrderedMembers ordered;
+    private long orderedVersion;
     private int turn;
-    private boolean wasCut;
+    private boolean wasTruncated;
 
     /** The last round in which the local member list changed, or matched that of a peer's SYN. */
     private long agreedInRound;
 
-    private boolean toldOfDifference;
+    private boolean reportedDifference;
 
     /** Creates an instance for one engine, confined to its thread. */
     public CompactHandshake(
@@ -57,39 +57,39 @@ public final class CompactHandshake {
         this.effects = effects;
         this.counters = counters;
         this.random = random;
-        this.roster = new HashOrderedMembers(members);
-        this.rosterVersion = members.digestVersion();
+        this.ordered = new HashOrderedMembers(members);
+        this.orderedVersion = members.digestVersion();
     }
 
-    private HashOrderedMembers roster() {
-        if (rosterVersion != members.digestVersion()) {
-            rosterVersion = members.digestVersion();
-            roster = new HashOrderedMembers(members);
+    private HashOrderedMembers ordered() {
+        if (orderedVersion != members.digestVersion()) {
+            orderedVersion = members.digestVersion();
+            ordered = new HashOrderedMembers(members);
             agreedInRound = counters.rounds;
         }
-        return roster;
+        return ordered;
     }
 
     /** Resolves a digest against the local members. The result is valid until the next call on this thread. */
     public ResolvedDigest read(Digest digest) {
-        return new ResolvedDigest(digest, roster());
+        return new ResolvedDigest(digest, ordered());
     }
 
     /**
      * Builds the digest of a SYN. A node that knows no other member sends its full entry, and gets everything in the
      * first response.
      */
-    public Digest question(int roomBytes) {
-        if (roster().size() == 1) {
+    public Digest synDigest(int availableBytes) {
+        if (ordered().size() == 1) {
             return ownEntry();
         }
-        CompactDigestBuilder draft = new CompactDigestBuilder(roster, roomBytes, random);
-        for (HashRange range : roster.ranges()) {
-            if (!draft.add(roster.brief(range))) {
-                return partOfQuestion(roomBytes);
+        CompactDigestBuilder builder = new CompactDigestBuilder(ordered, availableBytes, random);
+        for (HashRange range : ordered.ranges()) {
+            if (!builder.add(ordered.brief(range))) {
+                return partialSynDigest(availableBytes);
             }
         }
-        return draft.finish(false);
+        return builder.finish(false);
     }
 
     /** Builds a digest that lists only this node. */
@@ -100,93 +100,94 @@ public final class CompactHandshake {
     /**
      * Builds a digest that lists this node and as many of the given members as fit, and says nothing about the others.
      */
-    public Digest entriesOf(Collection<Member> named, int roomBytes) {
-        CompactDigestBuilder draft = new CompactDigestBuilder(roster(), roomBytes, random);
-        if (!draft.introduce(members.self)) {
+    public Digest entriesOf(Collection<Member> named, int availableBytes) {
+        CompactDigestBuilder builder = new CompactDigestBuilder(ordered(), availableBytes, random);
+        if (!builder.introduce(members.self)) {
             return ownEntry().with(new Buckets(List.of(), false));
         }
         for (Member member : named) {
-            if (!member.isScheduledForDeletion() && !draft.introduce(member.node)) {
+            if (!member.isScheduledForDeletion() && !builder.introduce(member.node)) {
                 break;
             }
         }
-        return draft.finish(false);
+        return builder.finish(false);
     }
 
     // Rotates through the buckets, from a different start on each member. A random choice would make the longest
     // silences 50 % longer.
-    private Digest partOfQuestion(int roomBytes) {
+    private Digest partialSynDigest(int availableBytes) {
         counters.digestsPartial++;
-        List<HashRange> ranges = roster.ranges();
-        CompactDigestBuilder draft = new CompactDigestBuilder(roster, roomBytes, random);
-        draft.introduce(members.self);
+        List<HashRange> ranges = ordered.ranges();
+        CompactDigestBuilder builder = new CompactDigestBuilder(ordered, availableBytes, random);
+        builder.introduce(members.self);
         int start = HashRange.placeOf(members.self.identity().fingerprint());
-        while (draft.add(roster.brief(ranges.get((start + turn) % ranges.size())))) {
+        while (builder.add(ordered.brief(ranges.get((start + turn) % ranges.size())))) {
             turn = (turn + 1) % ranges.size();
         }
-        return draft.finish(false);
+        return builder.finish(false);
     }
 
     /** Builds the digest of the SYN-ACK for a SYN. Returns null if not even the local entry fits. */
-    public @Nullable Digest answer(ResolvedDigest syn, GossipAddress target, int roomBytes) {
-        noticeLastingDifference(syn, target);
-        return spellOut(syn, target, roomBytes, !syn.otherVersions.isEmpty() || !syn.unread.isEmpty());
+    public @Nullable Digest answer(ResolvedDigest syn, GossipAddress target, int availableBytes) {
+        reportLastingDifference(syn, target);
+        return buildResponse(syn, target, availableBytes, !syn.otherVersions.isEmpty() || !syn.unread.isEmpty());
     }
 
     /**
      * Builds the digest of the SYN-ACK for a peer that requested a reply. Returns null if the peer needs none or it
      * does not fit.
      */
-    public @Nullable Digest answerBack(ResolvedDigest synAck, GossipAddress target, int roomBytes) {
+    public @Nullable Digest replyDigest(ResolvedDigest synAck, GossipAddress target, int availableBytes) {
         boolean isNeeded = !synAck.otherVersions.isEmpty() || !synAck.unread.isEmpty() || !synAck.named.isEmpty();
-        return isNeeded ? spellOut(synAck, target, roomBytes, false) : null;
+        return isNeeded ? buildResponse(synAck, target, availableBytes, false) : null;
     }
 
-    private @Nullable Digest spellOut(ResolvedDigest peer, GossipAddress target, int roomBytes, boolean asksBack) {
+    private @Nullable Digest buildResponse(
+            ResolvedDigest peer, GossipAddress target, int availableBytes, boolean asksBack) {
         List<HashRange> byName = new ArrayList<>(peer.unread);
         byName.addAll(peer.named);
-        CompactDigestBuilder draft = new CompactDigestBuilder(roster(), roomBytes, random);
-        Digest numbered = peer.numbered();
-        boolean isUsual = numbered.size() == 0 && byName.isEmpty() && peer.otherVersions.isEmpty();
+        CompactDigestBuilder builder = new CompactDigestBuilder(ordered(), availableBytes, random);
+        Digest fullEntries = peer.fullEntries();
+        boolean isUsual = fullEntries.size() == 0 && byName.isEmpty() && peer.otherVersions.isEmpty();
         if (!isUsual) {
-            if (!draft.introduce(members.self)) {
+            if (!builder.introduce(members.self)) {
                 return null;
             }
-            introduceTarget(numbered, target, draft);
+            listInitiator(fullEntries, target, builder);
         }
-        peer.news.forEach(draft::add);
+        peer.heartbeatReplies.forEach(builder::add);
         if (!asksBack) {
-            draft.leaveHalfOfTheRoom(); // for the delta
+            builder.reserveHalf(); // for the delta
         }
         // Either kind may fill every datagram for a long time, so neither always comes first.
         if (!byName.isEmpty() && random.nextBoolean()) {
-            draft.addNames(byName);
-            draft.addNumbers(peer.otherVersions);
+            builder.addNames(byName);
+            builder.addNumbers(peer.otherVersions);
         } else {
-            draft.addNumbers(peer.otherVersions);
-            draft.addNames(byName);
+            builder.addNumbers(peer.otherVersions);
+            builder.addNames(byName);
         }
-        wasCut = draft.isCut();
-        return draft.finish(asksBack);
+        wasTruncated = builder.isTruncated();
+        return builder.finish(asksBack);
     }
 
     /**
      * Lists the initiator, whatever else fits. An unverified member would otherwise send its whole state every time,
      * and a member that was started twice in one generation learns of that in this way.
      */
-    private void introduceTarget(Digest peer, GossipAddress target, CompactDigestBuilder draft) {
-        for (Member stranger : members.sender.unverifiedAt(target)) {
-            draft.introduce(stranger.node);
+    private void listInitiator(Digest peer, GossipAddress target, CompactDigestBuilder builder) {
+        for (Member candidate : members.sender.unverifiedAt(target)) {
+            builder.introduce(candidate.node);
         }
         Member sender = members.sender.listedFirstIn(peer);
         if (sender != null && !sender.isScheduledForDeletion()) {
-            draft.introduce(sender.node);
+            builder.introduce(sender.node);
         }
     }
 
     /** Returns whether the last response was truncated. */
-    public boolean wasCut() {
-        return wasCut;
+    public boolean wasTruncated() {
+        return wasTruncated;
     }
 
     /**
@@ -196,21 +197,21 @@ public final class CompactHandshake {
     public Map<NodeState, NodeDigest> stale(ResolvedDigest peer) {
         Map<NodeState, NodeDigest> stale = new LinkedHashMap<>();
         for (HashRange range : peer.named) {
-            int end = roster().end(range);
-            for (int at = roster.start(range); at < end; at++) {
-                int slot = roster.slot(at);
-                NodeState node = roster.node(at);
+            int end = ordered().end(range);
+            for (int at = ordered.start(range); at < end; at++) {
+                int slot = ordered.slot(at);
+                NodeState node = ordered.node(at);
                 if (node.maxVersion() != 0
                         && (slot == HashOrderedMembers.SELF || isUnknownTo(peer, members.index.at(slot)))) {
                     stale.put(node, new NodeDigest(node.identity(), 0, 0, 0));
                 }
             }
         }
-        Digest numbered = peer.numbered();
-        for (int i = 0; i < numbered.size(); i++) {
-            NodeState node = stateOf(numbered.identity(i));
-            if (node != null && Long.compareUnsigned(node.maxVersion(), numbered.maxVersion(i)) > 0) {
-                stale.put(node, numbered.entry(i));
+        Digest fullEntries = peer.fullEntries();
+        for (int i = 0; i < fullEntries.size(); i++) {
+            NodeState node = stateOf(fullEntries.identity(i));
+            if (node != null && Long.compareUnsigned(node.maxVersion(), fullEntries.maxVersion(i)) > 0) {
+                stale.put(node, fullEntries.entry(i));
             } else if (node != null) {
                 stale.remove(node);
             }
@@ -235,20 +236,21 @@ public final class CompactHandshake {
         return member != null ? member.node : identity.equals(members.self.identity()) ? members.self : null;
     }
 
-    private void noticeLastingDifference(ResolvedDigest syn, GossipAddress source) {
+    private void reportLastingDifference(ResolvedDigest syn, GossipAddress source) {
         if (syn.unread.isEmpty()) {
             agreedInRound = counters.rounds;
-            toldOfDifference = false;
-        } else if (!toldOfDifference
+            reportedDifference = false;
+        } else if (!reportedDifference
                 && counters.rounds - agreedInRound > DIFFERING_ROUNDS
                 && members.trust.isLiveMember(source)) {
-            toldOfDifference = true;
+            reportedDifference = true;
             effects.notice(
                     Effect.Notice.Kind.DIGEST_SIZE,
                     "for " + DIFFERING_ROUNDS
                             + " rounds no peer has listed the same members as this node, so digests are"
-                            + " sent by name. That passes if it still lists dead members that older ones have dropped;"
-                            + " else compare max-members and the dead node grace period with those of "
+                            + " sent with full identities. This is temporary if it still lists dead members that older"
+                            + " members have dropped. Otherwise, compare max-members and the dead node grace period with"
+                            + " those of "
                             + source);
         }
     }

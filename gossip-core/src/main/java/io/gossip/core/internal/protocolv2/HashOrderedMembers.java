@@ -190,7 +190,7 @@ final class HashOrderedMembers {
         GossipAddress address = member.identity().gossipAddress();
         return member.isRetired()
                 || member.isEvicted()
-                || (!member.isLive() && (members.trust.isLiveMember(address) || !members.canBeElsewhere(address)));
+                || (!member.isLive() && (members.trust.isLiveMember(address) || !members.isPeerAddress(address)));
     }
 
     Bucket.Brief brief(HashRange range) {

@@ -20,29 +20,29 @@ public final class ResolvedDigest {
     private static final int NOWHERE = -1;
 
     /** An instance is used only within one step, so all engines on a thread share the same arrays. */
-    private static final ThreadLocal<Room> ROOM = ThreadLocal.withInitial(() -> new Room(0));
+    private static final ThreadLocal<Scratch> SCRATCH = ThreadLocal.withInitial(() -> new Scratch(0));
 
-    private static final class Room {
+    private static final class Scratch {
         final int[] positions;
         final long[] heartbeats;
 
-        Room(int members) {
+        Scratch(int members) {
             positions = new int[members];
             heartbeats = new long[members];
         }
 
-        static Room of(int members) {
-            Room room = ROOM.get();
+        static Scratch of(int members) {
+            Scratch room = SCRATCH.get();
             if (room.positions.length < members) {
-                room = new Room(SlotArrays.roomFor(members));
-                ROOM.set(room);
+                room = new Scratch(SlotArrays.capacityFor(members));
+                SCRATCH.set(room);
             }
             return room;
         }
     }
 
-    private final HashOrderedMembers roster;
-    private final Digest.Builder numbered;
+    private final HashOrderedMembers ordered;
+    private final Digest.Builder fullEntries;
     private final int[] positions;
     private final long[] heartbeats;
     private int heard;
@@ -55,7 +55,7 @@ public final class ResolvedDigest {
     final boolean isWhole;
 
     /** The responses to the brief buckets in which only heartbeats differ. */
-    final List<Bucket> news = new ArrayList<>();
+    final List<Bucket> heartbeatReplies = new ArrayList<>();
 
     /**
      * The ranges for which the peer needs the local versions, because they differ in an unknown way or the peer is
@@ -69,15 +69,15 @@ public final class ResolvedDigest {
     /** The ranges in which the peer lists the full identity of every member. */
     final List<HashRange> named = new ArrayList<>();
 
-    ResolvedDigest(Digest digest, HashOrderedMembers roster) {
-        Room room = Room.of(roster.size());
-        this.roster = roster;
+    ResolvedDigest(Digest digest, HashOrderedMembers ordered) {
+        Scratch room = Scratch.of(ordered.size());
+        this.ordered = ordered;
         this.positions = room.positions;
         this.heartbeats = room.heartbeats;
         this.hasEntries = digest.size() > 0;
-        this.numbered = new Digest.Builder(digest.size());
+        this.fullEntries = new Digest.Builder(digest.size());
         for (int i = 0; i < digest.size(); i++) {
-            numbered.add(digest.identity(i), digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i));
+            fullEntries.add(digest.identity(i), digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i));
         }
         Buckets buckets = digest.buckets();
         this.isWhole = buckets == null;
@@ -94,8 +94,8 @@ public final class ResolvedDigest {
     }
 
     /** Returns the members for which the digest has all three numbers, as a V0 digest would. */
-    public Digest numbered() {
-        return numbered.build();
+    public Digest fullEntries() {
+        return fullEntries.build();
     }
 
     /** Returns whether the sender expects a SYN-ACK in return. */
@@ -104,13 +104,13 @@ public final class ResolvedDigest {
     }
 
     /** Returns whether the digest has only heartbeats, so that no reply is needed. */
-    public boolean isAllSaid() {
+    public boolean needsNoReply() {
         return !hasEntries && !asksBack && named.isEmpty();
     }
 
     /** Returns whether the digest shows the versions of any member, or that its sender does not know a member. */
     public boolean showsVersions() {
-        return !named.isEmpty() || numbered().size() > 0;
+        return !named.isEmpty() || fullEntries().size() > 0;
     }
 
     /** Returns the number of other members for which the digest has only a heartbeat. */
@@ -120,12 +120,12 @@ public final class ResolvedDigest {
 
     /** Returns the slot of one of the members that {@link #heard} counts. */
     public int slot(int i) {
-        return roster.slot(positions[i]);
+        return ordered.slot(positions[i]);
     }
 
     /** Returns the identity of that member. */
     public NodeIdentity identity(int i) {
-        return roster.node(positions[i]).identity();
+        return ordered.node(positions[i]).identity();
     }
 
     /** Returns the full, unsigned heartbeat of that member. */
@@ -159,20 +159,20 @@ public final class ResolvedDigest {
      * that omits a bucket lists itself individually.
      */
     public boolean heardAllListed() {
-        return heard > 0 && numbered().size() == 0 && unread.isEmpty();
+        return heard > 0 && fullEntries().size() == 0 && unread.isEmpty();
     }
 
     private boolean read(Bucket bucket) {
-        int start = roster.start(bucket.range());
+        int start = ordered.start(bucket.range());
 
         if (bucket instanceof Bucket.Brief brief) {
-            return roster.hasExactly(bucket.range(), start, brief.heartbeats().length) && brief(brief, start);
+            return ordered.hasExactly(bucket.range(), start, brief.heartbeats().length) && brief(brief, start);
         }
         if (bucket instanceof Bucket.News answer) {
-            return roster.hasExactly(bucket.range(), start, answer.members()) && news(answer, start);
+            return ordered.hasExactly(bucket.range(), start, answer.members()) && news(answer, start);
         }
         if (bucket instanceof Bucket.Numbers numbers) {
-            return roster.hasExactly(bucket.range(), start, numbers.members()) && numbers(numbers, start);
+            return ordered.hasExactly(bucket.range(), start, numbers.members()) && numbers(numbers, start);
         }
         named.add(bucket.range());
         return true;
@@ -183,7 +183,7 @@ public final class ResolvedDigest {
         int check = 0;
         long lagging = 0;
         for (int i = 0; i < lowBits.length; i++) {
-            int lead = roster.lead(start + i, lowBits[i]);
+            int lead = ordered.lead(start + i, lowBits[i]);
             // Branch-free, because the CPU cannot predict which members lag.
             lagging |= (long) (lead >>> (Integer.SIZE - 1)) << i;
             check += guess(i, start + i, lead);
@@ -191,13 +191,13 @@ public final class ResolvedDigest {
         if (check != brief.check()) {
             return false;
         }
-        boolean sameVersions = brief.versionCheck() == roster.versionCheck(start, start + lowBits.length);
-        long own = roster.ownBit(start, lowBits.length);
+        boolean sameVersions = brief.versionCheck() == ordered.versionCheck(start, start + lowBits.length);
+        long own = ordered.ownBit(start, lowBits.length);
         keep(lowBits.length, own == 0 ? NOWHERE : Long.numberOfTrailingZeros(own), sameVersions);
         if (sameVersions) {
             showsOwnVersion |= own != 0;
             // The local heartbeat is sent even if it is lower, which refutes a forged one.
-            news.add(roster.news(brief, start, lagging | own));
+            heartbeatReplies.add(ordered.news(brief, start, lagging | own));
         } else {
             otherVersions.add(brief.range());
         }
@@ -205,27 +205,27 @@ public final class ResolvedDigest {
     }
 
     private boolean news(Bucket.News answer, int start) {
-        int check = roster.memberCheck(start, start + answer.members());
+        int check = ordered.memberCheck(start, start + answer.members());
         int count = 0;
         for (long left = answer.told(); left != 0; left &= left - 1) {
             int at = start + Long.numberOfTrailingZeros(left);
-            check += guess(count, at, roster.lead(at, answer.heartbeats()[count])) - roster.memberCheck(at, at + 1);
+            check += guess(count, at, ordered.lead(at, answer.heartbeats()[count])) - ordered.memberCheck(at, at + 1);
             count++;
         }
         if (check != answer.check()) {
             return false;
         }
-        long own = roster.ownBit(start, answer.members()) & answer.told();
+        long own = ordered.ownBit(start, answer.members()) & answer.told();
         keep(count, own == 0 ? NOWHERE : Long.bitCount(answer.told() & (own - 1)), true);
         return true;
     }
 
     /** Stores an unconfirmed heartbeat after the confirmed ones, and returns its contribution to the checksum. */
     private int guess(int i, int at, int lead) {
-        long heartbeat = roster.heartbeat(at) + lead;
+        long heartbeat = ordered.heartbeat(at) + lead;
         positions[heard + i] = at;
         heartbeats[heard + i] = heartbeat;
-        return roster.check(at, heartbeat);
+        return ordered.check(at, heartbeat);
     }
 
     /** Confirms the guessed heartbeats, and separates the local node's from them. */
@@ -241,17 +241,17 @@ public final class ResolvedDigest {
     }
 
     private boolean numbers(Bucket.Numbers bucket, int start) {
-        if (bucket.check() != roster.memberCheck(start, start + bucket.members())) {
+        if (bucket.check() != ordered.memberCheck(start, start + bucket.members())) {
             return false;
         }
         long[] numbers = bucket.numbers();
         boolean hasMore = false;
         for (int i = 0; i < bucket.members(); i++) {
-            NodeState node = roster.node(start + i);
+            NodeState node = ordered.node(start + i);
             long maxVersion = numbers[3 * i + 2];
-            numbered.add(node.identity(), numbers[3 * i], numbers[3 * i + 1], maxVersion);
+            fullEntries.add(node.identity(), numbers[3 * i], numbers[3 * i + 1], maxVersion);
             hasMore |= Long.compareUnsigned(maxVersion, node.maxVersion()) > 0
-                    && !roster.isReplaced(roster.slot(start + i));
+                    && !ordered.isReplaced(ordered.slot(start + i));
         }
         if (hasMore) {
             otherVersions.add(bucket.range());

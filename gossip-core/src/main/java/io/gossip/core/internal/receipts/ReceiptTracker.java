@@ -32,20 +32,20 @@ import java.util.stream.Collectors;
  */
 public final class ReceiptTracker {
     /** The time after which a request without a response is considered lost. */
-    private static final long PATIENCE_NANOS = 100_000_000;
+    private static final long RETRY_NANOS = 100_000_000;
 
     /** Another member, and the version of the local state that it has at least. Versions are unsigned. */
-    private static final class Reader {
+    private static final class Peer {
         final Member member;
         long knows;
         /** Whether the member itself has reported {@link #knows}, which may be 0. */
-        boolean hasSaid;
+        boolean hasReported;
 
         boolean isAsked;
         long askedFrom;
         long askedNanos;
 
-        Reader(Member member) {
+        Peer(Member member) {
             this.member = member;
         }
 
@@ -54,7 +54,7 @@ public final class ReceiptTracker {
         }
     }
 
-    private record Wait(long id, long version, long untilNanos, Set<Reader> open) {}
+    private record Wait(long id, long version, long untilNanos, Set<Peer> open) {}
 
     private final MemberRegistry members;
     private final OutgoingMessages outgoing;
@@ -66,7 +66,7 @@ public final class ReceiptTracker {
      * The peers by address, because receipts do not name their sender. An address has several while a predecessor there
      * still counts as live.
      */
-    private final Map<GossipAddress, List<Reader>> readers = new HashMap<>();
+    private final Map<GossipAddress, List<Peer>> peers = new HashMap<>();
 
     private final List<Wait> waits = new ArrayList<>();
 
@@ -84,56 +84,56 @@ public final class ReceiptTracker {
     }
 
     public void await(Input.KnowledgeAwaited awaited, long nowNanos) {
-        readers.values().forEach(there -> there.removeIf(reader -> !reader.member.isLive()));
-        readers.values().removeIf(List::isEmpty);
-        Set<Reader> open = new LinkedHashSet<>();
+        peers.values().forEach(atAddress -> atAddress.removeIf(peer -> !peer.member.isLive()));
+        peers.values().removeIf(List::isEmpty);
+        Set<Peer> open = new LinkedHashSet<>();
         for (Member member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
             boolean counts = awaited.members().isEmpty() || awaited.members().contains(member.identity());
-            if (counts && member.isLive() && !member.isUnlisted() && members.canBeElsewhere(address)) {
-                open.add(reader(member));
+            if (counts && member.isLive() && !member.isUnlisted() && members.isPeerAddress(address)) {
+                open.add(peer(member));
             }
         }
         long version = isPossible(awaited.version()) ? awaited.version() : members.self.maxVersion();
         waits.add(new Wait(awaited.id(), version, nowNanos + awaited.timeoutNanos(), open));
     }
 
-    private Reader reader(Member member) {
-        List<Reader> there = readers.computeIfAbsent(member.identity().gossipAddress(), none -> new ArrayList<>(1));
-        for (Reader reader : there) {
-            if (reader.member.equals(member)) {
-                return reader;
+    private Peer peer(Member member) {
+        List<Peer> atAddress = peers.computeIfAbsent(member.identity().gossipAddress(), none -> new ArrayList<>(1));
+        for (Peer peer : atAddress) {
+            if (peer.member.equals(member)) {
+                return peer;
             }
         }
-        Reader reader = new Reader(member);
-        there.add(reader);
-        return reader;
+        Peer peer = new Peer(member);
+        atAddress.add(peer);
+        return peer;
     }
 
     /** Records the version of the local state that a member's digest showed. */
     public void heard(GossipAddress source, long version) {
-        for (Reader reader : mayKnow(source, version)) {
-            if (reader.lacks(version)) {
-                reader.knows = version;
-                reader.hasSaid = true;
+        for (Peer peer : mayKnow(source, version)) {
+            if (peer.lacks(version)) {
+                peer.knows = version;
+                peer.hasReported = true;
             }
         }
     }
 
     /** Records the version of the local state that a member's receipt confirmed. */
-    public void told(GossipAddress source, long version) {
-        for (Reader reader : mayKnow(source, version)) {
-            reader.knows = version;
-            reader.hasSaid = true;
+    public void confirmed(GossipAddress source, long version) {
+        for (Peer peer : mayKnow(source, version)) {
+            peer.knows = version;
+            peer.hasReported = true;
             // Repeating a request that did not advance the member would not help before the rounds have.
-            if (version != reader.askedFrom) {
-                reader.isAsked = false;
+            if (version != peer.askedFrom) {
+                peer.isAsked = false;
             }
         }
     }
 
-    private List<Reader> mayKnow(GossipAddress source, long version) {
-        return isPossible(version) ? readers.getOrDefault(source, List.of()) : List.of();
+    private List<Peer> mayKnow(GossipAddress source, long version) {
+        return isPossible(version) ? peers.getOrDefault(source, List.of()) : List.of();
     }
 
     private boolean isPossible(long version) {
@@ -152,41 +152,40 @@ public final class ReceiptTracker {
         }
         settle(nowNanos);
         for (Wait wait : waits) {
-            for (Reader reader : wait.open) {
-                if (!reader.isAsked || nowNanos - reader.askedNanos >= PATIENCE_NANOS) {
-                    ask(reader, wait.version, nowNanos);
+            for (Peer peer : wait.open) {
+                if (!peer.isAsked || nowNanos - peer.askedNanos >= RETRY_NANOS) {
+                    ask(peer, wait.version, nowNanos);
                 }
             }
         }
         for (Wait wait : waits) {
-            effects.wakeWithin(Math.min(PATIENCE_NANOS, wait.untilNanos - nowNanos));
+            effects.wakeWithin(Math.min(RETRY_NANOS, wait.untilNanos - nowNanos));
         }
     }
 
     private void settle(long nowNanos) {
         for (Iterator<Wait> all = waits.iterator(); all.hasNext(); ) {
             Wait wait = all.next();
-            wait.open.removeIf(reader -> !reader.lacks(wait.version) || !reader.member.isLive());
+            wait.open.removeIf(peer -> !peer.lacks(wait.version) || !peer.member.isLive());
             if (wait.open.isEmpty() || nowNanos - wait.untilNanos >= 0) {
                 all.remove();
-                Set<NodeIdentity> missing = wait.open.stream()
-                        .map(reader -> reader.member.identity())
-                        .collect(Collectors.toUnmodifiableSet());
+                Set<NodeIdentity> missing =
+                        wait.open.stream().map(peer -> peer.member.identity()).collect(Collectors.toUnmodifiableSet());
                 effects.add(new Effect.KnowledgeSettled(wait.id, missing));
             }
         }
     }
 
-    private void ask(Reader reader, long version, long nowNanos) {
-        if (!reader.member.capabilities().givesReceipts()) {
+    private void ask(Peer peer, long version, long nowNanos) {
+        if (!peer.member.capabilities().supportsReceipts()) {
             return;
         }
-        reader.isAsked = true;
-        reader.askedNanos = nowNanos;
+        peer.isAsked = true;
+        peer.askedNanos = nowNanos;
         // A member that lacks more reports that, and gets it with the next request.
-        reader.askedFrom = reader.hasSaid ? reader.knows : push.reachBack(members.self, version - 1);
-        GossipAddress target = reader.member.identity().gossipAddress();
-        send(outgoing.receipt(versions.towards(target), reader.member, reader.askedFrom, true), target);
+        peer.askedFrom = peer.hasReported ? peer.knows : push.reachBack(members.self, version - 1);
+        GossipAddress target = peer.member.identity().gossipAddress();
+        send(outgoing.receipt(versions.towards(target), peer.member, peer.askedFrom, true), target);
     }
 
     private void send(byte[] datagram, GossipAddress target) {

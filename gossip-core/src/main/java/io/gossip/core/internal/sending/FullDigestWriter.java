@@ -39,25 +39,25 @@ final class FullDigestWriter {
     private static final int FIXED_BYTES = 8;
 
     /** The compression ratio to try first. The identities of one cluster are similar, and compress well. */
-    private static final int V1_OPTIMISM = 4;
+    private static final int V1_EXPECTED_RATIO = 4;
 
     /** An upper bound for the compression ratio of a digest with heartbeats. */
-    private static final int V1_DENSEST = 16;
+    private static final int V1_MAX_RATIO = 16;
 
     private static final int WARN_PERCENT = 70;
-    private static final int CALM_PERCENT = 60;
+    private static final int REARM_PERCENT = 60;
 
     /** A smaller encoding is quick to rebuild, and is not cached for the occasional first contact. */
     private static final int WORTH_KEEPING_BYTES = 16 * 1024;
 
-    private static final NodeStates NOBODY = NodeStates.copyOf(List.of());
+    private static final NodeStates NONE = NodeStates.copyOf(List.of());
 
     private final MemberRegistry members;
     private final EffectBuffer effects;
     private final EngineCounters counters;
     private final PartialDigestSelector selection;
     private DigestImage image = new DigestImage();
-    private NodeStates laidOut = NOBODY;
+    private NodeStates laidOut = NONE;
     private long laidOutVersion = -1;
     /**
      * The number of members in the last partial digest that had a whole datagram, by version. It is absent while all
@@ -88,7 +88,7 @@ final class FullDigestWriter {
      * Writes the whole digest or a part, so that the message stays within {@code maxBytes} and leaves
      * {@code reserveBytes} free. Returns false if not even the local entry fits.
      *
-     * <p>{@code asker} is the address that the digest responds to, or null for a SYN. Unverified members at that
+     * <p>{@code initiator} is the address that the digest responds to, or null for a SYN. Unverified members at that
      * address are listed even though they are not relayed, because they would otherwise send their whole state every
      * time.
      */
@@ -97,12 +97,12 @@ final class FullDigestWriter {
             ProtocolVersion version,
             int maxBytes,
             int reserveBytes,
-            @Nullable GossipAddress asker) {
+            @Nullable GossipAddress initiator) {
         layOut();
-        boolean fits = writeLaidOut(writer, version, maxBytes, reserveBytes, asker);
+        boolean fits = writeLaidOut(writer, version, maxBytes, reserveBytes, initiator);
         if (image.plainBytes() < WORTH_KEEPING_BYTES && !isNeeded.getAsBoolean()) {
             image = new DigestImage();
-            laidOut = NOBODY;
+            laidOut = NONE;
             laidOutVersion = -1;
         }
         return fits;
@@ -113,19 +113,20 @@ final class FullDigestWriter {
             ProtocolVersion version,
             int maxBytes,
             int reserveBytes,
-            @Nullable GossipAddress asker) {
+            @Nullable GossipAddress initiator) {
         wasPart = false;
-        boolean roomy = maxBytes == members.config().maxDatagramBytes();
+        boolean hasWholeDatagram = maxBytes == members.config().maxDatagramBytes();
         int beyondMax = members.config().maxDatagramBytes() - maxBytes;
         if (mayFit(version, maxBytes)) {
-            if (asker != null && writeWith(members.sender.unverifiedAt(asker), writer, beyondMax + reserveBytes)) {
+            if (initiator != null
+                    && writeWith(members.sender.unverifiedAt(initiator), writer, beyondMax + reserveBytes)) {
                 return true;
             }
             fill(image, laidOut);
             if (writer.digest(image, beyondMax + reserveBytes)) {
                 measure(writer);
                 warnOfSize(writer.digestBytes());
-                if (roomy) {
+                if (hasWholeDatagram) {
                     partEntries.remove(version);
                 }
                 return true;
@@ -133,16 +134,16 @@ final class FullDigestWriter {
         }
         wasPart = true;
         counters.digestsPartial += isNeeded.getAsBoolean() ? 1 : 0;
-        if (roomy) {
+        if (hasWholeDatagram) {
             warnOfSize(members.config().maxDatagramBytes());
         }
         int reserve = Math.max(reserveBytes, Math.min(PARTIAL_RESERVE_BYTES, maxBytes / 8));
-        int room = Math.max(0, maxBytes - reserve - FIXED_BYTES);
-        int named = writePart(writer, firstGuess(version, room, roomy), beyondMax + reserve, asker);
-        if (named >= 0 && roomy) {
+        int available = Math.max(0, maxBytes - reserve - FIXED_BYTES);
+        int named = writePart(writer, firstGuess(version, available, hasWholeDatagram), beyondMax + reserve, initiator);
+        if (named >= 0 && hasWholeDatagram) {
             partEntries.put(version, named);
         }
-        return named >= 0 || writePart(writer, 0, beyondMax + reserveBytes, asker) >= 0;
+        return named >= 0 || writePart(writer, 0, beyondMax + reserveBytes, initiator) >= 0;
     }
 
     /** Returns whether the last digest omitted members. */
@@ -163,20 +164,20 @@ final class FullDigestWriter {
 
     // A compressed part may hold more entries than its plain size suggests. Each attempt costs a compression, so start
     // slightly above the last size that fit.
-    private int firstGuess(ProtocolVersion version, int room, boolean roomy) {
-        int most = version == ProtocolVersion.V0 ? room : V1_OPTIMISM * room;
+    private int firstGuess(ProtocolVersion version, int available, boolean hasWholeDatagram) {
+        int max = version == ProtocolVersion.V0 ? available : V1_EXPECTED_RATIO * available;
         int last = partEntries(version);
-        return version == ProtocolVersion.V0 || last == 0 || !roomy
-                ? most
-                : (int) Math.min(most, 1.03 * last * image.plainBytes() / laidOut.size());
+        return version == ProtocolVersion.V0 || last == 0 || !hasWholeDatagram
+                ? max
+                : (int) Math.min(max, 1.03 * last * image.plainBytes() / laidOut.size());
     }
 
-    private boolean writeWith(List<Member> speakers, DatagramWriter writer, int reserveBytes) {
+    private boolean writeWith(List<Member> senders, DatagramWriter writer, int reserveBytes) {
         List<NodeState> nodes = laidOut;
-        for (Member speaker : speakers) {
-            if (!speaker.isInDigest() && !speaker.isScheduledForDeletion()) {
+        for (Member sender : senders) {
+            if (!sender.isInDigest() && !sender.isScheduledForDeletion()) {
                 nodes = nodes == laidOut ? new ArrayList<>(laidOut) : nodes;
-                nodes.add(speaker.node);
+                nodes.add(sender.node);
             }
         }
         if (nodes == laidOut) {
@@ -188,8 +189,8 @@ final class FullDigestWriter {
 
     // Responses to unverified senders may have little space, so detect cheaply that the whole digest cannot fit.
     private boolean mayFit(ProtocolVersion version, int maxBytes) {
-        long most = version == ProtocolVersion.V0 ? maxBytes : (long) V1_DENSEST * maxBytes;
-        return image.plainBytes() <= most;
+        long max = version == ProtocolVersion.V0 ? maxBytes : (long) V1_MAX_RATIO * maxBytes;
+        return image.plainBytes() <= max;
     }
 
     private void layOut() {
@@ -204,10 +205,11 @@ final class FullDigestWriter {
      * Tries fewer and fewer members until the digest fits. Returns their number, or -1 if not even the local entry
      * fits.
      */
-    private int writePart(DatagramWriter writer, int mostPlainBytes, int reserveBytes, @Nullable GossipAddress asker) {
-        int places = (int) Math.min(laidOut.size(), (long) mostPlainBytes * laidOut.size() / (image.plainBytes() + 1));
-        selection.rank(laidOut, places, asker, effects.nowNanos());
-        for (int plainBytes = mostPlainBytes; ; plainBytes -= plainBytes / 16 + 1) {
+    private int writePart(
+            DatagramWriter writer, int maxPlainBytes, int reserveBytes, @Nullable GossipAddress initiator) {
+        int places = (int) Math.min(laidOut.size(), (long) maxPlainBytes * laidOut.size() / (image.plainBytes() + 1));
+        selection.rank(laidOut, places, initiator, effects.nowNanos());
+        for (int plainBytes = maxPlainBytes; ; plainBytes -= plainBytes / 16 + 1) {
             int count = fitting(plainBytes);
             if (writer.digest(imageOf(part(count)), reserveBytes)) {
                 measure(writer);
@@ -265,9 +267,9 @@ final class FullDigestWriter {
             effects.notice(
                     Effect.Notice.Kind.DIGEST_SIZE,
                     "the digest of " + laidOut.size() + " members takes " + percent
-                            + " % of a datagram; beyond 100 % it is sent in part. Use v2 everywhere, shorter node ids, or a"
+                            + " % of a datagram; beyond 100 % it is truncated. Use protocol v2 on all members, shorter node ids, or a"
                             + " shorter dead node grace period");
-        } else if (warned && percent < CALM_PERCENT) {
+        } else if (warned && percent < REARM_PERCENT) {
             warned = false;
         }
     }

@@ -13,7 +13,7 @@ import io.gossip.core.state.NodeState;
 public final class MemberDeltaPolicy implements DeltaPolicy {
     private final MemberRegistry members;
     private final EngineCounters counters;
-    private final boolean sparesRustPeers;
+    private final boolean protectsRustPeers;
     private GossipAddress target;
     private boolean mentionedOnly;
 
@@ -21,7 +21,7 @@ public final class MemberDeltaPolicy implements DeltaPolicy {
         this.members = members;
         this.counters = counters;
         this.target = members.self.identity().gossipAddress();
-        this.sparesRustPeers = members.config().profile() == Profile.INTEROP;
+        this.protectsRustPeers = members.config().profile() == Profile.INTEROP;
     }
 
     /**
@@ -59,7 +59,7 @@ public final class MemberDeltaPolicy implements DeltaPolicy {
     public boolean withholds(String key) {
         // A peer that receives the versions around such a key considers itself up to date, and does not get the key
         // from others before it is written again. Each one is therefore counted.
-        if (sparesRustPeers && harmsRustPeers(key)) {
+        if (protectsRustPeers && harmsRustPeers(key)) {
             counters.harmfulKeysHeld++;
             return true;
         }

@@ -53,10 +53,10 @@ public final class OutgoingMessages {
     private final FullDigestWriter digest;
     private final CompactHandshake compact;
     private final DeltaBuilder deltas = new DeltaBuilder();
-    private final MemberDeltaPolicy standing;
+    private final MemberDeltaPolicy policy;
     private final PeerPathTable paths;
     private boolean partialDigest;
-    private boolean toldNothing;
+    private boolean wasDeltaEmpty;
 
     /** Creates an encoder. {@code describeKey} formats a key for a warning. */
     public OutgoingMessages(
@@ -64,15 +64,15 @@ public final class OutgoingMessages {
             EffectBuffer effects,
             EngineCounters counters,
             RandomGenerator random,
-            BooleanSupplier needsNames,
+            BooleanSupplier needsFullDigests,
             UnaryOperator<String> describeKey) {
         this.members = members;
         this.counters = counters;
         this.random = random;
         this.writer = DatagramWriter.borrowing(members.config().maxDatagramBytes());
-        this.digest = new FullDigestWriter(members, effects, counters, random, needsNames);
+        this.digest = new FullDigestWriter(members, effects, counters, random, needsFullDigests);
         this.compact = new CompactHandshake(members, effects, counters, random);
-        this.standing = new MemberDeltaPolicy(members, counters);
+        this.policy = new MemberDeltaPolicy(members, counters);
         this.paths = new PeerPathTable(members, effects, counters, describeKey);
     }
 
@@ -96,7 +96,7 @@ public final class OutgoingMessages {
         writer.begin(version, MessageType.SYN);
         if (version == ProtocolVersion.V2) {
             writer.compactDigest(
-                    compact.question(members.config().maxDatagramBytes() - writer.length() - clusterIdBytes));
+                    compact.synDigest(members.config().maxDatagramBytes() - writer.length() - clusterIdBytes));
             counters.digestBytes = writer.digestBytes();
         } else {
             digest.write(writer, version, members.config().maxDatagramBytes(), clusterIdBytes, null);
@@ -122,7 +122,8 @@ public final class OutgoingMessages {
         int maxBytes = members.config().maxDatagramBytes();
         writer.begin(version, MessageType.SYN_ACK);
         if (version == ProtocolVersion.V2) {
-            writer.compactDigest(compact.entriesOf(wanted, digestRoom(Math.min(maxBytes, PathMtuSearch.PACKET_BYTES))));
+            writer.compactDigest(
+                    compact.entriesOf(wanted, digestCapacity(Math.min(maxBytes, PathMtuSearch.PACKET_BYTES))));
         } else {
             members.evicted.hiddenFrom(target, () -> digest.write(writer, version, maxBytes, EMPTY_DELTA_BYTES, null));
         }
@@ -164,18 +165,18 @@ public final class OutgoingMessages {
      */
     public byte @Nullable [] compactSynAck(ResolvedDigest syn, int requestBytes, GossipAddress target, int maxBytes) {
         acknowledge(syn, target);
-        int room = answerDigestRoom(requestBytes, target, maxBytes);
-        Digest own = members.evicted.<@Nullable Digest>hiddenFrom(target, () -> compact.answer(syn, target, room));
+        int available = responseDigestCapacity(requestBytes, target, maxBytes);
+        Digest own = members.evicted.<@Nullable Digest>hiddenFrom(target, () -> compact.answer(syn, target, available));
         return own == null ? null : compactAnswer(own, syn, target, maxBytes);
     }
 
     /** Encodes the SYN-ACK for a V2 SYN-ACK that requested one. Returns null if an ACK is enough. */
-    public byte @Nullable [] compactSynAckBack(
+    public byte @Nullable [] compactSynAckReply(
             ResolvedDigest synAck, int requestBytes, GossipAddress target, int maxBytes) {
         acknowledge(synAck, target);
-        int room = answerDigestRoom(requestBytes, target, maxBytes);
-        Digest own =
-                members.evicted.<@Nullable Digest>hiddenFrom(target, () -> compact.answerBack(synAck, target, room));
+        int available = responseDigestCapacity(requestBytes, target, maxBytes);
+        Digest own = members.evicted.<@Nullable Digest>hiddenFrom(
+                target, () -> compact.replyDigest(synAck, target, available));
         return own == null ? null : compactAnswer(own, synAck, target, maxBytes);
     }
 
@@ -185,13 +186,13 @@ public final class OutgoingMessages {
     }
 
     // A request of several packets shows that digests of this cluster need them, and that they can arrive.
-    private int answerDigestRoom(int requestBytes, GossipAddress target, int maxBytes) {
+    private int responseDigestCapacity(int requestBytes, GossipAddress target, int maxBytes) {
         boolean needsFragments = requestBytes > PathMtuSearch.PACKET_BYTES
                 || 2 * members.self.identity().wireLength() > PathMtuSearch.PACKET_BYTES;
-        return digestRoom(needsFragments ? maxBytes : paths.limitBytes(target, maxBytes));
+        return digestCapacity(needsFragments ? maxBytes : paths.limitBytes(target, maxBytes));
     }
 
-    private static int digestRoom(int maxBytes) {
+    private static int digestCapacity(int maxBytes) {
         return maxBytes - WireFormat.HEADER_BYTES - EMPTY_DELTA_BYTES;
     }
 
@@ -200,9 +201,9 @@ public final class OutgoingMessages {
         if (own != null) {
             writer.compactDigest(own);
         }
-        partialDigest = own != null && compact.wasCut();
-        Delta delta = deltas.build(
-                compact.stale(peer), beginDelta(target, maxBytes), standing.towards(target, false), random);
+        partialDigest = own != null && compact.wasTruncated();
+        Delta delta =
+                deltas.build(compact.stale(peer), beginDelta(target, maxBytes), policy.towards(target, false), random);
         endDelta(delta, target, maxBytes);
         return writer.finish();
     }
@@ -216,16 +217,16 @@ public final class OutgoingMessages {
     }
 
     /** An eager push: the datagram, its delta, and whether that was truncated. */
-    public record News(byte[] datagram, Delta delta, boolean isCut) {}
+    public record Push(byte[] datagram, Delta delta, boolean isTruncated) {}
 
     /** Encodes the changes of some states after the given versions, in an ACK of at most {@code maxBytes}. */
-    public News news(ProtocolVersion version, Map<NodeState, Long> fromVersions, GossipAddress target, int maxBytes) {
+    public Push push(ProtocolVersion version, Map<NodeState, Long> fromVersions, GossipAddress target, int maxBytes) {
         beginUnasked(version);
         Delta delta = deltas.build(
-                fromVersions, writer.beginDelta(maxBytes - writer.length()), standing.towards(target, false));
+                fromVersions, writer.beginDelta(maxBytes - writer.length()), policy.towards(target, false));
         writer.endDelta();
         count(delta);
-        return new News(writer.finish(), delta, deltas.wasCut());
+        return new Push(writer.finish(), delta, deltas.wasCut());
     }
 
     /**
@@ -240,13 +241,13 @@ public final class OutgoingMessages {
         ByteBudget budget = beginReceipt(member, limitBytes);
         if (asks) {
             Map<NodeState, Long> from = Map.of(members.self, ownFromVersion);
-            Delta own = deltas.build(from, budget, standing.towards(target, false));
+            Delta own = deltas.build(from, budget, policy.towards(target, false));
             if (own.isEmpty() && deltas.wasCut() && limitBytes < maxBytes) { // send the next entry whole
                 int entryBytes = deltas.oversized().isEmpty()
                         ? limitBytes
                         : deltaBytes(deltas.oversized().get(0));
                 budget = beginReceipt(member, limitBytes + entryBytes);
-                own = deltas.build(from, budget, standing.towards(target, false));
+                own = deltas.build(from, budget, policy.towards(target, false));
             }
             count(own);
             if (own.isEmpty()) { // a value that fills a datagram is sent separately
@@ -289,13 +290,13 @@ public final class OutgoingMessages {
     }
 
     /** Returns whether the last SYN-ACK or ACK was truncated. */
-    public boolean wasCut() {
+    public boolean wasTruncated() {
         return partialDigest || deltas.wasCut();
     }
 
     /** Returns whether the delta of the last SYN-ACK or ACK was empty. */
-    public boolean toldNothing() {
-        return toldNothing;
+    public boolean wasDeltaEmpty() {
+        return wasDeltaEmpty;
     }
 
     private void writeDelta(ProtocolVersion version, Digest peer, GossipAddress target, int maxBytes) {
@@ -307,17 +308,17 @@ public final class OutgoingMessages {
             });
         }
         Delta delta = deltas.build(
-                members.cluster, peer, beginDelta(target, maxBytes), standing.towards(target, isPart), random);
+                members.cluster, peer, beginDelta(target, maxBytes), policy.towards(target, isPart), random);
         endDelta(delta, target, maxBytes);
     }
 
     /** Treats a V2 digest as the acknowledgement of the deltas in flight, as far as it shows versions. */
     private void acknowledge(ResolvedDigest peer, GossipAddress source) {
         if (paths.hasInFlight(source) && peer.showsVersions()) {
-            Digest numbered = peer.numbered();
+            Digest fullEntries = peer.fullEntries();
             Map<NodeState, NodeDigest> stale = compact.stale(peer);
             paths.acknowledge(source, ProtocolVersion.V2, owner -> {
-                NodeDigest known = find(numbered, owner);
+                NodeDigest known = find(fullEntries, owner);
                 return known != null ? known : stale.get(members.cluster.find(owner));
             });
         }
@@ -335,8 +336,8 @@ public final class OutgoingMessages {
     // A digest that exceeds the limit is unavoidable, and should not travel without data.
     private ByteBudget beginDelta(GossipAddress target, int maxBytes) {
         int limitBytes = paths.limitBytes(target, maxBytes);
-        int room = writer.length() < limitBytes ? limitBytes - writer.length() : limitBytes;
-        return writer.beginDelta(Math.min(room, maxBytes - writer.length()));
+        int available = writer.length() < limitBytes ? limitBytes - writer.length() : limitBytes;
+        return writer.beginDelta(Math.min(available, maxBytes - writer.length()));
     }
 
     /** Ends the delta of a response, or replaces it with an entry that exceeds the peer's size limit. */
@@ -347,9 +348,9 @@ public final class OutgoingMessages {
                 : deltas.build(
                         Map.of(entry.node(), entry.fromVersion()),
                         writer.beginDelta(deltaBytes(entry)),
-                        standing.towards(target, false));
+                        policy.towards(target, false));
         writer.endDelta();
-        toldNothing = delta.isEmpty();
+        wasDeltaEmpty = delta.isEmpty();
         count(delta);
         paths.sent(target, delta, writer.length(), deltas.wasCut(), entry != null);
     }
@@ -373,7 +374,7 @@ public final class OutgoingMessages {
 
     // A peer that lists about as many members as fit here has a partial digest too. A joining member lists only a few.
     private boolean isPart(Digest peer, ProtocolVersion version) {
-        int ours = digest.partEntries(version);
-        return ours > 0 && 2 * peer.size() > ours;
+        int localEntries = digest.partEntries(version);
+        return localEntries > 0 && 2 * peer.size() > localEntries;
     }
 }

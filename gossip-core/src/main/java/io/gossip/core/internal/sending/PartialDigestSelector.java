@@ -26,9 +26,9 @@ final class PartialDigestSelector {
     // A rank is a sort key. From the highest bits to the lowest, it holds the class, age, random tie-breaker and
     // position.
     private static final int POSITION_BITS = 20;
-    private static final int LOT_BITS = 10;
+    private static final int RANDOM_BITS = 10;
     private static final int AGE_BITS = 31;
-    private static final int AGE_SHIFT = POSITION_BITS + LOT_BITS;
+    private static final int AGE_SHIFT = POSITION_BITS + RANDOM_BITS;
     private static final int CLASS_SHIFT = AGE_SHIFT + AGE_BITS;
 
     private static final long FIRST = 0;
@@ -37,7 +37,7 @@ final class PartialDigestSelector {
     private static final long OTHERS = 2;
     private static final long LAST = 3;
 
-    private static final long MOST_AGE = (1L << AGE_BITS) - 1;
+    private static final long MAX_AGE = (1L << AGE_BITS) - 1;
 
     /** Ages within about 8 ms count as equal, which is roughly the spread of the heartbeats in one datagram. */
     private static final int AGE_UNIT_BITS = 23;
@@ -61,9 +61,9 @@ final class PartialDigestSelector {
      *
      * @param nodes the candidates
      * @param places the approximate number that will fit
-     * @param asker the source of the last processed digest if this one responds to it, or null for a SYN
+     * @param initiator the source of the last processed digest if this one responds to it, or null for a SYN
      */
-    void rank(NodeStates nodes, int places, @Nullable GossipAddress asker, long nowNanos) {
+    void rank(NodeStates nodes, int places, @Nullable GossipAddress initiator, long nowNanos) {
         if (ranks.length < nodes.size()) {
             ranks = new long[nodes.size() + nodes.size() / 4];
         }
@@ -76,11 +76,11 @@ final class PartialDigestSelector {
                 selfAt = at;
                 continue;
             }
-            long lot = Fingerprints.mix(salt + at); // one random number serves all positions
-            boolean drawn = (lot >>> 48) < drawnBelow;
-            boolean asks = asker != null && members.sender.isLiveSender(member, asker);
-            long rank = drawn || asks ? FIRST << CLASS_SHIFT : classAndAge(member, asker != null, nowNanos);
-            ranks[size++] = rank | (lot & ((1 << LOT_BITS) - 1)) << POSITION_BITS | at;
+            long tieBreaker = Fingerprints.mix(salt + at); // one random number serves all positions
+            boolean drawn = (tieBreaker >>> 48) < drawnBelow;
+            boolean asks = initiator != null && members.sender.isLiveSender(member, initiator);
+            long rank = drawn || asks ? FIRST << CLASS_SHIFT : classAndAge(member, initiator != null, nowNanos);
+            ranks[size++] = rank | (tieBreaker & ((1 << RANDOM_BITS) - 1)) << POSITION_BITS | at;
         }
         Arrays.sort(ranks, 0, size);
     }
@@ -88,7 +88,7 @@ final class PartialDigestSelector {
     private long classAndAge(Member member, boolean answering, long nowNanos) {
         long silenceNanos =
                 members.detector.silenceNanos(member.slot(), members.hearing().listenedNanos(nowNanos));
-        long age = silenceNanos < 0 ? MOST_AGE : age(silenceNanos);
+        long age = silenceNanos < 0 ? MAX_AGE : age(silenceNanos);
         if (answering && members.index.isMentioned(member)) {
             // Zero silence means that the peer itself sent the latest heartbeat. Dead members are listed like live ones
             // here, because a peer that receives their last heartbeat late would count it as an arrival.
@@ -97,7 +97,7 @@ final class PartialDigestSelector {
         if (member.wasEverLive() && !member.isLive()) {
             return rank(LAST, age(nowNanos - member.deadSinceNanos()));
         }
-        return answering ? rank(OTHERS, age) : rank(LIVE, MOST_AGE - age);
+        return answering ? rank(OTHERS, age) : rank(LIVE, MAX_AGE - age);
     }
 
     private static long rank(long classOfRank, long age) {
@@ -105,7 +105,7 @@ final class PartialDigestSelector {
     }
 
     private static long age(long nanos) {
-        return Math.min(MOST_AGE, Math.max(0, nanos) >>> AGE_UNIT_BITS);
+        return Math.min(MAX_AGE, Math.max(0, nanos) >>> AGE_UNIT_BITS);
     }
 
     /** Returns the number of ranked members. */

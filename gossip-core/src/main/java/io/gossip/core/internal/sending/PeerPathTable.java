@@ -109,8 +109,8 @@ final class PeerPathTable {
                     Effect.Notice.Kind.ENTRY_TOO_LONG,
                     describeKey.apply(entry.mutation().key()) + " of "
                             + entry.node().identity() + " (" + entry.bytes()
-                            + " bytes) does not reach " + peer + ", and holds up the later keys of its owner. The"
-                            + " network probably drops IP fragments: let them through, or shorten the value to"
+                            + " bytes) does not reach " + peer + ", and blocks the later keys of its owner. The"
+                            + " network probably drops IP fragments: allow them, or shorten the value to"
                             + " 1,000 bytes. The peer may also be at its max-state-bytes");
         }
         return entry;

@@ -45,7 +45,7 @@ public final class LocalStateSigner {
      * Delays signing to batch writes, if the last signature is recent. Returns whether it did, in which case nothing
      * may be sent.
      */
-    public boolean putOff(long nowNanos) {
+    public boolean defer(long nowNanos) {
         if (key == null || signedVersion == members.self.maxVersion()) {
             return false;
         }

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Verifies the copy of one member's state, and publishes it as the verified state if its signature is valid. */
 final class MemberStateVerifier {
-    private static final String NOT_YET = "its latest keys have come without a signature so far";
+    private static final String NOT_YET = "its latest keys are not signed yet";
 
     final Member member;
     /** The reason why the last verification did not accept the whole copy, or null if it did. */
     @Nullable
-    String doubt;
+    String failure;
     /** The number of rounds with a failure since the last successful verification. */
-    long doubtedRounds;
+    long failedRounds;
     /** Whether the copy or the trusted signers have changed since the last verification. */
     boolean isStale = true;
     /** Whether a signature was invalid in this round. */
@@ -48,12 +48,12 @@ final class MemberStateVerifier {
         this.effects = effects;
     }
 
-    void judge(GossipConfig config, long nowNanos) {
+    void verify(GossipConfig config, long nowNanos) {
         isStale = false;
-        doubt = believeOrDoubt(config, nowNanos);
+        failure = verifyOrExplain(config, nowNanos);
     }
 
-    private @Nullable String believeOrDoubt(GossipConfig config, long nowNanos) {
+    private @Nullable String verifyOrExplain(GossipConfig config, long nowNanos) {
         SignatureForm form = config.signatures().form();
         VersionedValue entry = member.node.get(form.key());
         if (entry == null || entry.status() != EntryStatus.SET) {
@@ -67,7 +67,7 @@ final class MemberStateVerifier {
                 .signer(value.publicKey(), member.identity().nodeId())
                 .orElse(null);
         if (signer == null) {
-            return "it is signed by " + value.publicKey() + ", which is no trusted signer for this node id";
+            return "it is signed by " + value.publicKey() + ", which is not a trusted signer for this node id";
         }
         String formerSigner = member.signer();
         if (formerSigner != null && !formerSigner.equals(signer.publicKey())) {
@@ -77,20 +77,20 @@ final class MemberStateVerifier {
         long version = form == SignatureForm.OWN ? entry.version() : member.node.maxVersion();
         int progress = Long.compareUnsigned(version, member.shown().maxVersion());
         if (progress < 0) {
-            return "its signature is older than what was believed before";
+            return "its signature is older than the last verified one";
         }
         if (progress > 0 || member.signer() == null || wasEvicted) {
-            Optional<List<KeyMutation>> signed = readings(SignedPayload.covered(member.node, form, version)).stream()
+            Optional<List<KeyMutation>> signed = candidates(SignedPayload.covered(member.node, form, version)).stream()
                     .filter(entries -> signer.signed(
                             SignedPayload.of(config, member.identity(), version, entries), value.signature()))
                     .findFirst();
             if (signed.isEmpty()) {
                 failed = true;
-                return entry.version() == member.node.maxVersion() ? "its signature does not fit its keys" : NOT_YET;
+                return entry.version() == member.node.maxVersion() ? "its signature does not match its keys" : NOT_YET;
             }
             List<KeyMutation> entries = new ArrayList<>(signed.get());
             entries.add(new KeyMutation(form.key(), entry.value(), entry.version(), EntryStatus.SET));
-            believe(entries, version, nowNanos);
+            accept(entries, version, nowNanos);
             member.acceptSigner(signer.publicKey());
         }
         return version == member.node.maxVersion() ? null : NOT_YET;
@@ -101,14 +101,14 @@ final class MemberStateVerifier {
                 .filter(form -> form != wanted && member.node.value(form.key()).isPresent())
                 .map(form -> "its signature has the form '" + form.word() + "', not '" + wanted.word() + "'")
                 .findFirst()
-                .orElse(member.signer() == null ? "no signature has come" : NOT_YET);
+                .orElse(member.signer() == null ? "no signature was received" : NOT_YET);
     }
 
     /**
      * Returns the entry lists that may have been signed. This node may have collected an expiring key that its owner
      * still had.
      */
-    private List<List<KeyMutation>> readings(List<KeyMutation> held) {
+    private List<List<KeyMutation>> candidates(List<KeyMutation> held) {
         List<KeyMutation> collected = withTtl.stream()
                 .filter(entry -> member.node.get(entry.key()) == null)
                 .toList();
@@ -121,13 +121,13 @@ final class MemberStateVerifier {
         return List.of(all, held);
     }
 
-    private void believe(List<KeyMutation> entries, long version, long nowNanos) {
-        Optional<List<KeyMutation>> news = wasEvicted ? Optional.empty() : news(entries, version);
-        show(news.orElse(entries), news.isEmpty(), version, nowNanos);
+    private void accept(List<KeyMutation> entries, long version, long nowNanos) {
+        Optional<List<KeyMutation>> changes = wasEvicted ? Optional.empty() : changes(entries, version);
+        show(changes.orElse(entries), changes.isEmpty(), version, nowNanos);
         withTtl = entries.stream()
                 .filter(entry -> entry.status() == EntryStatus.DELETE_AFTER_TTL)
                 .toList();
-        doubtedRounds = 0;
+        failedRounds = 0;
         wasEvicted = false;
     }
 
@@ -137,18 +137,18 @@ final class MemberStateVerifier {
      * <p>Tombstones are not signed, but the absence of a key is. Only tombstones of verified keys are therefore
      * published.
      */
-    private Optional<List<KeyMutation>> news(List<KeyMutation> entries, long version) {
-        NodeState believed = member.shown();
+    private Optional<List<KeyMutation>> changes(List<KeyMutation> entries, long version) {
+        NodeState verified = member.shown();
         Map<String, KeyMutation> former = new LinkedHashMap<>();
-        believed.visible("").forEach(entry -> former.put(entry.key(), entry));
-        List<KeyMutation> news = new ArrayList<>();
+        verified.visible("").forEach(entry -> former.put(entry.key(), entry));
+        List<KeyMutation> changes = new ArrayList<>();
         for (KeyMutation entry : entries) {
             KeyMutation known = former.remove(entry.key());
             boolean hasExpired = known == null
                     && entry.status() != EntryStatus.SET
-                    && !isAbove(entry.version(), believed.lastGcVersion());
-            if (isAbove(entry.version(), believed.maxVersion())) {
-                news.add(entry);
+                    && !isAbove(entry.version(), verified.lastGcVersion());
+            if (isAbove(entry.version(), verified.maxVersion())) {
+                changes.add(entry);
             } else if (!entry.equals(known) && !hasExpired) {
                 return Optional.empty();
             }
@@ -156,13 +156,13 @@ final class MemberStateVerifier {
         for (String key : former.keySet()) {
             VersionedValue tombstone = member.node.get(key);
             if (tombstone == null
-                    || !isAbove(tombstone.version(), believed.maxVersion())
+                    || !isAbove(tombstone.version(), verified.maxVersion())
                     || isAbove(tombstone.version(), version)) {
                 return Optional.empty();
             }
-            news.add(new KeyMutation(key, "", tombstone.version(), EntryStatus.TOMBSTONE));
+            changes.add(new KeyMutation(key, "", tombstone.version(), EntryStatus.TOMBSTONE));
         }
-        return Optional.of(news);
+        return Optional.of(changes);
     }
 
     /** Hides all keys if their signer is no longer trusted. The versions stay, so no older state can be replayed. */

@@ -27,7 +27,7 @@ record SignatureValue(String text) {
                     .put(signer.sign());
             return new SignatureValue(Base64.getEncoder().encodeToString(both.array()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("the identity key must be one of Ed25519: " + e.getMessage(), e);
+            throw new IllegalArgumentException("the identity key must be an Ed25519 key pair:  " + e.getMessage(), e);
         }
     }
 

@@ -21,19 +21,19 @@ import java.util.Set;
  */
 public final class VerificationScheduler {
     /** One datagram can bring a joining member hundreds of signatures, and they must not block the thread. */
-    private static final int MOST_PER_STEP = 8;
+    private static final int MAX_PER_STEP = 8;
 
-    private static final long BREATH_NANOS = 1_000_000;
+    private static final long YIELD_NANOS = 1_000_000;
 
     /**
      * A shorter failure is not reported, because parts may still be in transit or may have come from peers at different
      * versions.
      */
-    private static final int ROUNDS_OF_PATIENCE = 10;
+    private static final int ROUNDS_BEFORE_WARNING = 10;
 
     private final MemberRegistry members;
     private final EffectBuffer effects;
-    private final Map<NodeIdentity, MemberStateVerifier> beliefs = new LinkedHashMap<>();
+    private final Map<NodeIdentity, MemberStateVerifier> verifiers = new LinkedHashMap<>();
     private final Set<MemberStateVerifier> due = new LinkedHashSet<>();
 
     public VerificationScheduler(MemberRegistry members, EffectBuffer effects) {
@@ -48,17 +48,17 @@ public final class VerificationScheduler {
     private boolean passes(ClusterEvent event) {
         Member member = members.find(event.identity());
         if (member == null) {
-            due.remove(beliefs.remove(event.identity()));
+            due.remove(verifiers.remove(event.identity()));
             return true; // the local node, or a removed member
         }
-        MemberStateVerifier belief = beliefs.compute(
+        MemberStateVerifier verifier = verifiers.compute(
                 member.identity(),
                 (same, known) -> known != null && known.member.equals(member)
                         ? known
                         : new MemberStateVerifier(member, effects));
-        belief.isStale = true;
-        if (!belief.failed && endsWithSignature(member.node)) {
-            due.add(belief);
+        verifier.isStale = true;
+        if (!verifier.failed && endsWithSignature(member.node)) {
+            due.add(verifier);
         }
         return !(event instanceof ClusterEvent.KeysChanged);
     }
@@ -69,59 +69,60 @@ public final class VerificationScheduler {
     }
 
     public void roundBegins(long nowNanos) {
-        beliefs.values().removeIf(this::isForgotten);
-        for (MemberStateVerifier belief : beliefs.values()) {
-            belief.collectExpired(members.config().tombstoneGrace().toNanos(), nowNanos);
-            belief.failed = false;
-            belief.doubtedRounds = belief.doubt == null ? 0 : belief.doubtedRounds + 1;
-            tellOfDoubt(belief);
-            if (belief.isStale) {
-                due.add(belief);
+        verifiers.values().removeIf(this::isForgotten);
+        for (MemberStateVerifier verifier : verifiers.values()) {
+            verifier.collectExpired(members.config().tombstoneGrace().toNanos(), nowNanos);
+            verifier.failed = false;
+            verifier.failedRounds = verifier.failure == null ? 0 : verifier.failedRounds + 1;
+            reportFailure(verifier);
+            if (verifier.isStale) {
+                due.add(verifier);
             }
         }
     }
 
-    private void tellOfDoubt(MemberStateVerifier belief) {
-        Member member = belief.member;
-        String lasting = belief.doubtedRounds >= ROUNDS_OF_PATIENCE && member.isLive() ? belief.doubt : null;
+    private void reportFailure(MemberStateVerifier verifier) {
+        Member member = verifier.member;
+        String lasting = verifier.failedRounds >= ROUNDS_BEFORE_WARNING && member.isLive() ? verifier.failure : null;
         if (lasting != null && !lasting.equals(member.verificationFailure())) {
             effects.notice(
                     Effect.Notice.Kind.NOT_BELIEVED,
-                    "the state of " + member.identity() + " is not believed: " + lasting);
+                    "the state of " + member.identity() + " fails signature verification: " + lasting
+                            + ". Check its identity-key, and this node's trusted-signer and signature-form");
         }
         member.reportVerificationFailure(lasting);
     }
 
     /** Hides the keys of a member whose copy was evicted. */
     public void evicted(Member member, long nowNanos) {
-        MemberStateVerifier belief = beliefs.get(member.identity());
-        if (belief != null && belief.member.equals(member)) {
-            belief.evicted(nowNanos);
+        MemberStateVerifier verifier = verifiers.get(member.identity());
+        if (verifier != null && verifier.member.equals(member)) {
+            verifier.evicted(nowNanos);
         }
     }
 
     public void reconfigured(long nowNanos) {
-        for (MemberStateVerifier belief : beliefs.values()) {
-            belief.rulesChanged(members.config().signatures(), nowNanos);
-            due.add(belief);
+        for (MemberStateVerifier verifier : verifiers.values()) {
+            verifier.rulesChanged(members.config().signatures(), nowNanos);
+            due.add(verifier);
         }
     }
 
     public void stepEnds(long nowNanos) {
-        for (int i = 0; i < MOST_PER_STEP && !due.isEmpty(); i++) {
-            MemberStateVerifier belief = due.iterator().next();
-            if (!isForgotten(belief)) {
-                belief.judge(members.config(), nowNanos);
-                members.noticeKeys(belief.member, nowNanos);
+        for (int i = 0; i < MAX_PER_STEP && !due.isEmpty(); i++) {
+            MemberStateVerifier verifier = due.iterator().next();
+            if (!isForgotten(verifier)) {
+                verifier.verify(members.config(), nowNanos);
+                members.keysChanged(verifier.member, nowNanos);
             }
-            due.remove(belief);
+            due.remove(verifier);
         }
         if (!due.isEmpty()) {
-            effects.wakeWithin(BREATH_NANOS);
+            effects.wakeWithin(YIELD_NANOS);
         }
     }
 
-    private boolean isForgotten(MemberStateVerifier belief) {
-        return !belief.member.equals(members.find(belief.member.identity()));
+    private boolean isForgotten(MemberStateVerifier verifier) {
+        return !verifier.member.equals(members.find(verifier.member.identity()));
     }
 }

@@ -6,12 +6,12 @@ package io.gossip.core.internal.slots;
  * slots are reused.
  */
 public final class SlotArrays {
-    private static final int FEWEST = 8;
+    private static final int MIN_CAPACITY = 8;
 
     private SlotArrays() {}
 
     /** Returns the length for arrays that must hold a slot. It is 50 % more than needed, so that they rarely grow. */
-    public static int roomFor(int slot) {
-        return Math.max(FEWEST, slot + 1 + slot / 2);
+    public static int capacityFor(int slot) {
+        return Math.max(MIN_CAPACITY, slot + 1 + slot / 2);
     }
 }

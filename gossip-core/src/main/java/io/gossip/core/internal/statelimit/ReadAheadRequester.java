@@ -102,10 +102,10 @@ public final class ReadAheadRequester {
     private boolean mayAsk(Member peer) {
         GossipAddress address = peer.identity().gossipAddress();
         boolean ignoresReceipts = peer.node.value(ReservedKeys.CAN).isPresent()
-                && !peer.capabilities().givesReceipts();
+                && !peer.capabilities().supportsReceipts();
         return peer.isLive()
-                && !peer.isStranger()
-                && members.canBeElsewhere(address)
+                && !peer.isUnverified()
+                && members.isPeerAddress(address)
                 && !unanswered.contains(address)
                 && (peer.node.isComplete() || !ignoresReceipts);
     }

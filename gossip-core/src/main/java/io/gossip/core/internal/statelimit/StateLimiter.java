@@ -57,16 +57,16 @@ public final class StateLimiter {
     private static final int RESCAN_PAUSE_ROUNDS = 30;
 
     private final MemberRegistry members;
-    private final VerificationScheduler beliefs;
+    private final VerificationScheduler verification;
     private final EffectBuffer effects;
     private final EngineCounters counters;
     private boolean capped;
     private boolean reportedCap;
 
     public StateLimiter(
-            MemberRegistry members, VerificationScheduler beliefs, EffectBuffer effects, EngineCounters counters) {
+            MemberRegistry members, VerificationScheduler verification, EffectBuffer effects, EngineCounters counters) {
         this.members = members;
-        this.beliefs = beliefs;
+        this.verification = verification;
         this.effects = effects;
         this.counters = counters;
     }
@@ -95,7 +95,7 @@ public final class StateLimiter {
         }
         NodeState node = member.node;
         long growth = node.growthOf(delta);
-        if (member.isStranger()) {
+        if (member.isUnverified()) {
             return admitsUnverified(member, growth) ? node.apply(delta, nowNanos) : null;
         }
         boolean fits = makeCapacity(growth, member, nowNanos);
@@ -189,8 +189,8 @@ public final class StateLimiter {
     }
 
     private static boolean isEvictedBefore(Member one, Member other) {
-        return one.isStranger() != other.isStranger()
-                ? one.isStranger()
+        return one.isUnverified() != other.isUnverified()
+                ? one.isUnverified()
                 : one.deadSinceNanos() - other.deadSinceNanos() < 0;
     }
 
@@ -200,7 +200,7 @@ public final class StateLimiter {
         members.evicted.evict(member);
         counters.evictions++;
         if (member.requiresSignature()) {
-            beliefs.evicted(member, nowNanos);
+            verification.evicted(member, nowNanos);
         } else if (!wasBlank && !member.isUnlisted()) {
             effects.changed(new ClusterEvent.KeysChanged(member.identity(), true, 0, 0, List.of()));
         }
@@ -212,7 +212,7 @@ public final class StateLimiter {
                     && mutation.status() != EntryStatus.TOMBSTONE
                     && mutation.value().equals(ReservedKeys.LEAVING);
             if (leaves && !member.requiresSignature()) { // a signature cannot be verified without the keys
-                members.noticeGoodbye(member, mutation.version(), nowNanos);
+                members.applyLeave(member, mutation.version(), nowNanos);
             }
         }
         members.evicted.skip(member, delta);

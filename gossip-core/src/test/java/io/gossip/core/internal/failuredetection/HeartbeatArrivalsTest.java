@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What a rush of digests, as in a mass join, teaches of the rhythm of a member. */
+/** Tests how a burst of digests, as in a mass join, affects a member's mean inter-arrival time. */
 class HeartbeatArrivalsTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final int FANOUT = 3;
@@ -28,7 +28,7 @@ class HeartbeatArrivalsTest {
     private long nowNanos = 5 * SECOND;
 
     @Test
-    void aRushDoesNotMakeTheUsualPaceLookSilent() {
+    void burstDoesNotMakeUsualRateLookSilent() {
         Hearing hearing = hearBy(DetectorRule.SELF_DOUBTING);
         rounds(hearing, 3, 300);
         rounds(hearing, 2, 1);
@@ -36,7 +36,7 @@ class HeartbeatArrivalsTest {
     }
 
     @Test
-    void byTheReferencesRuleItDoes() {
+    void burstMakesUsualRateLookSilentInReferenceMode() {
         Hearing hearing = hearBy(DetectorRule.REFERENCE);
         rounds(hearing, 3, 300);
         rounds(hearing, 2, 1);
@@ -44,7 +44,7 @@ class HeartbeatArrivalsTest {
     }
 
     @Test
-    void aMemberFirstHeardInARushIsJudgedByItsFirstGap() {
+    void recordsFirstSampleDuringBurst() {
         Hearing hearing = hearBy(DetectorRule.SELF_DOUBTING);
         for (int digest = 0; digest < 100; digest++) {
             hearing.heard(nowNanos);
@@ -56,7 +56,7 @@ class HeartbeatArrivalsTest {
     }
 
     @Test
-    void inALastingRushGapsOfHalfAnIntervalStillCount() {
+    void recordsLongSamplesDuringLastingBurst() {
         Hearing hearing = hearBy(DetectorRule.SELF_DOUBTING);
         for (int round = 0; round < 2_000; round++) {
             hearing.roundBegan(nowNanos, 10);
@@ -71,7 +71,7 @@ class HeartbeatArrivalsTest {
 
     private Hearing hearBy(DetectorRule rule) {
         members = registry(rule);
-        member = members.admit(identity("a"), Member.Origin.PROVEN, 1, 0).slot();
+        member = members.admit(identity("a"), Member.Origin.VERIFIED, 1, 0).slot();
         return members.hearing();
     }
 
@@ -92,7 +92,7 @@ class HeartbeatArrivalsTest {
         return new NodeIdentity(nodeId, 1, GossipAddress.parse("127.0.0.1:1"));
     }
 
-    /** Rounds with so many digests each, every one of which brings news of the member. */
+    /** Runs rounds with a number of digests each, all of which carry a new heartbeat of the member. */
     private void rounds(Hearing hearing, int count, int digests) {
         for (int round = 0; round < count; round++) {
             hearing.roundBegan(nowNanos, 10);

@@ -20,8 +20,8 @@ class SlotReuseTest {
             GossipConfig.builder(identity("self", 1), "c").build(), new EffectBuffer(new EngineCounters()));
 
     @Test
-    void whoComesIntoTheSlotOfOneWhoIsGoneInheritsNothing() {
-        Member first = members.admit(identity("a", 2), Member.Origin.PROVEN, 1_000, 0);
+    void memberInReusedSlotInheritsNothing() {
+        Member first = members.admit(identity("a", 2), Member.Origin.VERIFIED, 1_000, 0);
         int slot = first.slot();
         for (int second = 0; second < 5; second++) {
             HeartbeatArrivals.heard(members, slot, second * SECOND);
@@ -33,7 +33,7 @@ class SlotReuseTest {
         members.becomeDead(first, 60 * SECOND);
         members.remove(first);
 
-        Member second = members.admit(identity("b", 3), Member.Origin.PROVEN, 7, 61 * SECOND);
+        Member second = members.admit(identity("b", 3), Member.Origin.VERIFIED, 7, 61 * SECOND);
 
         assertThat(second.slot()).isEqualTo(slot);
         assertThat(members.find(first.identity())).isNull();
@@ -41,7 +41,7 @@ class SlotReuseTest {
         assertThat(members.detector.samples(slot)).isZero();
         assertThat(members.detector.silenceNanos(slot, 62 * SECOND)).isEqualTo(-1);
         assertThat(members.detector.phi(slot, 62 * SECOND)).isNaN();
-        assertThat(members.heartbeats.believed(slot)).isEqualTo(7);
+        assertThat(members.heartbeats.accepted(slot)).isEqualTo(7);
         assertThat(second.node.heartbeat()).isEqualTo(7);
         assertThat(members.index.isOrdinary(slot)).isFalse();
         assertThat(members.index.isMentioned(second)).isFalse();

@@ -32,7 +32,7 @@ class SuspectSelectorTest {
     }
 
     private Member member(String nodeId) {
-        Member member = new Member(cluster.create(identity(nodeId)), Member.Origin.PROVEN, 0);
+        Member member = new Member(cluster.create(identity(nodeId)), Member.Origin.VERIFIED, 0);
         detector.begin(member.slot());
         for (int second = 0; second < 5; second++) {
             detector.signOfLife(member.slot(), second * SECOND);
@@ -40,24 +40,24 @@ class SuspectSelectorTest {
         return member;
     }
 
-    /** Goes through all of them once; the later in the list, the more suspicious. */
+    /** Runs one sweep, in which later members of the list have a higher phi. */
     private List<String> askedInOneRound() {
         suspects.begin(config);
         for (int i = 0; i < members.size(); i++) {
             suspects.consider(members.get(i), threshold * (0.95 + i * 0.001));
         }
-        return suspects.toAsk().stream()
+        return suspects.toProbe().stream()
                 .map(member -> member.identity().nodeId())
                 .toList();
     }
 
     @Test
-    void asksTheMostSuspiciousFirst() {
+    void probesHighestPhiFirst() {
         assertThat(askedInOneRound()).containsExactlyInAnyOrder("m5", "m4");
     }
 
     @Test
-    void asksEveryoneOnceBeforeAnyoneTwice() {
+    void probesEachSuspectOnceBeforeAnyTwice() {
         List<String> asked = new ArrayList<>();
         for (int round = 0; round < 3; round++) {
             asked.addAll(askedInOneRound());

@@ -16,14 +16,14 @@ class HeartbeatRelayLimiterTest {
     private final HeartbeatRelay relayed = new HeartbeatRelay();
 
     @Test
-    void theMembersOwnVoiceIsPassedOnAsItIs() {
+    void relaysDirectHeartbeatUnchanged() {
         relayed.start(MEMBER, 5);
         relayed.ownVoice(MEMBER, 1_000_000, 0);
         assertThat(relayed.value(MEMBER)).isEqualTo(1_000_000);
     }
 
     @Test
-    void anOldStatementOfTheMemberIsNotPassedOn() {
+    void ignoresStaleDirectHeartbeat() {
         relayed.start(MEMBER, 5);
         relayed.ownVoice(MEMBER, 9, 0);
         relayed.ownVoice(MEMBER, 8, SECONDS);
@@ -31,7 +31,7 @@ class HeartbeatRelayLimiterTest {
     }
 
     @Test
-    void smallNewsByHearsayIsPassedOnAtOnce() {
+    void relaysSmallIncreaseImmediately() {
         relayed.start(MEMBER, 5);
         relayed.hearsay(MEMBER, 6, USUAL_PER_SECOND, 0);
         assertThat(relayed.value(MEMBER)).isEqualTo(6);
@@ -40,18 +40,18 @@ class HeartbeatRelayLimiterTest {
     }
 
     @Test
-    void aLeapByHearsayIsPassedOnInSmallStepsThatGoOn() {
+    void relaysLeapInSmallSteps() {
         relayed.start(MEMBER, 5);
         relayed.hearsay(MEMBER, 505, USUAL_PER_SECOND, 0);
         assertThat(relayed.value(MEMBER)).isEqualTo(21);
         relayed.hearsay(MEMBER, 506, USUAL_PER_SECOND, 0);
-        assertThat(relayed.value(MEMBER)).as("always a sign of life").isEqualTo(22);
+        assertThat(relayed.value(MEMBER)).as("always advances").isEqualTo(22);
         relayed.hearsay(MEMBER, 507, USUAL_PER_SECOND, SECONDS);
         assertThat(relayed.value(MEMBER)).isEqualTo(22 + 2 * USUAL_PER_SECOND);
     }
 
     @Test
-    void aStatementOfTheMemberBelowALieIsPassedOnAtOnce() {
+    void relaysDirectHeartbeatBelowForgeryImmediately() {
         relayed.start(MEMBER, 5);
         relayed.hearsay(MEMBER, 505, USUAL_PER_SECOND, 0);
         relayed.ownVoice(MEMBER, 30, MILLIS);
@@ -59,7 +59,7 @@ class HeartbeatRelayLimiterTest {
     }
 
     @Test
-    void newsByHearsayKeepsUpWithAMemberThatIsKnownToBeFast() {
+    void keepsUpWithMemberKnownToBeFast() {
         relayed.start(MEMBER, 1);
         relayed.ownVoice(MEMBER, 1_000, SECONDS);
         relayed.ownVoice(MEMBER, 2_000, 2 * SECONDS);
@@ -69,9 +69,9 @@ class HeartbeatRelayLimiterTest {
         }
     }
 
-    /** Late news, then fresh: what fell behind is told within a second, though the member goes on. */
+    /** After a late heartbeat and then a fresh one, the relayed value catches up within a second. */
     @Test
-    void whatFellBehindCatchesUpWhileTheMemberBeatsOn() {
+    void catchesUpWhileHeartbeatKeepsRising() {
         int perSecond = 100;
         relayed.start(MEMBER, 1);
         relayed.ownVoice(MEMBER, 1_000, SECONDS);
@@ -84,9 +84,9 @@ class HeartbeatRelayLimiterTest {
         assertThat(relayed.value(MEMBER)).isEqualTo(1_300);
     }
 
-    /** A lie that is kept alive with ever greater ones gets no further ahead than the member beats meanwhile. */
+    /** A forgery that is renewed with greater values gets no further ahead than the real heartbeat rises meanwhile. */
     @Test
-    void aLieThatGoesOnGetsAheadByAsMuchAsTheMemberBeatsMeanwhile() {
+    void boundsLeadOfContinuedForgery() {
         relayed.start(MEMBER, 1);
         relayed.ownVoice(MEMBER, 1_000, SECONDS);
         relayed.ownVoice(MEMBER, 1_100, 2 * SECONDS);

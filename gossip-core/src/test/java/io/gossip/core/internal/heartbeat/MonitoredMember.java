@@ -6,17 +6,19 @@ import io.gossip.core.detection.PhiAccrualDetector;
 import io.gossip.core.internal.heartbeat.HeartbeatValidator.Verdict;
 import java.util.concurrent.TimeUnit;
 
-/** Ledger and detector of one member wired as the engine wires them, with liveness evaluated once a second. */
+/**
+ * The validator and the detector of one member, connected as in the engine, with liveness evaluated once per second.
+ */
 final class MonitoredMember {
-    /** Its slot: not the first, so that nobody who forgets to ask for it is right. */
+    /** The member's slot. It is not 0, so that code which ignores the slot fails. */
     static final int MEMBER = 3;
 
     static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    final HeartbeatValidator ledger = ledger(DetectorSettings.DEFAULT.phiThreshold());
+    final HeartbeatValidator validator = validator(DetectorSettings.DEFAULT.phiThreshold());
     private final PhiAccrualDetector detector = new PhiAccrualDetector(DetectorSettings.DEFAULT);
     private long nowNanos;
-    int signsOfLife;
+    int arrivals;
     int secondsDead;
     boolean live;
 
@@ -24,17 +26,17 @@ final class MonitoredMember {
         detector.begin(MEMBER);
     }
 
-    static HeartbeatValidator ledger(double phiThreshold) {
-        HeartbeatValidator ledger = new HeartbeatValidator(phiThreshold);
-        ledger.start(MEMBER, 0);
-        return ledger;
+    static HeartbeatValidator validator(double phiThreshold) {
+        HeartbeatValidator validator = new HeartbeatValidator(phiThreshold);
+        validator.start(MEMBER, 0);
+        return validator;
     }
 
-    Verdict hearsay(long heartbeat) {
+    Verdict relayed(long heartbeat) {
         return observe(heartbeat, false);
     }
 
-    Verdict ownVoice(long heartbeat) {
+    Verdict direct(long heartbeat) {
         return observe(heartbeat, true);
     }
 
@@ -48,23 +50,23 @@ final class MonitoredMember {
         }
     }
 
-    /** A member that was heard once a second up to this heartbeat, from 1. */
+    /** Returns a member whose heartbeat has arrived once per second, up to the given value. */
     static MonitoredMember heardUpTo(long heartbeat, long step) {
         var member = new MonitoredMember();
         for (long h = step; h <= heartbeat; h += step) {
-            member.hearsay(h);
+            member.relayed(h);
             member.nextSecond();
         }
-        member.signsOfLife = 0;
+        member.arrivals = 0;
         member.secondsDead = 0;
         return member;
     }
 
-    private Verdict observe(long heartbeat, boolean ownVoice) {
-        Verdict verdict = ledger.observe(MEMBER, heartbeat, ownVoice, detector.phi(MEMBER, nowNanos), nowNanos);
+    private Verdict observe(long heartbeat, boolean direct) {
+        Verdict verdict = validator.observe(MEMBER, heartbeat, direct, detector.phi(MEMBER, nowNanos), nowNanos);
         if (verdict.isSignOfLife()) {
             detector.signOfLife(MEMBER, nowNanos);
-            signsOfLife++;
+            arrivals++;
         }
         return verdict;
     }

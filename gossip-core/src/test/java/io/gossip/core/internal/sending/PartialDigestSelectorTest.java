@@ -34,16 +34,16 @@ class PartialDigestSelectorTest {
     private final PartialDigestSelector selection = new PartialDigestSelector(members, random);
 
     @Test
-    void aSynAsksAboutThoseWhoWereSilentLongest() {
+    void synListsLongestSilentMembersFirst() {
         for (int i = 1; i <= 8; i++) {
             live(i, i * SECOND);
         }
-        members.admit(identity(9), Member.Origin.PROVEN, 0, 0); // never heard
+        members.admit(identity(9), Member.Origin.VERIFIED, 0, 0); // never heard
         assertThat(ranked(0, false, 10 * SECOND)).containsExactly(9, 1, 2, 3, 4, 5, 6, 7, 8);
     }
 
     @Test
-    void anAnswerTellsOfThoseAskedAboutAndThenTheLatestNews() {
+    void responseListsRequestedThenRecentlyHeardMembers() {
         for (int i = 1; i <= 7; i++) {
             live(i, i * SECOND);
         }
@@ -51,11 +51,11 @@ class PartialDigestSelectorTest {
         for (int mentioned : new int[] {2, 5, 7}) {
             members.index.mention(member(mentioned).slot());
         }
-        assertThat(ranked(0, true, 7 * SECOND)).as("7 is news of the peer").containsExactly(5, 2, 6, 4, 3, 1, 7);
+        assertThat(ranked(0, true, 7 * SECOND)).as("the peer itself reported 7").containsExactly(5, 2, 6, 4, 3, 1, 7);
     }
 
     @Test
-    void anAnswerNamesTheAskerFirstAlthoughItWasJustHeard() {
+    void responseListsInitiatorFirst() {
         for (int i = 1; i <= 3; i++) {
             live(i, i * SECOND);
         }
@@ -65,7 +65,7 @@ class PartialDigestSelectorTest {
     }
 
     @Test
-    void whatThePeerJustToldIsNewsAfterAStallOfOurs() {
+    void ranksMemberJustReportedByPeerLastAfterLocalPause() {
         for (int round : new int[] {0, 1, 2, 60, 61}) {
             members.hearing().roundBegan(round * SECOND, 5);
         }
@@ -80,7 +80,7 @@ class PartialDigestSelectorTest {
     }
 
     @Test
-    void theDeadComeLastTheLatestFirst() {
+    void ranksDeadMembersLastMostRecentFirst() {
         live(1, SECOND);
         live(2, 2 * SECOND);
         for (int i = 3; i <= 5; i++) {
@@ -114,7 +114,7 @@ class PartialDigestSelectorTest {
     }
 
     @Test
-    void thoseNamedStandInTheirOrderWithOurselves() {
+    void returnsSelectionWithSelfInIdentityOrder() {
         for (int i = 1; i <= 4; i++) {
             live(i, i * SECOND);
         }
@@ -127,9 +127,9 @@ class PartialDigestSelectorTest {
         return ranked(places, answering ? GossipAddress.parse("127.0.0.1:9999") : null, nowNanos);
     }
 
-    private List<Integer> ranked(int places, @Nullable GossipAddress asker, long nowNanos) {
+    private List<Integer> ranked(int places, @Nullable GossipAddress initiator, long nowNanos) {
         NodeStates nodes = members.cluster.inOrder();
-        selection.rank(nodes, places, asker, nowNanos);
+        selection.rank(nodes, places, initiator, nowNanos);
         List<Integer> order = new ArrayList<>();
         for (int place = 0; place < selection.size(); place++) {
             order.add((int) nodes.get(selection.position(place)).identity().generation());
@@ -138,7 +138,7 @@ class PartialDigestSelectorTest {
     }
 
     private void live(int number, long heardNanos) {
-        Member member = members.admit(identity(number), Member.Origin.PROVEN, 0, 0);
+        Member member = members.admit(identity(number), Member.Origin.VERIFIED, 0, 0);
         members.detector.signOfLife(member.slot(), heardNanos);
         members.becomeLive(member, heardNanos);
     }
