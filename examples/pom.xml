@@ -12,7 +12,7 @@
 
   <artifactId>gossip-examples</artifactId>
   <name>gossip examples</name>
-  <description>Small programs to copy.</description>
+  <description>Small, complete example programs.</description>
 
   <properties>
     <gossip.reruns>1</gossip.reruns>

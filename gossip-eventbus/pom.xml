@@ -12,7 +12,7 @@
 
   <artifactId>gossip-eventbus</artifactId>
   <name>gossip event bus</name>
-  <description>Tells the application about the cluster over the Vert.x event bus.</description>
+  <description>Embeds a cluster member in a Vert.x application: membership events, key-values and service discovery.</description>
 
   <properties>
     <gossip.reruns>1</gossip.reruns>
@@ -28,7 +28,7 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-cluster-common</artifactId>
     </dependency>
-    <!-- Needed only by who passes a registry. -->
+    <!-- Needed only by applications that pass a meter registry. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>

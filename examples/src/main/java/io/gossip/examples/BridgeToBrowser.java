@@ -17,11 +17,11 @@ import io.vertx.ext.web.handler.sockjs.SockJSHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a web page every change of the cluster, over the event bus bridge of Vert.x Web: the two addresses of JSON
- * publications go out, nothing comes in. Whoever could send to {@code gossip.service} could write this member's keys.
+ * Streams cluster changes to a web page over the Vert.x Web event bus bridge. The bridge permits only the two outbound
+ * JSON addresses, because anyone who could send to {@code gossip.service} could write this member's keys.
  *
- * <p>Run it, open http://127.0.0.1:8080/, and start {@link EmbedInYourApplication} with {@code 127.0.0.1:10002
- * 127.0.0.1:10001}.
+ * <p>Run it, open http://127.0.0.1:8080/, and start {@link DiscoverServices} with
+ * {@code 127.0.0.1:10002 127.0.0.1:10001}.
  */
 public final class BridgeToBrowser extends VerticleBase {
     private static final String PAGE = "io/gossip/examples/bridge.html";
@@ -31,9 +31,9 @@ public final class BridgeToBrowser extends VerticleBase {
     private @Nullable HttpServer server;
 
     /**
-     * A bridge for the member that this Vert.x runs.
+     * Creates a bridge for the member in this Vert.x instance.
      *
-     * @param port TCP port on loopback; 0 for any free one
+     * @param port the TCP port on the loopback interface, or 0 for any free port
      */
     public BridgeToBrowser(int port) {
         this.port = port;
@@ -42,7 +42,7 @@ public final class BridgeToBrowser extends VerticleBase {
     /**
      * Runs the example.
      *
-     * @param args where to gossip (default 127.0.0.1:10001), and optionally a member to contact first
+     * @param args the gossip address (default 127.0.0.1:10001), and optionally a seed node
      */
     public static void main(String[] args) {
         GossipOptions options = new GossipOptions().setJsonPublications(true);
@@ -87,7 +87,7 @@ public final class BridgeToBrowser extends VerticleBase {
                 .addOutboundPermitted(new PermittedOptions().setAddress("gossip.keys.json"));
     }
 
-    // What the publications build on: who is live when the page is opened.
+    // Returns the live members, which the page shows until the first publication arrives.
     private static void live(RoutingContext request, ClusterView view) {
         JsonArray names = new JsonArray();
         view.current()

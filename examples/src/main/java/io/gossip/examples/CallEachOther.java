@@ -10,24 +10,24 @@ import io.vertx.core.eventbus.Message;
 import java.util.function.Consumer;
 
 /**
- * Two verticles in two processes that call each other over the clustered event bus. Start it twice, with {@code ping} and with
- * {@code pong}, in any order; end one, and start it again.
+ * Two verticles in separate processes that call each other over the clustered event bus. Start it once with
+ * {@code ping} and once with {@code pong}, in any order. Then try stopping and restarting one of them.
  */
 public final class CallEachOther extends VerticleBase {
     private static final String PING = "127.0.0.1:10001";
     private static final String PONG = "127.0.0.1:10002";
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final long INTERVAL_MILLIS = 1_000;
 
     private final String name;
     private final String other;
     private final Consumer<String> listener;
 
     /**
-     * A verticle that answers to its name.
+     * Creates one of the two verticles.
      *
-     * @param name the address at which it listens
-     * @param other the address that it calls once a second
-     * @param listener is told what comes of each call
+     * @param name the address on which it replies
+     * @param other the address that it calls once per second
+     * @param listener receives the outcome of each call
      */
     public CallEachOther(String name, String other, Consumer<String> listener) {
         this.name = name;
@@ -36,7 +36,7 @@ public final class CallEachOther extends VerticleBase {
     }
 
     /**
-     * Runs one of the two until the process is ended.
+     * Runs one of the two verticles until the process is stopped.
      *
      * @param args {@code ping} or {@code pong}
      */
@@ -60,9 +60,9 @@ public final class CallEachOther extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        vertx.setPeriodic(PAUSE_MILLIS, timer -> call());
+        vertx.setPeriodic(INTERVAL_MILLIS, timer -> call());
         return vertx.eventBus()
-                .<String>consumer(name, call -> call.reply(name + " heard: " + call.body()))
+                .<String>consumer(name, call -> call.reply(name + " received: " + call.body()))
                 .completion();
     }
 
@@ -71,6 +71,6 @@ public final class CallEachOther extends VerticleBase {
                 .<String>request(other, "hello from " + name)
                 .map(Message::body)
                 .onSuccess(listener::accept)
-                .onFailure(failure -> listener.accept(other + " is not there: " + failure.getMessage()));
+                .onFailure(failure -> listener.accept(other + " is unreachable: " + failure.getMessage()));
     }
 }

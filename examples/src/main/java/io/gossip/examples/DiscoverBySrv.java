@@ -30,7 +30,7 @@ public final class DiscoverBySrv {
     }
 
     /**
-     * Runs a member until the process is ended.
+     * Runs a member until the process is stopped.
      *
      * @param args the name of the SRV records
      */

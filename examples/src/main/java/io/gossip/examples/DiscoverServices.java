@@ -14,20 +14,20 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Finds the members that offer a service: waits until enough of them are there, then takes them in turn. Start it three
- * times: first with {@code 127.0.0.1:10001}, then with {@code 127.0.0.1:10002 127.0.0.1:10001} and {@code 127.0.0.1:10003
- * 127.0.0.1:10001}. The first is a spectator, the others store.
+ * Discovers the providers of a service, selects them by round-robin, and waits until there are two. Start it three
+ * times: with {@code 127.0.0.1:10001}, with {@code 127.0.0.1:10002 127.0.0.1:10001} and with {@code 127.0.0.1:10003
+ * 127.0.0.1:10001}. The first member is only a client, and the others offer the service {@code storage}.
  */
 public final class DiscoverServices {
-    private static final int ENOUGH = 2;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int MIN_PROVIDERS = 2;
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private DiscoverServices() {}
 
     /**
      * Runs the example.
      *
-     * @param args where to gossip, and for those that store a member to contact first
+     * @param args the gossip address and, for a provider, a seed node
      */
     public static void main(String[] args) {
         GossipOptions options = new GossipOptions();
@@ -39,9 +39,9 @@ public final class DiscoverServices {
         Vertx vertx = Vertx.vertx();
         vertx.deployVerticle(new GossipVerticle(options))
                 .compose(deployed -> registry(vertx))
-                .onSuccess(DiscoverServices::printWhoStores)
-                .compose(DiscoverServices::whenEnoughStore)
-                .onSuccess(stores -> System.out.println("enough of them: " + stores))
+                .onSuccess(DiscoverServices::printProviders)
+                .compose(DiscoverServices::awaitProviders)
+                .onSuccess(providers -> System.out.println("enough providers: " + providers))
                 .onFailure(failure -> System.err.println(failure.getMessage()));
     }
 
@@ -50,14 +50,14 @@ public final class DiscoverServices {
                 .map(view -> ServiceRegistry.create(view, GossipService.create(vertx, "gossip")));
     }
 
-    static Future<List<ServiceProvider>> whenEnoughStore(ServiceRegistry services) {
-        return services.awaitProviders("storage", ENOUGH, PATIENCE);
+    static Future<List<ServiceProvider>> awaitProviders(ServiceRegistry services) {
+        return services.awaitProviders("storage", MIN_PROVIDERS, TIMEOUT);
     }
 
-    private static void printWhoStores(ServiceRegistry services) {
+    private static void printProviders(ServiceRegistry services) {
         services.onProviders("storage", all -> {
-            System.out.println("stores now: " + all.size());
-            services.next("storage").ifPresent(one -> System.out.println("next one: " + one.host()));
+            System.out.println("providers: " + all.size());
+            services.next("storage").ifPresent(provider -> System.out.println("next provider: " + provider.host()));
         });
     }
 }

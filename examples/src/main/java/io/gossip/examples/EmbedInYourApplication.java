@@ -13,14 +13,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;
 
-/** An application that is a member of a cluster, hears of the others, and shows all that over HTTP. */
+/** An application that joins a cluster, prints its changes, and serves the HTTP API. */
 public final class EmbedInYourApplication {
     private EmbedInYourApplication() {}
 
     /**
-     * Runs the example until the process is ended.
+     * Runs the example until the process is stopped.
      *
-     * @param args port for gossip and HTTP (default 10000), and optionally a member to contact first
+     * @param args the port for gossip and HTTP (default 10000), and optionally a seed node
      */
     public static void main(String[] args) {
         int port = args.length > 0 ? Integer.parseInt(args[0]) : 10_000;
@@ -32,7 +32,7 @@ public final class EmbedInYourApplication {
             options.getNode().addSeedNode(args[1]);
         }
 
-        Vertx vertx = Vertx.vertx(); // your application has one already: take that
+        Vertx vertx = Vertx.vertx(); // or use your application's instance
         Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
         join(vertx, options)
                 .compose(joined -> vertx.deployVerticle(new GossipWebVerticle(new GossipWebOptions().setPort(port))))
@@ -49,7 +49,7 @@ public final class EmbedInYourApplication {
         vertx.eventBus().<KeysPublication>localConsumer("gossip.keys", message -> {
             KeysPublication keys = message.body();
             keys.changes().stream()
-                    .filter(change -> !change.key().startsWith("gossip:")) // what members tell each other of themselves
+                    .filter(change -> !change.key().startsWith("gossip:")) // skip reserved keys
                     .forEach(change -> System.out.println(keys.node().nodeId() + ": " + change));
         });
         return vertx.deployVerticle(new GossipVerticle(options))

@@ -14,8 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mesh of members that broadcast to each other: three that talk directly, two behind a proxy. Each is a group of
- * addresses of its own, 127.0.0.1:(11000 + group * 10 + index): index 0 takes messages, index 1 gossips.
+ * Five members that broadcast direct messages to each other: three connect directly, and two are behind a proxy. Each
+ * has its own group of addresses, 127.0.0.1:(11000 + group * 10 + index), where index 0 is for messages and index 1 is
+ * for gossip.
  */
 public final class MessageMesh {
     private static final int MEMBERS = 5;
@@ -30,7 +31,7 @@ public final class MessageMesh {
         this.vertx = vertx;
     }
 
-    /** Runs the mesh until the process is ended, and prints every two seconds how it fares. */
+    /** Runs the mesh until the process is stopped, and prints statistics every two seconds. */
     public static void main(String[] args) {
         Vertx vertx = Vertx.vertx();
         MessageMesh mesh = new MessageMesh(vertx);
@@ -50,7 +51,7 @@ public final class MessageMesh {
             List<String> proxies = group > 3 ? List.of(MessageNodeOptions.nodeAddress(PROXY_GROUP)) : List.of();
             started = started.compose(before -> MessageNode.start(vertx, options(group, proxies)))
                     .onSuccess(node -> {
-                        node.incoming().handler(message -> {}); // what is read is acknowledged
+                        node.incoming().handler(message -> {}); // reading a message acknowledges it
                         nodes.add(node);
                     });
         }

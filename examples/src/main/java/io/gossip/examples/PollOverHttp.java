@@ -15,8 +15,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.function.Consumer;
 
 /**
- * Follows a cluster over HTTP, as a program without Vert.x would: it names what it has, and the answer is held until
- * there is something new.
+ * Watches a cluster by HTTP long polling, as a client without Vert.x would. Each request carries the last ETag, and the
+ * server holds it until the member list changes.
  */
 public final class PollOverHttp {
     private static final int NOT_MODIFIED = 304;
@@ -24,21 +24,21 @@ public final class PollOverHttp {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final URI members;
-    private String tag = "";
+    private String etag = "";
 
     /**
-     * A reader of one member.
+     * Creates a client of one member.
      *
-     * @param host host and port at which the member answers HTTP
+     * @param host the member's HTTP address as {@code host:port}
      */
     PollOverHttp(String host) {
         members = URI.create("http://" + host + "/api/v1/members?wait=30s");
     }
 
     /**
-     * Runs a member that is polled by its own process, until that is ended.
+     * Runs a member and polls it until the process is stopped.
      *
-     * @param args where to answer HTTP and to gossip (default 127.0.0.1:10000), and optionally a member to contact first
+     * @param args the address for HTTP and gossip (default 127.0.0.1:10000), and optionally a seed node
      * @throws InterruptedException if the thread is interrupted
      */
     public static void main(String[] args) throws InterruptedException {
@@ -61,22 +61,24 @@ public final class PollOverHttp {
             try {
                 reader.poll(System.out::println);
             } catch (IOException e) {
-                System.err.println("no answer: " + e.getMessage());
+                System.err.println("request failed: " + e.getMessage());
                 Thread.sleep(RETRY_MILLIS);
             }
         }
     }
 
-    /** Waits for news, at most 30 s, and hands them on. Blocks, so not for an event loop. */
-    void poll(Consumer<String> news) throws IOException, InterruptedException {
+    /**
+     * Waits up to 30 s for a change, and passes on the member list. This blocks, so do not call it on an event loop.
+     */
+    void poll(Consumer<String> updates) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(members);
-        if (!tag.isEmpty()) {
-            request.header("If-None-Match", tag);
+        if (!etag.isEmpty()) {
+            request.header("If-None-Match", etag);
         }
-        HttpResponse<String> answer = client.send(request.build(), BodyHandlers.ofString());
-        if (answer.statusCode() != NOT_MODIFIED) {
-            tag = answer.headers().firstValue("ETag").orElse("");
-            news.accept(answer.body());
+        HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
+        if (response.statusCode() != NOT_MODIFIED) {
+            etag = response.headers().firstValue("ETag").orElse("");
+            updates.accept(response.body());
         }
     }
 }

@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes over from members that are gone: whoever fell silent (dead) or said goodbye (left). Deploy it before the gossip
- * verticle of the same Vert.x, so that it misses nothing.
+ * Takes over the work of members that have failed or left. Deploy it before the {@link GossipVerticle}, so that it
+ * misses no event.
  *
- * <p>Every member sees the same deaths, at slightly different times. Here the live member with the smallest identity
- * takes over, a rule that all can work out for themselves; for a moment two may believe it is their turn, so what is
- * taken over must bear being done twice.
+ * <p>The live member with the smallest identity takes over, which each member can determine on its own. Membership is
+ * only eventually consistent, so two members can both take over, and the work must be idempotent. For mutual exclusion,
+ * use a cluster singleton as in {@link PeriodicJob}.
  */
 public final class ReactToDeath extends VerticleBase {
     private final String nodeId;
@@ -30,17 +30,17 @@ public final class ReactToDeath extends VerticleBase {
     private @Nullable MessageConsumer<MembersPublication> consumer;
 
     /**
-     * A verticle for one member.
+     * Creates the verticle for one member.
      *
-     * @param nodeId id of the member that this Vert.x runs
-     * @param takeOver called on the event loop with the member that is gone, if it is this member's turn
+     * @param nodeId the node id of the member in this Vert.x instance
+     * @param takeOver called on the event loop with each member from which this one must take over
      */
     public ReactToDeath(String nodeId, Consumer<NodeIdentity> takeOver) {
         this.nodeId = nodeId;
         this.takeOver = takeOver;
     }
 
-    /** Runs two members in one process, ends the second, and prints who takes over. */
+    /** Runs two members in one process, stops the second, and prints the takeover. */
     public static void main(String[] args) {
         Vertx vertx = Vertx.vertx();
         Promise<NodeIdentity> takenOver = Promise.promise();
@@ -79,7 +79,7 @@ public final class ReactToDeath extends VerticleBase {
     }
 
     private void react(MembersPublication change) {
-        // Live members stand in identity order, the same at every member.
+        // The live members are in identity order, which is the same on every member.
         if (!change.liveNodes().isEmpty() && change.liveNodes().get(0).nodeId().equals(nodeId)) {
             Stream.concat(change.dead().stream(), change.left().stream()).forEach(takeOver);
         }

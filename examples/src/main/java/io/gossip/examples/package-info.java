@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Small programs to copy. */
+/** Small, complete example programs. */
 @NullMarked
 package io.gossip.examples;
 

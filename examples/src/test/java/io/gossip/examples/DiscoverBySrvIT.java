@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the example against a DNS server of its own on the loopback. */
+/** Runs the example against a fake DNS server on the loopback interface. */
 class DiscoverBySrvIT {
     private static final int HEADER_BYTES = 12;
     private static final int TYPE_SRV = 33;

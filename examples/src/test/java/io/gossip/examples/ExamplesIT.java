@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The examples with real sockets on loopback, on ports that the system chooses. */
+/** Runs the examples with real sockets on free loopback ports. */
 @ExtendWith(VertxExtension.class)
 final class ExamplesIT {
     private static final int MAX_WAIT_SECONDS = 90;
@@ -67,11 +67,11 @@ final class ExamplesIT {
     }
 
     @Test
-    void whatTheWriterSetsTheReaderHears() throws Exception {
-        KeyEvent heard = await(ShareKeys.share(here, "color", "blue"));
+    void readerReceivesKeyOfWriter() throws Exception {
+        KeyEvent received = await(ShareKeys.share(here, "color", "blue"));
 
-        assertThat(heard.member().nodeId()).isEqualTo("writer");
-        assertThat(heard.value()).isEqualTo("blue");
+        assertThat(received.member().nodeId()).isEqualTo("writer");
+        assertThat(received.value()).isEqualTo("blue");
     }
 
     @Test
@@ -83,18 +83,18 @@ final class ExamplesIT {
     }
 
     @Test
-    void whoPollsHearsOfEachChange() throws Exception {
+    void longPollReportsEachChange() throws Exception {
         await(here.deployVerticle(new GossipVerticle(options("here"))));
         GossipWebVerticle web = new GossipWebVerticle(new GossipWebOptions().setPort(0));
         await(here.deployVerticle(web));
         PollOverHttp reader = new PollOverHttp("127.0.0.1:" + web.actualPort());
-        List<String> news = new ArrayList<>();
-        reader.poll(news::add);
-        assertThat(news).last().asString().contains("\"node_id\":\"here\"").contains("\"keys\":0");
+        List<String> updates = new ArrayList<>();
+        reader.poll(updates::add);
+        assertThat(updates).last().asString().contains("\"node_id\":\"here\"").contains("\"keys\":0");
 
         await(GossipService.create(here, "gossip").set("color", "blue"));
-        while (!news.get(news.size() - 1).contains("\"keys\":1")) {
-            reader.poll(news::add); // held until there is something new
+        while (!updates.get(updates.size() - 1).contains("\"keys\":1")) {
+            reader.poll(updates::add); // blocks until the next change
         }
     }
 
@@ -122,7 +122,7 @@ final class ExamplesIT {
 
     @Test
     void twoVerticlesCallEachOther() throws Exception {
-        CompletableFuture<String> heard = new CompletableFuture<>();
+        CompletableFuture<String> received = new CompletableFuture<>();
         GossipClusterManager first = new GossipClusterManager(new GossipNodeOptions().setListenAddress("127.0.0.1:0"));
         Vertx ping = await(Vertx.builder().withClusterManager(first).buildClustered());
         GossipNodeOptions second = new GossipNodeOptions()
@@ -134,23 +134,23 @@ final class ExamplesIT {
         Vertx pong = await(Vertx.builder()
                 .withClusterManager(new GossipClusterManager(second))
                 .buildClustered());
-        await(ping.deployVerticle(new CallEachOther("ping", "pong", answer -> {
-            if (answer.startsWith("pong heard")) {
-                heard.complete(answer);
+        await(ping.deployVerticle(new CallEachOther("ping", "pong", response -> {
+            if (response.startsWith("pong received")) {
+                received.complete(response);
             }
         })));
-        await(pong.deployVerticle(new CallEachOther("pong", "ping", answer -> {})));
+        await(pong.deployVerticle(new CallEachOther("pong", "ping", response -> {})));
 
-        assertThat(heard.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("pong heard: hello from ping");
+        assertThat(received.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("pong received: hello from ping");
         await(pong.close());
         await(ping.close());
     }
 
     @Test
-    void servicesAreFoundOnceEnoughOfThemAreThere() throws Exception {
+    void waitsForEnoughProviders() throws Exception {
         await(here.deployVerticle(new GossipVerticle(options("here"))));
         ServiceRegistry services = await(DiscoverServices.registry(here));
-        Future<List<ServiceProvider>> enough = DiscoverServices.whenEnoughStore(services);
+        Future<List<ServiceProvider>> enough = DiscoverServices.awaitProviders(services);
         String seedNode = await(GossipService.create(here, "gossip").snapshot())
                 .self()
                 .gossipAddress()
@@ -168,22 +168,22 @@ final class ExamplesIT {
     }
 
     @Test
-    void aPageHearsOfTheClusterButMayNotSpeak() throws Exception {
+    void bridgeForwardsPublicationsAndDeniesRequests() throws Exception {
         await(here.deployVerticle(new GossipVerticle(options("here").setJsonPublications(true))));
         BridgeToBrowser bridge = new BridgeToBrowser(0);
         await(here.deployVerticle(bridge));
-        LinkedBlockingQueue<JsonObject> heard = new LinkedBlockingQueue<>();
+        LinkedBlockingQueue<JsonObject> received = new LinkedBlockingQueue<>();
         WebSocketClient sockets = there.createWebSocketClient();
         WebSocket page = await(sockets.connect(bridge.actualPort(), "127.0.0.1", "/eventbus/websocket"));
-        page.handler(frame -> heard.add(frame.toJsonObject()));
+        page.handler(frame -> received.add(frame.toJsonObject()));
 
         send(page, new JsonObject().put("type", "register").put("address", "gossip.keys.json"));
         send(page, action("set").put("body", new JsonObject().put("action", "leave")));
-        assertThat(heard.poll(MAX_WAIT_SECONDS, TimeUnit.SECONDS).getString("body"))
+        assertThat(received.poll(MAX_WAIT_SECONDS, TimeUnit.SECONDS).getString("body"))
                 .isEqualTo("access_denied");
         await(GossipService.create(here, "gossip").set("color", "red"));
 
-        JsonObject change = heard.poll(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+        JsonObject change = received.poll(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
         assertThat(change.getString("address")).isEqualTo("gossip.keys.json");
         assertThat(change.getJsonObject("body")
                         .getJsonArray("changes")
@@ -195,7 +195,7 @@ final class ExamplesIT {
                 .compose(request -> request.send().compose(HttpClientResponse::body)));
         assertThat(html.toString()).contains("gossip.members.json");
         await(sockets.close());
-        await(browser.close()); // and is not collected before
+        await(browser.close()); // also keeps the client from being garbage-collected earlier
     }
 
     private static void send(WebSocket page, JsonObject message) throws Exception {

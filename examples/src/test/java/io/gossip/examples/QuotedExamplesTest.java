@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pages quote programs that are compiled with the build, so that they cannot become untrue. */
+/** Checks that the documentation quotes the examples exactly, so that its code always compiles. */
 class QuotedExamplesTest {
     // Surefire runs a module's tests in the module's own folder.
     private static final Path ROOT = Path.of("..");
@@ -38,7 +38,7 @@ class QuotedExamplesTest {
         assertThat(unindented(source)).contains(unindented(quote.group("code")));
     }
 
-    // A part of a class stands further left in a page.
+    // Quoted code can be indented differently.
     private static String unindented(String code) {
         return code.lines().map(String::strip).collect(Collectors.joining("\n"));
     }

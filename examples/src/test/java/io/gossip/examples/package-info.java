@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Runs the examples. */
+/** Tests that run the examples. */
 @NullMarked
 package io.gossip.examples;
 

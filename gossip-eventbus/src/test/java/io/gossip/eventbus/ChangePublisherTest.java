@@ -56,7 +56,7 @@ class ChangePublisherTest {
     }
 
     @Test
-    void splitsMemberEventsThatTheListsOfOnePublicationWouldTellInAnotherOrder() {
+    void splitsMemberEventsThatOnePublicationWouldReorder() {
         step(new MemberJoined(B), new MemberAlive(B), new MemberDead(B), new MemberAlive(B), new MemberRemoved(B));
 
         assertThat(published)
@@ -66,7 +66,7 @@ class ChangePublisherTest {
     }
 
     @Test
-    void tellsOfSecretKeysOnlyThatTheVersionRose() {
+    void omitsSecretKeysButReportsMaxVersion() {
         step(
                 new KeysChanged(
                         A,

@@ -34,7 +34,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void forgetsTheKeysOfAMemberThatIsReset() {
+    void resetDiscardsKeysOfMember() {
         KeysPublication reset = new KeysPublication(5, "c", A, true, 8, 7, List.of(Samples.set("n", "1", 8)));
         MemberPicture self = Samples.alone(4).after(reset).member(A).orElseThrow();
         assertThat(self.entries()).containsExactly(Samples.entry("n", "1", 8));
@@ -54,7 +54,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void tellsSinceWhenAMemberIsInItsState() {
+    void recordsTimeOfStateChange() {
         Instant start = Instant.now();
         MemberPicture live =
                 Samples.alone(1).after(Samples.joined(2, B)).member(B).orElseThrow();
@@ -87,7 +87,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void aNodeIdMeansTheLiveGenerationThoughAHigherOneIsDead() {
+    void prefersLiveGenerationToHigherDeadOne() {
         GossipAddress address = GossipAddress.parse("127.0.0.1:5");
         NodeIdentity former = new NodeIdentity("m", 2_000, address);
         NodeIdentity afterTheClockWasSetBack = new NodeIdentity("m", 1_000, address);
@@ -100,7 +100,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void showsTheServiceOnlyIfTheKeyHoldsOne() {
+    void hasServiceOnlyIfServiceKeyIsValid() {
         ServiceInfo service = new ServiceInfo("searcher", true, 3, "127.0.0.1:80");
         ClusterPicture with = Samples.alone(0)
                 .after(Samples.keys(
@@ -114,13 +114,13 @@ class ClusterPictureTest {
     }
 
     @Test
-    void readsItsOwnJson() {
+    void roundTripsThroughJson() {
         ClusterPicture picture =
                 Samples.alone(4).after(Samples.joined(5, B)).after(Samples.keys(6, B, Samples.set("x", "1", -3)));
         JsonObject json = new JsonObject(picture.toJson().encode());
         ClusterPicture read = ClusterPicture.fromJson(json);
         assertThat(read.toJson()).isEqualTo(json);
-        assertThat(Samples.told(read)).isEqualTo(Samples.told(picture));
+        assertThat(Samples.describe(read)).isEqualTo(Samples.describe(picture));
         assertThat(read.seedAddresses()).isEqualTo(picture.seedAddresses());
         assertThat(read.self()).isEqualTo(A);
     }

@@ -25,7 +25,7 @@ class ClusterViewAwaitTest {
     }
 
     @Test
-    void completesWithTheFirstPictureThatMeetsTheCondition() throws Exception {
+    void completesWithFirstMatchingSnapshot() throws Exception {
         ClusterView view = node.follow();
         assertThat(Waiting.result(view.await(picture -> true, Duration.ZERO))).isSameAs(view.current());
         Future<ClusterPicture> two = view.await(picture -> picture.liveMembers().size() == 2, LONG);
@@ -36,7 +36,7 @@ class ClusterViewAwaitTest {
     }
 
     @Test
-    void completesAfterASnapshotToo() throws Exception {
+    void completesAfterReset() throws Exception {
         ClusterView view = node.follow();
         Future<ClusterPicture> two = view.await(picture -> picture.members().size() == 2, LONG);
         node.miss(Samples.joined(1, B));
@@ -45,12 +45,12 @@ class ClusterViewAwaitTest {
     }
 
     @Test
-    void saysWhatItSawLastWhenTimeIsUp() throws Exception {
+    void timeoutDescribesLastSnapshot() throws Exception {
         ClusterView view = node.follow();
         ServiceInfo service = new ServiceInfo("storage", true, 3, "127.0.0.1:80");
         node.publish(Samples.joined(1, B));
         node.publish(Samples.keys(2, B, Samples.set("service", service.toJson().encode(), 1)));
-        node.assertReachesTheTruth(view);
+        node.assertCatchesUp(view);
 
         Throwable failure = Waiting.failure(view.await(picture -> false, Duration.ofMillis(20)));
 
@@ -61,14 +61,14 @@ class ClusterViewAwaitTest {
     }
 
     @Test
-    void refusesANegativeTimeout() throws Exception {
+    void rejectsNegativeTimeout() throws Exception {
         ClusterView view = node.follow();
         assertThatThrownBy(() -> view.await(picture -> true, Duration.ofMillis(-1)))
                 .hasMessage("timeout must not be negative, was PT-0.001S");
     }
 
     @Test
-    void waitsForEverIfAsked() throws Exception {
+    void acceptsVeryLongTimeout() throws Exception {
         ClusterView view = node.follow();
         Future<ClusterPicture> two = view.await(picture -> picture.sequence() == 1, Duration.ofSeconds(Long.MAX_VALUE));
         node.publish(Samples.joined(1, B));

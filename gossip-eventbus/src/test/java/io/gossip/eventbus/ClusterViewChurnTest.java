@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Members write, are killed, leave and come back, while views follow one of them, which is itself restarted now and
- * then: at every sequence at which the node is asked, every view had the same picture.
+ * Tests views under churn. Members write, crash, leave and rejoin, and the observed member also restarts. At each
+ * sequence number at which the node is queried, every view must have had the same snapshot.
  *
- * <p>By default 600 rounds of 20 ms, as many as ten minutes have at the default interval; with
- * {@code -Dgossip.followSeconds=600} ten minutes by the clock.
+ * <p>The default is 600 rounds of 20 ms, which equals ten minutes at the default gossip interval. Set
+ * {@code -Dgossip.followSeconds=600} to run for ten minutes of real time.
  */
 class ClusterViewChurnTest {
     private static final int MEMBERS = 5;
@@ -34,12 +34,12 @@ class ClusterViewChurnTest {
 
     private final long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
     private final Random random = new Random(randomSeed);
-    private final InMemoryCluster neighbourhood = new InMemoryCluster(randomSeed);
+    private final InMemoryCluster cluster = new InMemoryCluster(randomSeed);
     private final Map<Integer, GossipNode> running = new HashMap<>();
     private final Counts counts = new Counts();
     private @Nullable ClusterPicture last;
 
-    /** What happened, so that whoever reads the output knows that it was not nothing. */
+    /** Counts the operations, so that the output shows what the run covered. */
     private static final class Counts {
         private int operations;
         private int kills;
@@ -51,12 +51,12 @@ class ClusterViewChurnTest {
         private boolean late;
         private final AtomicInteger resets = new AtomicInteger();
 
-        /** On a busy machine the time may be over before much has happened. */
+        /** Returns whether the run covered enough. On a busy machine, the time can be up before that. */
         private boolean areEnough() {
             return kills > 0 && leaves > 0 && restartsOfTheFollowed > 0 && checks >= 100;
         }
 
-        /** What is seldom is not left to chance once the time is over. */
+        /** Returns whether a rare event must be forced, because the time is up and it has not occurred. */
         private boolean isMissing(int count) {
             return late && count == 0;
         }
@@ -65,11 +65,11 @@ class ClusterViewChurnTest {
         public String toString() {
             return operations + " operations, " + kills + " kills, " + leaves + " leaves, " + starts + " starts, "
                     + restartsOfTheFollowed + " restarts of the followed member, " + sequences + " publications, "
-                    + resets + " resets, " + checks + " pictures compared";
+                    + resets + " resets, " + checks + " snapshots compared";
         }
     }
 
-    /** All pictures that one view had, by start of the node and sequence, until they are compared. */
+    /** Records the snapshots of one view by generation and sequence number until they are compared. */
     private static final class Recorder {
         private record At(long generation, long sequence) implements Comparable<At> {
             @Override
@@ -80,7 +80,7 @@ class ClusterViewChurnTest {
         }
 
         private final ClusterView view;
-        private final ConcurrentSkipListMap<At, ClusterPicture> pictures = new ConcurrentSkipListMap<>();
+        private final ConcurrentSkipListMap<At, ClusterPicture> snapshots = new ConcurrentSkipListMap<>();
 
         private Recorder(ClusterView view, Counts counts) {
             this.view = view;
@@ -90,18 +90,18 @@ class ClusterViewChurnTest {
         }
 
         private void record(ClusterPicture picture) {
-            pictures.put(at(picture), picture);
+            snapshots.put(at(picture), picture);
         }
 
-        private ClusterPicture at(ClusterPicture truth, long seed) {
-            At at = at(truth);
+        private ClusterPicture at(ClusterPicture actual, long seed) {
+            At at = at(actual);
             Views.until(view, picture -> at(picture).compareTo(at) >= 0);
-            ClusterPicture then = pictures.get(at);
+            ClusterPicture then = snapshots.get(at);
             if (then == null) {
                 throw new AssertionError("random seed " + seed + ": the view never was at " + at + ", but at "
-                        + pictures.lowerKey(at) + " and " + pictures.higherKey(at));
+                        + snapshots.lowerKey(at) + " and " + snapshots.higherKey(at));
             }
-            pictures.headMap(at).clear();
+            snapshots.headMap(at).clear();
             return then;
         }
 
@@ -113,19 +113,19 @@ class ClusterViewChurnTest {
     @Test
     @Timeout(900)
     void everyViewEqualsTheNodeAtEverySequence() {
-        System.out.println("RestartsTest: random seed " + randomSeed + ", " + FOLLOW_SECONDS + " s");
-        neighbourhood.network.loss(0.05).reordering(0.1);
-        String followed = neighbourhood.deploy(followedOptions());
+        System.out.println("ClusterViewChurnTest: random seed " + randomSeed + ", " + FOLLOW_SECONDS + " s");
+        cluster.network.loss(0.05).reordering(0.1);
+        String followed = cluster.deploy(followedOptions());
         List<Recorder> recorders = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            recorders.add(new Recorder(neighbourhood.view("followed"), counts));
+            recorders.add(new Recorder(cluster.view("followed"), counts));
         }
         long end = System.nanoTime() + Duration.ofSeconds(FOLLOW_SECONDS).toNanos();
         while (System.nanoTime() - end < 0 || !counts.areEnough()) {
             counts.late = System.nanoTime() - end >= 0;
             if (random.nextInt(2_000) == 0 || counts.isMissing(counts.restartsOfTheFollowed)) {
-                Waiting.result(neighbourhood.vertx.undeploy(followed));
-                followed = neighbourhood.deploy(followedOptions());
+                Waiting.result(cluster.vertx.undeploy(followed));
+                followed = cluster.deploy(followedOptions());
                 counts.restartsOfTheFollowed++;
             }
             operate();
@@ -135,25 +135,25 @@ class ClusterViewChurnTest {
         }
         compare(recorders);
         running.values().forEach(node -> Waiting.result(node.abort()));
-        neighbourhood.close();
-        System.out.println("RestartsTest: " + counts);
+        cluster.close();
+        System.out.println("ClusterViewChurnTest: " + counts);
     }
 
     private void compare(List<Recorder> recorders) {
-        ClusterPicture truth = Waiting.result(neighbourhood.service("followed").snapshot());
-        counts.sequences += truth.sequence() - lastSequence(truth);
-        last = truth;
-        List<String> expected = Samples.told(truth);
+        ClusterPicture actual = Waiting.result(cluster.service("followed").snapshot());
+        counts.sequences += actual.sequence() - lastSequence(actual);
+        last = actual;
+        List<String> expected = Samples.describe(actual);
         for (Recorder recorder : recorders) {
-            assertThat(Samples.told(recorder.at(truth, randomSeed)))
-                    .as("random seed %d, sequence %d", randomSeed, truth.sequence())
+            assertThat(Samples.describe(recorder.at(actual, randomSeed)))
+                    .as("random seed %d, sequence %d", randomSeed, actual.sequence())
                     .isEqualTo(expected);
             counts.checks++;
         }
     }
 
-    private long lastSequence(ClusterPicture truth) {
-        return last != null && last.self().equals(truth.self()) ? last.sequence() : 0;
+    private long lastSequence(ClusterPicture actual) {
+        return last != null && last.self().equals(actual.self()) ? last.sequence() : 0;
     }
 
     private void operate() {
@@ -165,7 +165,7 @@ class ClusterViewChurnTest {
             counts.starts++;
         } else if (random.nextInt(150) == 0 || counts.isMissing(counts.kills)) {
             running.remove(member);
-            Waiting.result(node.abort()); // no goodbye
+            Waiting.result(node.abort()); // without a graceful leave
             counts.kills++;
         } else if (random.nextInt(400) == 0 || counts.isMissing(counts.leaves)) {
             running.remove(member);
@@ -178,10 +178,11 @@ class ClusterViewChurnTest {
 
     private GossipNode start(int member) {
         Future<GossipNode> started = GossipNode.start(
-                neighbourhood.vertx,
-                InMemoryCluster.hastyOptions("m" + member, 7_001 + member).getNode(),
+                cluster.vertx,
+                InMemoryCluster.shortTimeoutOptions("m" + member, 7_001 + member)
+                        .getNode(),
                 Map.of("started", "" + counts.operations),
-                neighbourhood.network.transport());
+                cluster.network.transport());
         return Waiting.result(started);
     }
 
@@ -195,12 +196,12 @@ class ClusterViewChurnTest {
             default -> access -> access.set(key, "v" + counts.operations);
         };
         if (random.nextInt(5) == 0) {
-            Waiting.result(neighbourhood.service("followed").set(key, "own" + counts.operations));
+            Waiting.result(cluster.service("followed").set(key, "own" + counts.operations));
         }
         Waiting.result(node.withState(write));
     }
 
     private static GossipOptions followedOptions() {
-        return InMemoryCluster.hastyOptions("followed", FOLLOWED_PORT);
+        return InMemoryCluster.shortTimeoutOptions("followed", FOLLOWED_PORT);
     }
 }

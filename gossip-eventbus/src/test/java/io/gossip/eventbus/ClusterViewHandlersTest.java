@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a view tells its handlers. */
+/** Tests the events that a view passes to its handlers. */
 class ClusterViewHandlersTest {
     private final ScriptedNode node = new ScriptedNode();
 
@@ -40,7 +40,7 @@ class ClusterViewHandlersTest {
     }
 
     @Test
-    void tellsEveryHandlerTheKeysBehindItsPrefixWithoutThePrefix() throws Exception {
+    void reportsMatchingKeysWithoutPrefix() throws Exception {
         ClusterView view = node.follow();
         List<KeyEvent> zones = Collections.synchronizedList(new ArrayList<>());
         List<KeyEvent> zonesAgain = Collections.synchronizedList(new ArrayList<>());
@@ -60,7 +60,7 @@ class ClusterViewHandlersTest {
                 Samples.set("zone", "x", 3),
                 Samples.set("gossip:http", "h", 4)));
         node.publish(Samples.keys(3, A, new KeyChange("zone:eu", "", 5, KeyChange.Kind.DELETED)));
-        node.assertReachesTheTruth(view);
+        node.assertCatchesUp(view);
 
         assertThat(zones)
                 .containsExactly(
@@ -74,19 +74,19 @@ class ClusterViewHandlersTest {
     }
 
     @Test
-    void tellsWhatAResetTookAway() throws Exception {
+    void reportsKeysDroppedByResetAsExpired() throws Exception {
         ClusterView view = node.follow();
         node.publish(Samples.joined(1, B));
         node.publish(Samples.keys(2, B, Samples.set("gone", "1", 1), Samples.set("kept", "2", 2)));
-        node.assertReachesTheTruth(view);
-        List<KeyEvent> told = Collections.synchronizedList(new ArrayList<>());
-        view.onKeys("", told::add);
+        node.assertCatchesUp(view);
+        List<KeyEvent> reported = Collections.synchronizedList(new ArrayList<>());
+        view.onKeys("", reported::add);
 
         node.publish(new KeysPublication(
                 3, "c", B, true, 9, 1, List.of(Samples.set("kept", "2", 2), Samples.set("new", "3", 9))));
-        node.assertReachesTheTruth(view);
+        node.assertCatchesUp(view);
 
-        assertThat(told)
+        assertThat(reported)
                 .containsExactly(
                         new KeyEvent(B, "gone", "1", 1, KeyChange.Kind.EXPIRED),
                         new KeyEvent(B, "new", "3", 9, KeyChange.Kind.SET));
@@ -94,27 +94,27 @@ class ClusterViewHandlersTest {
 
     @Test
     @Timeout(120)
-    void memberAndKeyHandlersMissNothingWhateverIsLost() throws Exception {
+    void handlersConvergeDespiteMissedPublications() throws Exception {
         long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
         ClusterView view = node.follow();
-        Told told = new Told(view.current());
-        view.onMembers(told::members);
-        view.onKeys("", told::key);
+        EventReplica reported = new EventReplica(view.current());
+        view.onMembers(reported::members);
+        view.onKeys("", reported::key);
 
         node.publishAtRandom(new Random(randomSeed), 500);
-        node.assertReachesTheTruth(view);
+        node.assertCatchesUp(view);
 
-        Told expected = new Told(node.truth);
-        assertThat(told.states).as("random seed %d", randomSeed).isEqualTo(expected.states);
-        assertThat(told.values).as("random seed %d", randomSeed).isEqualTo(expected.values);
+        EventReplica expected = new EventReplica(node.actual);
+        assertThat(reported.states).as("random seed %d", randomSeed).isEqualTo(expected.states);
+        assertThat(reported.values).as("random seed %d", randomSeed).isEqualTo(expected.values);
     }
 
-    /** What someone knows who believes handlers only. */
-    private static final class Told {
+    /** A replica of the cluster state that is built only from handler events. */
+    private static final class EventReplica {
         private final Map<NodeIdentity, MemberState> states = new TreeMap<>();
         private final Map<NodeIdentity, Map<String, String>> values = new TreeMap<>();
 
-        private Told(ClusterPicture start) {
+        private EventReplica(ClusterPicture start) {
             for (MemberPicture member : start.members()) {
                 states.put(member.identity(), member.state());
                 Map<String, String> visible = new TreeMap<>();
@@ -141,7 +141,7 @@ class ClusterViewHandlersTest {
         private void key(KeyEvent event) {
             Map<String, String> keys = values.get(event.member());
             if (keys == null) {
-                return; // of someone who is not listed: the picture ignores it, too
+                return; // the snapshot also ignores keys of unknown members
             }
             if (event.isSet()) {
                 keys.put(event.key(), event.value());
@@ -152,15 +152,15 @@ class ClusterViewHandlersTest {
     }
 
     @Test
-    void goesOnWhenHandlersThrow() throws Exception {
+    void continuesWhenHandlersThrow() throws Exception {
         ClusterView view = node.follow();
         LinkedBlockingQueue<Throwable> thrown = new LinkedBlockingQueue<>();
         node.vertx.exceptionHandler(thrown::add);
-        List<Object> told = Collections.synchronizedList(new ArrayList<>());
+        List<Object> reported = Collections.synchronizedList(new ArrayList<>());
         view.onPublication(publication -> {
             throw new IllegalStateException("publication");
         });
-        view.onPublication(told::add);
+        view.onPublication(reported::add);
         view.onKeys("", event -> {
             throw new AssertionError("key");
         });
@@ -169,13 +169,13 @@ class ClusterViewHandlersTest {
                             throw new IllegalStateException("condition");
                         },
                         Duration.ofSeconds(Waiting.TIMEOUT_SECONDS))
-                .onFailure(told::add);
+                .onFailure(reported::add);
         view.await(picture -> picture.sequence() == 1, Duration.ofSeconds(Waiting.TIMEOUT_SECONDS))
                 .onSuccess(picture -> {
                     throw new IllegalStateException("waiter");
                 });
         node.publish(Samples.keys(1, A, Samples.set("x", "1", 1), Samples.set("y", "2", 2)));
-        node.assertReachesTheTruth(view);
+        node.assertCatchesUp(view);
 
         List<String> messages = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -187,40 +187,40 @@ class ClusterViewHandlersTest {
                         "java.lang.AssertionError: key",
                         "java.lang.AssertionError: key",
                         "java.lang.IllegalStateException: waiter");
-        assertThat(told).hasSize(2);
+        assertThat(reported).hasSize(2);
     }
 
     @Test
-    void callsNoHandlerThatWasTakenAway() throws Exception {
+    void doesNotCallRemovedHandlers() throws Exception {
         ClusterView view = node.follow();
-        List<Object> told = Collections.synchronizedList(new ArrayList<>());
+        List<Object> reported = Collections.synchronizedList(new ArrayList<>());
         List<Registration> registrations = List.of(
-                view.onPublication(told::add),
-                view.onReset(told::add),
-                view.onMembers(told::add),
-                view.onKeys("", told::add),
-                view.onChange(told::add));
+                view.onPublication(reported::add),
+                view.onReset(reported::add),
+                view.onMembers(reported::add),
+                view.onKeys("", reported::add),
+                view.onChange(reported::add));
         registrations.forEach(Registration::close);
         registrations.forEach(Registration::close);
         node.publish(Samples.joined(1, B));
         node.miss(Samples.removed(2, B));
         node.publish(Samples.joined(3, B));
-        node.assertReachesTheTruth(view);
-        assertThat(told).isEmpty();
+        node.assertCatchesUp(view);
+        assertThat(reported).isEmpty();
     }
 
     @Test
-    void aHandlerMayTakeItselfAwayBetweenTwoKeysOfOnePublication() throws Exception {
+    void handlerCanRemoveItselfWithinPublication() throws Exception {
         ClusterView view = node.follow();
-        List<KeyEvent> told = Collections.synchronizedList(new ArrayList<>());
+        List<KeyEvent> reported = Collections.synchronizedList(new ArrayList<>());
         Registration[] own = new Registration[1];
         own[0] = view.onKeys("", event -> {
-            told.add(event);
+            reported.add(event);
             own[0].close();
         });
         node.publish(Samples.keys(1, A, Samples.set("x", "1", 1), Samples.set("y", "2", 2)));
-        node.assertReachesTheTruth(view);
-        assertThat(told).hasSize(1);
+        node.assertCatchesUp(view);
+        assertThat(reported).hasSize(1);
     }
 
     @Test
@@ -238,15 +238,15 @@ class ClusterViewHandlersTest {
         assertThat(entered.await(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         node.publish(Samples.removed(2, B));
         node.publish(Samples.joined(3, B));
-        node.assertReachesTheTruth(quick);
+        node.assertCatchesUp(quick);
         assertThat(seen).containsExactly(1L);
 
         blocked.countDown();
-        node.assertReachesTheTruth(Waiting.result(viewer.view.future()));
+        node.assertCatchesUp(Waiting.result(viewer.view.future()));
         assertThat(seen).containsExactly(1L, 2L, 3L);
     }
 
-    /** Blocks in its first picture, as a worker may. */
+    /** A worker verticle that blocks when it receives its first snapshot. */
     private static final class BlockingViewer extends VerticleBase {
         private final Promise<ClusterView> view = Promise.promise();
         private final CountDownLatch entered;

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The view of a real member. */
+/** Tests the view of a real member. */
 class ClusterViewTest {
     private final Vertx vertx = Vertx.vertx();
 
@@ -39,10 +39,10 @@ class ClusterViewTest {
     }
 
     @Test
-    void aHandlerThatIsTooSlowForEachPublicationHearsTheLatestValue() throws Exception {
+    void slowHandlerReceivesLatestValue() throws Exception {
         deployNode("busy");
         CountDownLatch allWritten = new CountDownLatch(1);
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         Waiting.result(vertx.deployVerticle(
                 new VerticleBase() {
                     @Override
@@ -54,7 +54,7 @@ class ClusterViewTest {
                                     } catch (InterruptedException closed) {
                                         throw new AssertionError(closed);
                                     }
-                                    heard.add(change.value());
+                                    received.add(change.value());
                                 }));
                     }
                 },
@@ -69,8 +69,8 @@ class ClusterViewTest {
 
         String last = "";
         while (!last.equals("2999")) {
-            last = heard.poll(60, TimeUnit.SECONDS);
-            assertThat(last).as("the latest value is told").isNotNull();
+            last = received.poll(60, TimeUnit.SECONDS);
+            assertThat(last).as("the latest value is reported").isNotNull();
         }
     }
 

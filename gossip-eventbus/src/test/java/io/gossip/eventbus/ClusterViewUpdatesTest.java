@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The view alone: publications are made by hand. */
+/** Tests how a view follows scripted publications. */
 class ClusterViewUpdatesTest {
     private final ScriptedNode node = new ScriptedNode();
 
@@ -26,19 +26,19 @@ class ClusterViewUpdatesTest {
     }
 
     @Test
-    void allViewsHaveTheVeryPictureOfTheMember() {
+    void allViewsShareOneSnapshotObject() {
         ClusterView one = node.follow();
         ClusterView other = node.follow();
 
         node.publish(Samples.joined(1, B));
-        node.assertReachesTheTruth(one);
-        node.assertReachesTheTruth(other);
+        node.assertCatchesUp(one);
+        node.assertCatchesUp(other);
 
         assertThat(one.current()).isSameAs(other.current());
     }
 
     @Test
-    void tellsEachPublicationInOrder() {
+    void reportsEachPublicationInOrder() {
         ClusterView view = node.follow();
         List<Long> sequences = Collections.synchronizedList(new ArrayList<>());
         view.onPublication(publication -> sequences.add(publication.sequence()));
@@ -48,12 +48,12 @@ class ClusterViewUpdatesTest {
         node.publish(Samples.removed(3, B));
         node.publish(Samples.keys(4, A, Samples.set("y", "2", 2)));
 
-        node.assertReachesTheTruth(view);
+        node.assertCatchesUp(view);
         assertThat(sequences).containsExactly(1L, 2L, 3L, 4L);
     }
 
     @Test
-    void startsOverWhenAPublicationIsMissing() {
+    void resetsWhenPublicationIsMissed() {
         ClusterView view = node.follow();
         Promise<ClusterPicture> reset = Promise.promise();
         view.onReset(reset::tryComplete);
@@ -62,27 +62,27 @@ class ClusterViewUpdatesTest {
         node.miss(Samples.keys(2, B, Samples.set("x", "1", 1)));
         node.publish(Samples.keys(3, B, Samples.set("z", "2", 2)));
 
-        node.assertReachesTheTruth(view);
-        assertThat(Waiting.result(reset.future())).isSameAs(node.truth);
+        node.assertCatchesUp(view);
+        assertThat(Waiting.result(reset.future())).isSameAs(node.actual);
         node.publish(Samples.removed(4, B));
-        node.assertReachesTheTruth(view);
+        node.assertCatchesUp(view);
     }
 
     @Test
-    void followsTheMemberThatTakesThePlaceOfTheFirst() {
+    void followsReplacementMember() {
         ClusterView view = node.follow();
         node.publish(Samples.joined(1, B));
         node.publish(Samples.keys(2, B, Samples.set("x", "1", 1)));
-        node.assertReachesTheTruth(view);
+        node.assertCatchesUp(view);
 
         node.restart(ClusterPicture.of(1, new ClusterSnapshot("c", B, List.of(), List.of())));
 
-        node.assertReachesTheTruth(view);
+        node.assertCatchesUp(view);
         assertThat(view.current().self()).isEqualTo(B);
     }
 
     @Test
-    void hearsNothingOnceItIsClosed() {
+    void stopsUpdatingWhenClosed() {
         ClusterView view = node.follow();
         ClusterPicture last = view.current();
         Waiting.result(view.close());
@@ -104,13 +104,13 @@ class ClusterViewUpdatesTest {
 
     @Test
     @Timeout(120)
-    void equalsTheTruthWhateverIsLost() {
+    void convergesDespiteMissedPublications() {
         long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
         ClusterView view = node.follow();
         node.publishAtRandom(new Random(randomSeed), 500);
-        Views.until(view, picture -> picture.sequence() == node.truth.sequence());
-        assertThat(Samples.told(view.current()))
+        Views.until(view, picture -> picture.sequence() == node.actual.sequence());
+        assertThat(Samples.describe(view.current()))
                 .as("random seed %d", randomSeed)
-                .isEqualTo(Samples.told(node.truth));
+                .isEqualTo(Samples.describe(node.actual));
     }
 }

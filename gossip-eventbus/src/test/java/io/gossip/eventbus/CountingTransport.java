@@ -10,7 +10,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts what really goes over another transport. */
+/** Counts the datagrams and bytes that pass through another transport. */
 final class CountingTransport implements Transport {
     final AtomicLong sent = new AtomicLong();
     final AtomicLong sentBytes = new AtomicLong();

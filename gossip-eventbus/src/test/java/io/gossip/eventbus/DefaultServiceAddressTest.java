@@ -13,18 +13,18 @@ class DefaultServiceAddressTest {
     private static final String GOSSIP = "127.0.0.1:7001";
     private static final HttpAddress HTTP = new HttpAddress(new HostPort("node_1.shop", 8443), true);
 
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
-    private final GossipService service = neighbourhood.service("a");
+    private final InMemoryCluster cluster = new InMemoryCluster();
+    private final GossipService service = cluster.service("a");
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     private GossipVerticle start(@Nullable ServiceOffer offer) {
-        GossipVerticle verticle = new GossipVerticle(
-                InMemoryCluster.options("a", 7_001).setService(offer), neighbourhood.network.transport());
-        Waiting.result(neighbourhood.vertx.deployVerticle(verticle));
+        GossipVerticle verticle =
+                new GossipVerticle(InMemoryCluster.options("a", 7_001).setService(offer), cluster.network.transport());
+        Waiting.result(cluster.vertx.deployVerticle(verticle));
         return verticle;
     }
 
@@ -35,7 +35,7 @@ class DefaultServiceAddressTest {
     }
 
     @Test
-    void isWhereTheMemberServesHttp() {
+    void followsHttpAddress() {
         start(new ServiceOffer("storage", 1, null));
         assertThat(host()).isEqualTo(GOSSIP);
 
@@ -49,7 +49,7 @@ class DefaultServiceAddressTest {
     }
 
     @Test
-    void isThatOfAServiceOfferedLater() {
+    void appliesToServiceOfferedLater() {
         start(null);
         Waiting.result(service.serveHttp(HTTP));
 
@@ -59,7 +59,7 @@ class DefaultServiceAddressTest {
     }
 
     @Test
-    void staysWhereItIsTold() {
+    void keepsExplicitHost() {
         start(new ServiceOffer("storage", 1, "db_1.shop:9042"));
         Waiting.result(service.serveHttp(HTTP));
         assertThat(host()).isEqualTo("db_1.shop:9042");

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A program that answers a member's addresses by hand, where no member runs. */
+/** Tests clients and views when test code, rather than a local member, replies at a member's addresses. */
 class ExternalMemberTest {
     private final Vertx vertx = Vertx.vertx();
     private final BlockingQueue<JsonObject> requests = new LinkedBlockingQueue<>();
-    private volatile ClusterPicture truth = Samples.alone(7);
+    private volatile ClusterPicture actual = Samples.alone(7);
 
     @BeforeEach
     void standIn() {
@@ -39,20 +39,20 @@ class ExternalMemberTest {
     private void answer(Message<JsonObject> message) {
         JsonObject request = message.body();
         requests.add(request);
-        KeyMutation entry = truth.members().get(0).entries().get(0);
+        KeyMutation entry = actual.members().get(0).entries().get(0);
         switch (request.getString("action")) {
-            case "snapshot" -> message.reply(truth);
-            case "get", "keys" -> message.reply(new KeyList(truth.self(), List.of(entry)));
+            case "snapshot" -> message.reply(actual);
+            case "get", "keys" -> message.reply(new KeyList(actual.self(), List.of(entry)));
             case "set" -> message.reply(new WriteReply(9, WriteResult.Outcome.CREATED));
             case "awaitKnown" ->
-                message.reply(new JsonObject().put("unconfirmed", JsonFields.identities(List.of(truth.self()))));
+                message.reply(new JsonObject().put("unconfirmed", JsonFields.identities(List.of(actual.self()))));
             case "leave" -> message.reply(new JsonObject().put("status", true));
-            default -> message.fail(422, "not played");
+            default -> message.fail(422, "not supported");
         }
     }
 
     @Test
-    void answersCalls() throws InterruptedException {
+    void clientSendsJsonRequests() throws InterruptedException {
         GossipService service = GossipService.create(vertx, "gossip");
         assertThat(Waiting.result(service.set("color", "red")).version()).isEqualTo(9);
         assertThat(requests.take())
@@ -61,36 +61,36 @@ class ExternalMemberTest {
         assertThat(requests.take().getString("node_id")).isEqualTo("b");
         assertThat(Waiting.result(service.get("k")).value()).isEqualTo("v");
         assertThat(Waiting.result(service.keys(""))).hasSize(1);
-        assertThat(Waiting.result(service.snapshot())).isEqualTo(truth);
+        assertThat(Waiting.result(service.snapshot())).isEqualTo(actual);
         assertThat(Waiting.result(service.leave())).isNull();
         requests.clear();
-        assertThat(Waiting.result(service.awaitKnown(9, Duration.ofMillis(50)))).containsExactly(truth.self());
+        assertThat(Waiting.result(service.awaitKnown(9, Duration.ofMillis(50)))).containsExactly(actual.self());
         assertThat(requests.take())
                 .isEqualTo(new JsonObject("{'action':'awaitKnown','version':9,'timeout_ms':50}".replace('\'', '"')));
-        assertThat(Waiting.failure(service.touch("k"))).hasMessage("not played");
+        assertThat(Waiting.failure(service.touch("k"))).hasMessage("not supported");
     }
 
     @Test
-    void isFollowed() {
+    void viewFollowsPublications() {
         ClusterView view = Waiting.result(ClusterView.follow(vertx, "gossip"));
-        assertThat(view.current()).isEqualTo(truth);
+        assertThat(view.current()).isEqualTo(actual);
         publish(Samples.joined(8, Samples.B));
         publish(Samples.keys(9, Samples.B, Samples.set("k", "new", 1)));
-        assertThat(Samples.told(Views.until(view, picture -> picture.sequence() == 9)))
-                .isEqualTo(Samples.told(truth));
+        assertThat(Samples.describe(Views.until(view, picture -> picture.sequence() == 9)))
+                .isEqualTo(Samples.describe(actual));
     }
 
     @Test
-    void mayBeMissedForAWhile() {
+    void viewRecoversFromMissedPublication() {
         ClusterView view = Waiting.result(ClusterView.follow(vertx, "gossip"));
-        truth = truth.after(Samples.joined(8, Samples.B));
+        actual = actual.after(Samples.joined(8, Samples.B));
         publish(Samples.keys(9, Samples.B, Samples.set("k", "new", 1)));
-        assertThat(Samples.told(Views.until(view, picture -> picture.sequence() == 9)))
-                .isEqualTo(Samples.told(truth));
+        assertThat(Samples.describe(Views.until(view, picture -> picture.sequence() == 9)))
+                .isEqualTo(Samples.describe(actual));
     }
 
     private void publish(ClusterPublication publication) {
-        truth = truth.after(publication);
+        actual = actual.after(publication);
         String address = publication instanceof MembersPublication ? "gossip.members" : "gossip.keys";
         vertx.eventBus().publish(address, publication);
     }

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Three members that offer a service by real HTTP servers. Each server answers with the name of its member. */
+/** Tests three providers with real HTTP servers, each of which responds with the name of its member. */
 class GossipAddressResolverIT {
-    private static final Duration FOR_GOOD = Duration.ofDays(1);
+    private static final Duration SKIP_DURATION = Duration.ofDays(1);
     private static final RequestOptions STORAGE = new RequestOptions().setServer(new ServiceAddress("storage"));
 
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
-    private final Vertx servers = Vertx.vertx(); // where a client's connections do not count as its own
+    private final InMemoryCluster cluster = new InMemoryCluster();
+    private final Vertx servers = Vertx.vertx(); // separate from the client's Vert.x instance
     private final Map<String, HttpServer> running = new HashMap<>();
     private final Map<String, String> deployed = new HashMap<>();
     private ServiceRegistry services;
@@ -44,21 +44,20 @@ class GossipAddressResolverIT {
             serve(name, 0);
             GossipOptions options = InMemoryCluster.options(name, 7_001 + deployed.size())
                     .setService(new ServiceOffer("storage", deployed.size(), "127.0.0.1:" + port(name)));
-            deployed.put(name, neighbourhood.deploy(options));
+            deployed.put(name, cluster.deploy(options));
         }
-        services = ServiceRegistry.create(neighbourhood.view("a"), neighbourhood.service("a"));
+        services = ServiceRegistry.create(cluster.view("a"), cluster.service("a"));
         Waiting.result(services.awaitProviders("storage", 3, Duration.ofSeconds(Waiting.TIMEOUT_SECONDS - 1)));
-        client = neighbourhood
-                .vertx
+        client = cluster.vertx
                 .httpClientBuilder()
                 .withAddressResolver(new GossipAddressResolver(services))
-                .withLoadBalancer(GossipAddressResolver.passingOverFailed(FOR_GOOD))
+                .withLoadBalancer(GossipAddressResolver.passingOverFailed(SKIP_DURATION))
                 .build();
     }
 
     @AfterEach
     void closeAll() {
-        neighbourhood.close();
+        cluster.close();
         Waiting.result(servers.close());
     }
 
@@ -86,7 +85,7 @@ class GossipAddressResolverIT {
                 .map(body -> body.toString());
     }
 
-    /** Who answers some requests, one after the other; "failed" for each that nobody does. */
+    /** Sends requests one at a time, and returns the name of each responding member, or "failed". */
     private List<String> answers(int requests) {
         List<String> answers = new ArrayList<>();
         for (int i = 0; i < requests; i++) {
@@ -96,7 +95,7 @@ class GossipAddressResolverIT {
     }
 
     @Test
-    void takesProvidersInTurn() {
+    void balancesRoundRobin() {
         assertThat(answers(9))
                 .containsOnly("a", "b", "c")
                 .satisfies(all -> assertThat(Collections.frequency(all, "b")).isEqualTo(3));
@@ -104,29 +103,29 @@ class GossipAddressResolverIT {
 
     @Test
     void losesOneRequestWhenAProviderIsKilled() {
-        answers(3); // so that there are connections
+        answers(3); // opens connections
         kill("b");
 
         List<String> answers = answers(30);
 
-        assertThat(Collections.frequency(answers, "failed")).isLessThanOrEqualTo(2); // the old connection, a new one
+        assertThat(Collections.frequency(answers, "failed"))
+                .isLessThanOrEqualTo(2); // the old connection and one new one
         assertThat(answers.subList(10, 30)).containsOnly("a", "c");
     }
 
     @Test
     void losesNothingWhenAProviderIsUndeployedBeforeItsServerStops() {
-        neighbourhood.acquaint("a", "b", "c");
+        cluster.awaitAllLive("a", "b", "c");
         answers(3);
-        Waiting.result(neighbourhood.vertx.undeploy(deployed.get("b")));
-        Views.until(
-                neighbourhood.view("a"), picture -> picture.providers("storage").size() == 2);
+        Waiting.result(cluster.vertx.undeploy(deployed.get("b")));
+        Views.until(cluster.view("a"), picture -> picture.providers("storage").size() == 2);
         kill("b");
 
         assertThat(answers(10)).containsOnly("a", "c");
     }
 
     @Test
-    void findsTheOneThatIsBackWhenAllHadFailed() {
+    void findsRecoveredServerAfterAllFailed() {
         int port = port("b");
         running.keySet().forEach(this::kill);
         answers(6);
@@ -136,7 +135,7 @@ class GossipAddressResolverIT {
     }
 
     @Test
-    void asksForOneShard() {
+    void resolvesSingleShard() {
         RequestOptions one = new RequestOptions().setServer(new ServiceAddress("storage", 1L));
 
         assertThat(Waiting.result(ask(client, one))).isEqualTo("b");
@@ -144,10 +143,10 @@ class GossipAddressResolverIT {
     }
 
     @Test
-    void saysThatNobodyOffersAService() {
-        RequestOptions nobody = new RequestOptions().setServer(new ServiceAddress("searcher"));
+    void failsIfServiceHasNoProvider() {
+        RequestOptions noProvider = new RequestOptions().setServer(new ServiceAddress("searcher"));
 
-        assertThat(Waiting.failure(ask(client, nobody)))
+        assertThat(Waiting.failure(ask(client, noProvider)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("service searcher");
     }
@@ -160,7 +159,7 @@ class GossipAddressResolverIT {
     }
 
     @Test
-    void refusesANegativeTime() {
+    void rejectsNegativeSkipTime() {
         assertThatThrownBy(() -> GossipAddressResolver.passingOverFailed(Duration.ofSeconds(-1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("PT-1S");

@@ -46,7 +46,7 @@ class GossipCodecsTest {
     }
 
     @Test
-    void mayBeRegisteredAgainAndHaveNamesThatStay() {
+    void registersIdempotentlyUnderStableNames() {
         GossipCodecs.register(vertx);
         GossipCodecs.register(vertx);
         Promise<Object> received = Promise.promise();
@@ -59,17 +59,17 @@ class GossipCodecsTest {
     }
 
     @Test
-    void takesBackWhatItRegisteredWhenAnothersCodecIsInTheWay() {
+    void rollsBackRegistrationOnCodecConflict() {
         vertx.eventBus()
                 .registerDefaultCodec(KeyList.class, new JsonTextCodec<>("others", KeyList::toJson, KeyList::fromJson));
         assertThatThrownBy(() -> GossipCodecs.register(vertx)).isInstanceOf(IllegalStateException.class);
 
         vertx.eventBus().unregisterDefaultCodec(KeyList.class);
-        GossipCodecs.register(vertx); // which the rest of the first attempt would prevent
+        GossipCodecs.register(vertx); // would fail if the first attempt had left codecs behind
     }
 
     @Test
-    void crossesAWireAsJsonTextBehindItsLength() {
+    void encodesAsLengthPrefixedJson() {
         JsonTextCodec<KeysPublication> codec =
                 new JsonTextCodec<>("gossip.keys", KeysPublication::toJson, KeysPublication::fromJson);
         KeysPublication body = Samples.keys(2, Samples.B, Samples.set("ключ", "😀", -7));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class GossipOptionsTest {
     @Test
-    void readsWhatItWrote() {
+    void roundTripsThroughJson() {
         Map<String, String> keys = new LinkedHashMap<>();
         keys.put("z", "1");
         keys.put("a", "2");
@@ -48,11 +48,11 @@ class GossipOptionsTest {
         keys.put("z", "1");
         keys.put("a", "2");
         options.setInitialKeyValues(keys);
-        Map<String, String> turned = new LinkedHashMap<>();
-        turned.put("a", "2");
-        turned.put("z", "1");
+        Map<String, String> reversed = new LinkedHashMap<>();
+        reversed.put("a", "2");
+        reversed.put("z", "1");
 
-        assertThat(new GossipOptions(options).setInitialKeyValues(turned)).isNotEqualTo(options);
+        assertThat(new GossipOptions(options).setInitialKeyValues(reversed)).isNotEqualTo(options);
         assertThat(new GossipOptions(options).setNode(new GossipNodeOptions().setLivenessPredicate(node -> true)))
                 .isNotEqualTo(options);
         assertThat(new GossipOptions(options).setAddressPrefix("other")).isNotEqualTo(options);
@@ -71,7 +71,7 @@ class GossipOptionsTest {
     }
 
     @Test
-    void refusesWhatItDoesNotKnow() {
+    void rejectsUnknownAndInvalidOptions() {
         assertThatThrownBy(() -> new GossipOptions(new JsonObject().put("prefix", "x")))
                 .hasMessage("unknown option 'prefix', known: addressPrefix, initialKeyValues, jsonPublications,"
                         + " node, readyTimeoutMillis, requiredKeys, service, serviceTypes");

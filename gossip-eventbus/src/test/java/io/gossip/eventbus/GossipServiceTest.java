@@ -23,18 +23,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class GossipServiceTest {
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
-    private final GossipService service = neighbourhood.service("a");
+    private final InMemoryCluster cluster = new InMemoryCluster();
+    private final GossipService service = cluster.service("a");
     private @Nullable String deployed;
 
     @BeforeEach
     void deploy() {
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
+        cluster.deploy(InMemoryCluster.options("a", 7_001));
     }
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     @Test
@@ -83,17 +83,16 @@ class GossipServiceTest {
     }
 
     @Test
-    void waitsUntilAllKnowAWrite() {
-        neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
-        neighbourhood.acquaint("a", "b");
+    void awaitsReplicationOfWrite() {
+        cluster.deploy(InMemoryCluster.options("b", 7_002));
+        cluster.awaitAllLive("a", "b");
 
         long version = Waiting.result(service.set("k", "v")).version();
         assertThat(Waiting.result(service.awaitKnown(version, GossipService.MAX_AWAIT_TIMEOUT)))
                 .isEmpty();
-        assertThat(Waiting.result(neighbourhood.service("b").get("a", "k")).value())
-                .isEqualTo("v");
+        assertThat(Waiting.result(cluster.service("b").get("a", "k")).value()).isEqualTo("v");
 
-        neighbourhood.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
+        cluster.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
         long unheard = Waiting.result(service.set("k", "w")).version();
         assertThat(Waiting.result(service.awaitKnown(unheard, Duration.ofMillis(1))))
                 .extracting(NodeIdentity::nodeId)
@@ -103,14 +102,14 @@ class GossipServiceTest {
                 .put("version", unheard)
                 .put("timeout_ms", 1);
         JsonArray unconfirmed = ((JsonObject)
-                        Waiting.result(neighbourhood.vertx.eventBus().request("a.service", request))
+                        Waiting.result(cluster.vertx.eventBus().request("a.service", request))
                                 .body())
                 .getJsonArray("unconfirmed");
         assertThat(unconfirmed.getJsonObject(0).getString("node_id")).isEqualTo("b");
     }
 
     @Test
-    void waitsForNoVersionThatIsNotWrittenAndNotForever() {
+    void awaitKnownRejectsFutureVersionAndInvalidTimeout() {
         Duration second = Duration.ofSeconds(1);
         long latest = Waiting.result(service.set("k", "v")).version();
 
@@ -125,7 +124,7 @@ class GossipServiceTest {
     }
 
     @Test
-    void versionsOfAnEarlierRunAreNotThoseOfThisOne() {
+    void conditionDoesNotMatchVersionsOfEarlierGeneration() {
         Waiting.result(service.set("k", "1"));
         long version = Waiting.result(service.get("k")).version();
         long generation = Waiting.result(service.snapshot()).self().generation();
@@ -139,7 +138,7 @@ class GossipServiceTest {
     }
 
     @Test
-    void offersAServiceOnConditionToo() {
+    void conditionAppliesToServiceWrites() {
         GossipService onlyNew = service.onlyIf(WriteCondition.absent());
         Waiting.result(onlyNew.setService("storage", 1, null));
         assertFails(412, "key 'service'", onlyNew.setService("storage", 2, null));
@@ -148,7 +147,7 @@ class GossipServiceTest {
     }
 
     @Test
-    void tellsAboutMembersAndItself() {
+    void reportsMembersAndStatus() {
         MemberList members = Waiting.result(service.members());
         assertThat(members.clusterId()).isEqualTo("test");
         assertThat(members.members())
@@ -164,7 +163,7 @@ class GossipServiceTest {
     }
 
     @Test
-    void tellsWhereHttpIsServedAndTakesItBack() {
+    void advertisesAndWithdrawsHttpAddress() {
         HttpAddress address = HttpAddress.parse("https://node-1:8443").orElseThrow();
 
         Waiting.result(service.serveHttp(address));
@@ -172,8 +171,7 @@ class GossipServiceTest {
         Waiting.result(service.serveHttp(null));
         assertFails(404, "gossip:http", service.get("gossip:http"));
         JsonObject wildcard = new JsonObject().put("action", "serveHttp").put("address", "0.0.0.0:80");
-        assertFails(
-                400, "HOST:PORT", neighbourhood.vertx.eventBus().request(new GossipAddresses("a").service(), wildcard));
+        assertFails(400, "HOST:PORT", cluster.vertx.eventBus().request(new GossipAddresses("a").service(), wildcard));
     }
 
     @Test
@@ -190,7 +188,7 @@ class GossipServiceTest {
     }
 
     @Test
-    void answers400ToWhatIsMalformed() {
+    void rejectsMalformedRequestsWith400() {
         assertFails(400, "JSON object", ask("text"));
         assertFails(400, "\"action\" must be a string, was null", ask(new JsonObject()));
         assertFails(400, "unknown action 'dance', known: snapshot, members, status", request("dance"));
@@ -225,17 +223,17 @@ class GossipServiceTest {
     }
 
     @Test
-    void answers403ToWritesOfReservedKeys() {
+    void rejectsReservedKeysWith403() {
         assertFails(403, "gossip:state", service.set("gossip:state", "leaving"));
         assertFails(403, "gossip:state", service.delete("gossip:state"));
     }
 
     @Test
-    void answers404ToWhatIsNotThere() {
-        NodeIdentity stranger = new NodeIdentity("b", 1, GossipAddress.parse("127.0.0.1:9"));
+    void failsWith404ForUnknownMemberOrKey() {
+        NodeIdentity unknown = new NodeIdentity("b", 1, GossipAddress.parse("127.0.0.1:9"));
         assertFails(404, "no member 'b'", service.get("b", "k"));
         assertFails(404, "no member 'b'", service.keys("b", ""));
-        assertFails(404, "no member b/1@127.0.0.1:9", service.remove(stranger));
+        assertFails(404, "no member b/1@127.0.0.1:9", service.remove(unknown));
         assertFails(404, "no key 'k'", service.get("k"));
         assertFails(404, "no key 'k'", service.delete("k"));
         assertFails(404, "no key 'k'", service.deleteAfterTtl("k"));
@@ -243,7 +241,7 @@ class GossipServiceTest {
     }
 
     @Test
-    void answers413And422ToWhatMayNotSpread() {
+    void rejectsOversizedAndForbiddenChanges() {
         assertFails(413, "32768", service.set("k", "v".repeat(40_000)));
         assertFails(422, "", service.set("ключ", "v"));
         NodeIdentity self = Waiting.result(service.snapshot()).self();
@@ -252,15 +250,15 @@ class GossipServiceTest {
 
     @Test
     void removesAMemberThatLeft() {
-        String other = neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
-        ClusterView view = neighbourhood.view("a");
-        neighbourhood.acquaint("a", "b");
+        String other = cluster.deploy(InMemoryCluster.options("b", 7_002));
+        ClusterView view = cluster.view("a");
+        cluster.awaitAllLive("a", "b");
         Views.until(
                 view,
                 picture -> picture.member("b").filter(MemberPicture::isLive).isPresent());
         NodeIdentity member = view.current().member("b").orElseThrow().identity();
         assertFails(422, "is live", service.remove(member));
-        Waiting.result(neighbourhood.vertx.undeploy(other));
+        Waiting.result(cluster.vertx.undeploy(other));
         Views.until(
                 view,
                 picture -> picture.member("b").filter(found -> !found.isLive()).isPresent());
@@ -269,7 +267,7 @@ class GossipServiceTest {
     }
 
     @Test
-    void readsTheLiveRunOfAMemberWhoseClockWasSetBack() {
+    void readsLiveGenerationAfterClockWasSetBack() {
         startAndSet(2_000, "first");
         startAndSet(1_000, "second");
 
@@ -281,17 +279,17 @@ class GossipServiceTest {
         assertThat(Waiting.result(service.snapshot()).member(former)).isPresent();
     }
 
-    /** Starts "b", and waits until "a" knows its key; the next start takes its place. */
+    /** Replaces member "b" with a new generation, and waits until "a" has its key. */
     private void startAndSet(long generation, String run) {
         if (deployed != null) {
-            Waiting.result(neighbourhood.vertx.undeploy(deployed));
+            Waiting.result(cluster.vertx.undeploy(deployed));
         }
         GossipOptions options = InMemoryCluster.options("b", 7_002);
         options.getNode().setGeneration(generation);
-        deployed = neighbourhood.deploy(options.setInitialKeyValues(Map.of("run", run)));
+        deployed = cluster.deploy(options.setInitialKeyValues(Map.of("run", run)));
         NodeIdentity started = new NodeIdentity("b", generation, GossipAddress.parse("127.0.0.1:7002"));
         Views.until(
-                neighbourhood.view("a"),
+                cluster.view("a"),
                 picture -> picture.member(started)
                         .filter(MemberPicture::isLive)
                         .flatMap(member -> member.value("run"))
@@ -304,14 +302,14 @@ class GossipServiceTest {
     }
 
     @Test
-    void answers503OnceItHasLeft() {
+    void failsWith503AfterLeaving() {
         Waiting.result(service.leave());
         assertFails(503, "has left", service.set("k", "v"));
         assertFails(503, "has left", service.snapshot());
         assertFails(503, "has left", service.gossip("127.0.0.1:7009"));
     }
 
-    /** What a program passes that is not checked for null. */
+    /** Returns null, as a caller without null checking might pass it. */
     @SuppressWarnings("NullAway")
     private static String nothing() {
         return null;
@@ -330,7 +328,7 @@ class GossipServiceTest {
     }
 
     private Future<Object> ask(Object body) {
-        return neighbourhood.vertx.eventBus().request("a.service", body).map(reply -> reply.body());
+        return cluster.vertx.eventBus().request("a.service", body).map(reply -> reply.body());
     }
 
     private static void assertFails(int code, String message, Future<?> future) {

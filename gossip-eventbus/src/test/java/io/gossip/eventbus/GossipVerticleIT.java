@@ -10,7 +10,7 @@ import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Over UDP on loopback, on whatever port is free. */
+/** Tests the verticle over UDP on a free loopback port. */
 class GossipVerticleIT {
     private final Vertx vertx = Vertx.vertx();
 

@@ -21,21 +21,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class GossipVerticleTest {
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
+    private final InMemoryCluster cluster = new InMemoryCluster();
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     @Test
     void leavesTheSettingsOfTheProcessToAClusterManager() {
-        assertThat(GossipVerticle.readsProcessSettings(neighbourhood.vertx, new JsonObject()))
+        assertThat(GossipVerticle.readsProcessSettings(cluster.vertx, new JsonObject()))
                 .isTrue();
 
-        ClusterManagerMarker.mark(neighbourhood.vertx);
+        ClusterManagerMarker.mark(cluster.vertx);
 
-        assertThat(GossipVerticle.readsProcessSettings(neighbourhood.vertx, new JsonObject()))
+        assertThat(GossipVerticle.readsProcessSettings(cluster.vertx, new JsonObject()))
                 .isFalse();
     }
 
@@ -44,11 +44,11 @@ class GossipVerticleTest {
         Map<String, String> keys = new LinkedHashMap<>();
         keys.put("z", "1");
         keys.put("a", "2");
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001)
+        cluster.deploy(InMemoryCluster.options("a", 7_001)
                 .setInitialKeyValues(keys)
                 .setService(new ServiceOffer("searcher", 1, null)));
 
-        ClusterPicture picture = neighbourhood.view("a").current();
+        ClusterPicture picture = cluster.view("a").current();
         MemberPicture self = picture.member(picture.self()).orElseThrow();
         assertThat(picture.clusterId()).isEqualTo("test");
         assertThat(self.isLive()).isTrue();
@@ -62,22 +62,22 @@ class GossipVerticleTest {
     }
 
     @Test
-    void tellsTheOthersOfItsWritesWithTheVersionsItAnswered() {
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
-        neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
-        ClusterView other = neighbourhood.view("b");
+    void replicatesWritesWithReturnedVersions() {
+        cluster.deploy(InMemoryCluster.options("a", 7_001));
+        cluster.deploy(InMemoryCluster.options("b", 7_002));
+        ClusterView other = cluster.view("b");
         Views.until(other, picture -> isLive(picture, "a"));
-        Promise<KeysPublication> heard = Promise.promise();
-        neighbourhood.vertx.eventBus().<KeysPublication>localConsumer("b.keys", message -> {
+        Promise<KeysPublication> received = Promise.promise();
+        cluster.vertx.eventBus().<KeysPublication>localConsumer("b.keys", message -> {
             if (message.body().changes().stream()
                     .anyMatch(change -> change.key().equals("color"))) {
-                heard.tryComplete(message.body());
+                received.tryComplete(message.body());
             }
         });
 
-        WriteReply written = Waiting.result(neighbourhood.service("a").set("color", "red"));
+        WriteReply written = Waiting.result(cluster.service("a").set("color", "red"));
 
-        KeysPublication publication = Waiting.result(heard.future());
+        KeysPublication publication = Waiting.result(received.future());
         assertThat(publication.node().nodeId()).isEqualTo("a");
         assertThat(publication.changes())
                 .contains(new KeyChange("color", "red", written.version(), KeyChange.Kind.SET));
@@ -86,15 +86,15 @@ class GossipVerticleTest {
 
     @Test
     void publishesDeletionAndExpiry() {
-        neighbourhood.deploy(InMemoryCluster.hastyOptions("a", 7_001));
-        ClusterView view = neighbourhood.view("a");
+        cluster.deploy(InMemoryCluster.shortTimeoutOptions("a", 7_001));
+        ClusterView view = cluster.view("a");
         List<KeyChange.Kind> kinds = Collections.synchronizedList(new ArrayList<>());
         view.onPublication(publication -> {
             if (publication instanceof KeysPublication keys) {
                 keys.changes().forEach(change -> kinds.add(change.kind()));
             }
         });
-        GossipService service = neighbourhood.service("a");
+        GossipService service = cluster.service("a");
 
         Waiting.result(service.set("k", "v"));
         Waiting.result(service.delete("k"));
@@ -106,62 +106,62 @@ class GossipVerticleTest {
 
     @Test
     void publishesThatAMemberLeft() {
-        neighbourhood.deploy(InMemoryCluster.hastyOptions("a", 7_001));
-        String other = neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
-        ClusterView view = neighbourhood.view("a");
-        neighbourhood.acquaint("a", "b");
-        List<MembersPublication> heard = Collections.synchronizedList(new ArrayList<>());
+        cluster.deploy(InMemoryCluster.shortTimeoutOptions("a", 7_001));
+        String other = cluster.deploy(InMemoryCluster.options("b", 7_002));
+        ClusterView view = cluster.view("a");
+        cluster.awaitAllLive("a", "b");
+        List<MembersPublication> received = Collections.synchronizedList(new ArrayList<>());
         view.onPublication(publication -> {
             if (publication instanceof MembersPublication members) {
-                heard.add(members);
+                received.add(members);
             }
         });
 
-        Waiting.result(neighbourhood.vertx.undeploy(other));
+        Waiting.result(cluster.vertx.undeploy(other));
 
         NodeIdentity left = Views.until(view, picture -> isIn(picture, "b", MemberState.LEFT))
                 .member("b")
                 .orElseThrow()
                 .identity();
-        assertThat(heard).anySatisfy(publication -> {
+        assertThat(received).anySatisfy(publication -> {
             assertThat(publication.left()).containsExactly(left);
             assertThat(publication.liveNodes()).extracting(NodeIdentity::nodeId).containsExactly("a");
         });
         Views.until(view, picture -> picture.member("b").isEmpty());
-        assertThat(heard)
+        assertThat(received)
                 .anySatisfy(publication -> assertThat(publication.removed()).containsExactly(left));
     }
 
     @Test
     void publishesThatASilentMemberIsDeadThenRemoved() {
-        neighbourhood.deploy(InMemoryCluster.hastyOptions("a", 7_001));
-        neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
-        ClusterView view = neighbourhood.view("a");
+        cluster.deploy(InMemoryCluster.shortTimeoutOptions("a", 7_001));
+        cluster.deploy(InMemoryCluster.options("b", 7_002));
+        ClusterView view = cluster.view("a");
         Views.until(view, picture -> isLive(picture, "b"));
-        neighbourhood.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
+        cluster.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
         Views.until(view, picture -> isIn(picture, "b", MemberState.DEAD));
         Views.until(view, picture -> picture.member("b").isEmpty());
     }
 
     @Test
-    void refusesAPrefixThatIsServedAlready() {
-        String first = neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
+    void rejectsPrefixInUse() {
+        String first = cluster.deploy(InMemoryCluster.options("a", 7_001));
         Throwable failure = Waiting.failure(
-                neighbourhood.tryDeploy(InMemoryCluster.options("b", 7_002).setAddressPrefix("a")));
+                cluster.tryDeploy(InMemoryCluster.options("b", 7_002).setAddressPrefix("a")));
         assertThat(failure).hasMessageContaining("address prefix 'a' is already used by another GossipVerticle");
 
-        Waiting.result(neighbourhood.vertx.undeploy(first));
-        neighbourhood.deploy(InMemoryCluster.options("b", 7_002).setAddressPrefix("a"));
+        Waiting.result(cluster.vertx.undeploy(first));
+        cluster.deploy(InMemoryCluster.options("b", 7_002).setAddressPrefix("a"));
     }
 
     @Test
-    void leavesNothingBehindWhenItIsUndeployedAndMayBeDeployedAgainAtOnce() {
+    void canBeRedeployedImmediately() {
         GossipOptions options = InMemoryCluster.options("a", 7_001);
         for (int i = 0; i < 3; i++) {
-            String deployment = neighbourhood.deploy(options);
-            Waiting.result(neighbourhood.service("a").members());
-            Waiting.result(neighbourhood.vertx.undeploy(deployment));
-            assertThat(Waiting.failure(neighbourhood.service("a").members()))
+            String deployment = cluster.deploy(options);
+            Waiting.result(cluster.service("a").members());
+            Waiting.result(cluster.vertx.undeploy(deployment));
+            assertThat(Waiting.failure(cluster.service("a").members()))
                     .isInstanceOfSatisfying(
                             ReplyException.class,
                             reply -> assertThat(reply.failureCode()).isEqualTo(503));
@@ -169,32 +169,31 @@ class GossipVerticleTest {
     }
 
     @Test
-    void leavesNothingBehindWhenItCannotStart() {
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
-        Waiting.failure(neighbourhood.tryDeploy(InMemoryCluster.options("b", 7_001)));
-        neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
-        Waiting.result(neighbourhood.service("b").members());
+    void releasesPrefixWhenStartFails() {
+        cluster.deploy(InMemoryCluster.options("a", 7_001));
+        Waiting.failure(cluster.tryDeploy(InMemoryCluster.options("b", 7_001)));
+        cluster.deploy(InMemoryCluster.options("b", 7_002));
+        Waiting.result(cluster.service("b").members());
     }
 
     @Test
-    void refusesToOfferAnUnknownServiceAndLeavesThePrefixFree() {
+    void rejectsUnknownServiceTypeWithoutClaimingPrefix() {
         GossipOptions options = InMemoryCluster.options("a", 7_001);
-        Throwable failure =
-                Waiting.failure(neighbourhood.tryDeploy(options.setService(new ServiceOffer("cook", 0, null))));
+        Throwable failure = Waiting.failure(cluster.tryDeploy(options.setService(new ServiceOffer("cook", 0, null))));
         assertThat(failure).hasMessageStartingWith("Unknown service type 'cook'");
-        neighbourhood.deploy(options.setService(null));
+        cluster.deploy(options.setService(null));
     }
 
     @Test
     void letsAViewFollowTheNodeThatReplacesIt() {
-        String first = neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
-        ClusterView view = neighbourhood.view("a");
+        String first = cluster.deploy(InMemoryCluster.options("a", 7_001));
+        ClusterView view = cluster.view("a");
         NodeIdentity before = view.current().self();
-        Waiting.result(neighbourhood.vertx.undeploy(first));
-        neighbourhood.deploy(InMemoryCluster.options("anew", 7_003).setAddressPrefix("a"));
+        Waiting.result(cluster.vertx.undeploy(first));
+        cluster.deploy(InMemoryCluster.options("replacement", 7_003).setAddressPrefix("a"));
 
         ClusterPicture after = Views.until(view, picture -> !picture.self().equals(before));
-        assertThat(after.self().nodeId()).isEqualTo("anew");
+        assertThat(after.self().nodeId()).isEqualTo("replacement");
     }
 
     private static MemberPicture self(ClusterPicture picture) {

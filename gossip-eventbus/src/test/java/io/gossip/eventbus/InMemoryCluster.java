@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Members of one cluster in one Vert.x over one network in memory; each serves the prefix of its name. */
+/** A test cluster in one Vert.x instance on an in-memory network. Each member uses its name as its address prefix. */
 final class InMemoryCluster implements AutoCloseable {
     static final int SEED_PORT = 7_001;
 
@@ -26,9 +26,9 @@ final class InMemoryCluster implements AutoCloseable {
         network = new InMemoryNetwork(new Random(randomSeed));
     }
 
-    /** Quick to meet, but no stall of the machine makes members dead or lets a deletion expire. */
+    /** Returns options that converge quickly, but with which a stalled machine causes no false failure or expiry. */
     static GossipOptions options(String name, int port) {
-        GossipOptions options = hastyOptions(name, port);
+        GossipOptions options = shortTimeoutOptions(name, port);
         options.getNode()
                 .setPhiThreshold(1_000)
                 .setTombstoneGraceMillis(GossipNodeOptions.DEFAULT_TOMBSTONE_GRACE_MILLIS)
@@ -36,8 +36,8 @@ final class InMemoryCluster implements AutoCloseable {
         return options;
     }
 
-    /** Quick enough to see death, removal and expiry in a test. */
-    static GossipOptions hastyOptions(String name, int port) {
+    /** Returns options with timeouts that are short enough to observe failure, removal and expiry. */
+    static GossipOptions shortTimeoutOptions(String name, int port) {
         GossipNodeOptions node = new GossipNodeOptions()
                 .setNodeId(name)
                 .setClusterId("test")
@@ -71,8 +71,8 @@ final class InMemoryCluster implements AutoCloseable {
         return Waiting.result(ClusterView.follow(vertx, name));
     }
 
-    /** Waits until each of these sees all of them live: who says goodbye earlier may not be heard. */
-    void acquaint(String... names) {
+    /** Waits until these members all see each other as live. An earlier graceful leave might go unnoticed. */
+    void awaitAllLive(String... names) {
         for (String name : names) {
             Views.until(
                     view(name),

@@ -14,18 +14,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class JsonPublisherTest {
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
+    private final InMemoryCluster cluster = new InMemoryCluster();
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     @Test
-    void tellTheSameAsTheRecordsInTheSameOrder() throws Exception {
+    void jsonPublicationsMatchRecordsInOrder() throws Exception {
         List<ClusterPublication> records = new CopyOnWriteArrayList<>();
         List<ClusterPublication> read = new CopyOnWriteArrayList<>();
-        var bus = neighbourhood.vertx.eventBus();
+        var bus = cluster.vertx.eventBus();
         bus.<ClusterPublication>localConsumer("a.members", message -> records.add(message.body()));
         bus.<ClusterPublication>localConsumer("a.keys", message -> records.add(message.body()));
         bus.<JsonObject>localConsumer(
@@ -33,16 +33,16 @@ class JsonPublisherTest {
         bus.<JsonObject>localConsumer(
                 "a.keys.json", message -> read.add(KeysPublication.fromJson(reread(message.body()))));
 
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001).setJsonPublications(true));
-        String other = neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
+        cluster.deploy(InMemoryCluster.options("a", 7_001).setJsonPublications(true));
+        String other = cluster.deploy(InMemoryCluster.options("b", 7_002));
         for (int i = 0; i < 200; i++) {
-            Waiting.result(neighbourhood.service(i % 2 == 0 ? "a" : "b").set("k" + i % 7, "v" + i));
+            Waiting.result(cluster.service(i % 2 == 0 ? "a" : "b").set("k" + i % 7, "v" + i));
         }
-        Waiting.result(neighbourhood.vertx.undeploy(other));
-        Waiting.result(neighbourhood.service("a").set("last", ""));
-        long last = Waiting.result(neighbourhood.service("a").snapshot()).sequence();
+        Waiting.result(cluster.vertx.undeploy(other));
+        Waiting.result(cluster.service("a").set("last", ""));
+        long last = Waiting.result(cluster.service("a").snapshot()).sequence();
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Waiting.TIMEOUT_SECONDS);
-        while (!haveCome(read, last) || !haveCome(records, last)) {
+        while (!haveArrived(read, last) || !haveArrived(records, last)) {
             assertThat(System.nanoTime()).isLessThan(deadline);
             Thread.onSpinWait();
         }
@@ -51,25 +51,25 @@ class JsonPublisherTest {
         List<ClusterPublication> readUpToLast = new ArrayList<>(read);
         readUpToLast.removeIf(publication -> publication.sequence() > last);
         assertThat(upToLast).hasSizeGreaterThan(100);
-        // Two consumers, two event loops: only each by itself is in order.
+        // The consumers run on different event loops, so only the order within each address is defined.
         assertThat(ofType(readUpToLast, KeysPublication.class)).isEqualTo(ofType(upToLast, KeysPublication.class));
         assertThat(ofType(readUpToLast, MembersPublication.class))
                 .isEqualTo(ofType(upToLast, MembersPublication.class));
     }
 
     @Test
-    void areOffUnlessAskedFor() {
-        List<Object> heard = Collections.synchronizedList(new ArrayList<>());
-        neighbourhood.vertx.eventBus().localConsumer("a.keys.json", heard::add);
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
-        ClusterView view = neighbourhood.view("a");
-        Waiting.result(neighbourhood.service("a").set("k", "v"));
+    void isDisabledByDefault() {
+        List<Object> received = Collections.synchronizedList(new ArrayList<>());
+        cluster.vertx.eventBus().localConsumer("a.keys.json", received::add);
+        cluster.deploy(InMemoryCluster.options("a", 7_001));
+        ClusterView view = cluster.view("a");
+        Waiting.result(cluster.service("a").set("k", "v"));
         Views.until(view, picture -> picture.members().get(0).value("k").isPresent());
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 
-    // All of them: the one with the last number may come before others, on another event loop.
-    private static boolean haveCome(List<ClusterPublication> publications, long last) {
+    // Counts all publications, because the last one can arrive before others on a different event loop.
+    private static boolean haveArrived(List<ClusterPublication> publications, long last) {
         return publications.stream()
                         .filter(publication -> publication.sequence() <= last)
                         .count()

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** As a bridge or another language asks: JSON objects in, JSON objects out. */
+/** Tests JSON requests and replies, as an event bus bridge or another language uses them. */
 class JsonRequestHandlerTest {
     private static final int KEYS = 500;
 
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
-    private final GossipService service = neighbourhood.service("a");
+    private final InMemoryCluster cluster = new InMemoryCluster();
+    private final GossipService service = cluster.service("a");
 
     @BeforeEach
     void deploy() {
@@ -30,19 +30,19 @@ class JsonRequestHandlerTest {
         for (int i = 0; i < KEYS; i++) {
             keys.put("k" + i, "value " + i);
         }
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001).setInitialKeyValues(keys));
+        cluster.deploy(InMemoryCluster.options("a", 7_001).setInitialKeyValues(keys));
     }
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     @Test
-    void answersEveryActionInJson() {
-        neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
-        ClusterView view = neighbourhood.view("a");
-        neighbourhood.acquaint("a", "b");
+    void repliesToEveryActionInJson() {
+        cluster.deploy(InMemoryCluster.options("b", 7_002));
+        ClusterView view = cluster.view("a");
+        cluster.awaitAllLive("a", "b");
         Views.until(view, picture -> picture.liveMembers().size() == 2);
 
         JsonObject created = new JsonObject().put("version", 503).put("outcome", "created");
@@ -69,7 +69,7 @@ class JsonRequestHandlerTest {
         assertThat(ask(action("gossip").put("address", "127.0.0.1:7002"))).isEqualTo(done);
         JsonObject other =
                 JsonFields.identity(view.current().member("b").orElseThrow().identity());
-        Waiting.result(neighbourhood.service("b").leave());
+        Waiting.result(cluster.service("b").leave());
         Views.until(view, picture -> picture.liveMembers().size() == 1);
         assertThat(ask(action("remove").put("node", other))).isEqualTo(done);
         assertThat(ask(action("leave"))).isEqualTo(done);
@@ -83,7 +83,7 @@ class JsonRequestHandlerTest {
         JsonObject whole = page.copy();
         int pages = 1;
         while (page.getString("next") != null) {
-            // What is written meanwhile must not show.
+            // Later writes must not appear in the pages.
             Waiting.result(service.set("k" + (KEYS - pages), "changed"));
             page = ask(request.copy().put("page", page.getString("next")));
             assertThat(page.getLong("sequence")).isEqualTo(before.sequence());
@@ -92,8 +92,8 @@ class JsonRequestHandlerTest {
         }
         whole.remove("next");
         assertThat(pages).isGreaterThan(5);
-        assertThat(Samples.told(ClusterPicture.fromJson(new JsonObject(whole.encode()))))
-                .isEqualTo(Samples.told(before));
+        assertThat(Samples.describe(ClusterPicture.fromJson(new JsonObject(whole.encode()))))
+                .isEqualTo(Samples.describe(before));
     }
 
     @Test
@@ -115,10 +115,10 @@ class JsonRequestHandlerTest {
     }
 
     @Test
-    void sharesOnePictureAmongReadersAndRefusesTooMany() {
+    void sharesSnapshotsAndLimitsTheirNumber() {
         JsonObject request = action("snapshot").put("page_bytes", 1_024);
         String first = ask(request).getString("next");
-        ask(request); // the same picture once more
+        ask(request); // a second reader of the same snapshot
         for (int i = 1; i < PinnedSnapshots.MAX_SNAPSHOTS; i++) {
             Waiting.result(service.set("x", "" + i));
             assertThat(ask(request).getString("next")).isNotEqualTo(first);
@@ -126,14 +126,14 @@ class JsonRequestHandlerTest {
         Waiting.result(service.set("x", "last"));
         assertThat(failure(request).failureCode()).isEqualTo(503);
         assertThat(ask(action("keys").put("prefix", "k499")).getJsonArray("keys"))
-                .as("what fits one page holds nothing")
+                .as("a single page pins no snapshot")
                 .hasSize(1);
         assertThat(ask(request.copy().put("page", first)).getJsonArray("members"))
                 .hasSize(1);
     }
 
     @Test
-    void askingForTheLastPageAgainLetsGoOfNobodyElsesPicture() {
+    void repeatingLastPageDoesNotReleaseOtherReaders() {
         JsonObject request = action("snapshot").put("page_bytes", 1_024);
         String beyond = beyond(ask(request).getString("next"));
         String other = ask(request).getString("next");
@@ -145,13 +145,13 @@ class JsonRequestHandlerTest {
                 .hasSize(1);
     }
 
-    /** The last page of the reading that a page belongs to. */
+    /** Returns a cursor past the end of the same paginated read. */
     private static String beyond(String page) {
         return page.substring(0, page.indexOf('.')) + ".999999999.999999999";
     }
 
     @Test
-    void refusesPagesThatCannotBe() {
+    void rejectsInvalidPageRequests() {
         assertThat(failure(action("snapshot").put("page", "7.0.0")))
                 .hasMessageContaining("start over")
                 .satisfies(failure -> assertThat(failure.failureCode()).isEqualTo(404));
@@ -188,11 +188,11 @@ class JsonRequestHandlerTest {
     }
 
     private JsonObject ask(JsonObject request) {
-        return Waiting.result(neighbourhood.vertx.eventBus().<JsonObject>request("a.service", request))
+        return Waiting.result(cluster.vertx.eventBus().<JsonObject>request("a.service", request))
                 .body();
     }
 
     private ReplyException failure(JsonObject request) {
-        return (ReplyException) Waiting.failure(neighbourhood.vertx.eventBus().request("a.service", request));
+        return (ReplyException) Waiting.failure(cluster.vertx.eventBus().request("a.service", request));
     }
 }

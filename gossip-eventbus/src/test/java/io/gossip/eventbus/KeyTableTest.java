@@ -104,7 +104,7 @@ class KeyTableTest {
         return new KeyChange(randomKey(random), "v" + version, version, kind);
     }
 
-    // Some beyond the BMP and some right below it, where UTF-8 and UTF-16 order differ.
+    // Includes characters beyond the BMP and near its end, for which UTF-8 and UTF-16 order differ.
     private static String randomKey(Random random) {
         String stem = String.valueOf(random.nextInt(2_000));
         return switch (random.nextInt(8)) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MemberTableTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 63, 64, 65, 128, 1_000})
-    void findsAndReplacesEveryMemberOfAnyNumber(int size) {
+    void findsAndReplacesEveryMemberAtAnySize(int size) {
         List<MemberPicture> members = new ArrayList<>();
         for (int i = 0; i < size; i++) {
             members.add(MemberPicture.joined(identity(i)));

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Interceptors and tracers write into the headers of messages. */
+/** Tests that messages do not share headers, which interceptors and tracers modify. */
 class MessageHeadersTest {
     private static final String ID = "correlation-id";
 
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
+    private final InMemoryCluster cluster = new InMemoryCluster();
     private final Map<String, List<List<String>>> idsByAddress = new ConcurrentHashMap<>();
 
     @BeforeEach
     void addAnIdToEachMessage() {
-        EventBus bus = neighbourhood.vertx.eventBus();
+        EventBus bus = cluster.vertx.eventBus();
         bus.addOutboundInterceptor(delivery -> {
             delivery.message().headers().add(ID, "one");
             delivery.next();
@@ -38,20 +38,20 @@ class MessageHeadersTest {
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     @Test
-    void belongToOneMessageEach() {
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001).setJsonPublications(true));
-        neighbourhood.vertx.eventBus().localConsumer("a.keys", publication -> {});
-        neighbourhood.vertx.eventBus().localConsumer("a.keys.json", publication -> {});
-        ClusterView view = neighbourhood.view("a");
+    void messagesDoNotShareHeaders() {
+        cluster.deploy(InMemoryCluster.options("a", 7_001).setJsonPublications(true));
+        cluster.vertx.eventBus().localConsumer("a.keys", publication -> {});
+        cluster.vertx.eventBus().localConsumer("a.keys.json", publication -> {});
+        ClusterView view = cluster.view("a");
 
         for (int i = 0; i < 3; i++) {
             JsonObject set =
                     new JsonObject().put("action", "set").put("key", "k").put("value", "" + i);
-            Waiting.result(neighbourhood.vertx.eventBus().request("a.service", set));
+            Waiting.result(cluster.vertx.eventBus().request("a.service", set));
         }
         Views.until(
                 view,

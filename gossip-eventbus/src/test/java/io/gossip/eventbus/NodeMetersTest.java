@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Compares every meter of the node with what is known from elsewhere. */
+/** Compares each meter of the node with an independent source. */
 class NodeMetersTest {
     private static final List<String> NODE_METERS = List.of(
             "gossip.rounds",
@@ -41,14 +41,14 @@ class NodeMetersTest {
             "gossip.publications",
             "gossip.replies.limited",
             "gossip.send.failures");
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(Waiting.TIMEOUT_SECONDS);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(Waiting.TIMEOUT_SECONDS);
 
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
+    private final InMemoryCluster cluster = new InMemoryCluster();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     private double value(String name, String... tags) {
@@ -64,7 +64,7 @@ class NodeMetersTest {
     }
 
     private static void until(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime() - deadline).as(what).isNegative();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
@@ -73,25 +73,25 @@ class NodeMetersTest {
 
     private String deploy(GossipOptions options, MeterRegistry target, CountingTransport transport) {
         return Waiting.result(
-                neighbourhood.vertx.deployVerticle(new GossipVerticle(options, transport).meterRegistry(target)));
+                cluster.vertx.deployVerticle(new GossipVerticle(options, transport).meterRegistry(target)));
     }
 
     @Test
-    void everyMeterExistsAndAgreesWithWhatHappened() {
-        CountingTransport transport = new CountingTransport(neighbourhood.network.transport());
+    void metersMatchObservedActivity() {
+        CountingTransport transport = new CountingTransport(cluster.network.transport());
         GossipOptions options = InMemoryCluster.options("a", 7_001).setInitialKeyValues(Map.of("own", "12345"));
         deploy(options, registry, transport);
-        neighbourhood.deploy(InMemoryCluster.options("b", 7_002).setInitialKeyValues(Map.of("theirs", "678")));
+        cluster.deploy(InMemoryCluster.options("b", 7_002).setInitialKeyValues(Map.of("theirs", "678")));
         GossipOptions foreign = InMemoryCluster.options("c", 7_003);
         foreign.getNode().setClusterId("other");
-        neighbourhood.deploy(foreign);
-        ClusterView view = neighbourhood.view("a");
+        cluster.deploy(foreign);
+        ClusterView view = cluster.view("a");
         Views.until(
                 view,
                 picture -> picture.member("b")
                         .map(member -> member.isLive() && member.entry("theirs").isPresent())
                         .orElse(false));
-        Waiting.result(neighbourhood.service("a").gossip("127.0.0.1:9")); // nobody is there
+        Waiting.result(cluster.service("a").gossip("127.0.0.1:9")); // no member has this address
 
         until(
                 "phi is known and members live",
@@ -106,7 +106,7 @@ class NodeMetersTest {
         assertThat(registry.get("gossip.round.duration").timer().count()).isPositive();
         assertThat(registry.get("gossip.round.duration").timer().totalTime(TimeUnit.SECONDS))
                 .isBetween(1e-6, 120.0);
-        until( // again: there may be a new sample between the two readings
+        until( // retried, because a new sample can arrive between the two reads
                 "the median of phi is at most its maximum",
                 () -> value("gossip.phi", "quantile", "0.5") <= value("gossip.phi", "quantile", "1"));
         assertThat(value("gossip.delta.entries", "result", "applied")).isGreaterThanOrEqualTo(2);
@@ -115,21 +115,21 @@ class NodeMetersTest {
         assertThat(value("gossip.state.bytes"))
                 .isEqualTo("own12345theirs678".length()
                         + 2 * "gossip:protocol0,1,2gossip:canpush,receipts,interval=20".length());
-        assertThat(value("gossip.digest.bytes")).isBetween(17.0, 200.0); // 17: two members in version 2
+        assertThat(value("gossip.digest.bytes")).isBetween(17.0, 200.0); // 17 bytes for two members in protocol V2
         assertThat(value("gossip.digest.partial")).isZero();
         assertThat(value("gossip.members", "state", "dead")).isZero();
         assertThat(value("gossip.members.capped")).isZero();
         assertThat(value("gossip.members.revived")).isZero();
-        until( // a view hears of a publication later than the counter
+        until( // the view lags behind the counter
                 "publications are counted",
                 () -> value("gossip.publications") >= 3
                         && value("gossip.publications") <= view.current().sequence());
         assertThat(value("gossip.ready")).isEqualTo(1);
 
-        Waiting.result(neighbourhood.service("a").leave());
-        // Nobody talks to it any more: the counters come to rest, then they must be equal.
-        neighbourhood.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
-        neighbourhood.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_003));
+        Waiting.result(cluster.service("a").leave());
+        // Isolate the member, so that the counters settle and can be compared exactly.
+        cluster.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
+        cluster.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_003));
         until(
                 "all that was sent is counted, to the byte",
                 () -> sum("gossip.datagrams", "direction", "sent") == transport.sent.get()
@@ -142,24 +142,24 @@ class NodeMetersTest {
                 .isPositive();
         assertThat(value("gossip.datagrams", "direction", "sent", "type", "bad_cluster"))
                 .isPositive();
-        until("leaving is no state to be ready in", () -> value("gossip.ready") == 0);
+        until("a member that left is not ready", () -> value("gossip.ready") == 0);
     }
 
     @Test
-    void countsWhatIsRefusedAndWhatCannotBeSent() {
+    void countsRejectedDatagramsAndSendFailures() {
         GossipOptions options = InMemoryCluster.options("a", 0);
         options.getNode().setListenAddress("127.0.0.1:0").setSeedNodes(List.of());
         GossipVerticle udp = new GossipVerticle(options).meterRegistry(registry);
-        Waiting.result(neighbourhood.vertx.deployVerticle(udp));
-        int port = Waiting.result(neighbourhood.service("a").status())
+        Waiting.result(cluster.vertx.deployVerticle(udp));
+        int port = Waiting.result(cluster.service("a").status())
                 .self()
                 .gossipAddress()
                 .port();
-        DatagramSocket stranger = neighbourhood.vertx.createDatagramSocket();
+        DatagramSocket unknown = cluster.vertx.createDatagramSocket();
 
-        Waiting.result(stranger.send("x", port, "127.0.0.1"));
-        Waiting.result(stranger.send("not gossip", port, "127.0.0.1"));
-        Waiting.failure(neighbourhood.service("a").gossip("[2001:db8::1]:9")); // an IPv4 socket cannot
+        Waiting.result(unknown.send("x", port, "127.0.0.1"));
+        Waiting.result(unknown.send("not gossip", port, "127.0.0.1"));
+        Waiting.failure(cluster.service("a").gossip("[2001:db8::1]:9")); // an IPv4 socket cannot send there
 
         until(
                 "both are refused",
@@ -170,15 +170,15 @@ class NodeMetersTest {
     }
 
     @Test
-    void undeployingTakesThemOutAndRedeployingBringsThemBack() {
+    void undeployRemovesMetersAndRedeployRestoresThem() {
         CompositeMeterRegistry composite = new CompositeMeterRegistry();
         composite.add(registry);
-        CountingTransport transport = new CountingTransport(neighbourhood.network.transport());
+        CountingTransport transport = new CountingTransport(cluster.network.transport());
         String first = deploy(InMemoryCluster.options("a", 7_001), composite, transport);
         int meters = registry.getMeters().size();
         assertThat(meters).isPositive();
 
-        Waiting.result(neighbourhood.vertx.undeploy(first));
+        Waiting.result(cluster.vertx.undeploy(first));
         assertThat(registry.getMeters()).isEmpty();
         assertThat(composite.getMeters()).isEmpty();
 
@@ -187,12 +187,12 @@ class NodeMetersTest {
     }
 
     @Test
-    void aRegistryTakesOneMemberOfEachCluster() {
-        CountingTransport transport = new CountingTransport(neighbourhood.network.transport());
+    void registryAcceptsOneMemberPerCluster() {
+        CountingTransport transport = new CountingTransport(cluster.network.transport());
         deploy(InMemoryCluster.options("a", 7_001), registry, transport);
         int meters = registry.getMeters().size();
 
-        Throwable refused = Waiting.failure(neighbourhood.vertx.deployVerticle(
+        Throwable refused = Waiting.failure(cluster.vertx.deployVerticle(
                 new GossipVerticle(InMemoryCluster.options("b", 7_002), transport).meterRegistry(registry)));
         assertThat(refused).hasMessageContaining("cluster 'test'").hasMessageContaining("a registry of its own");
         assertThat(registry.getMeters()).hasSize(meters);

@@ -14,56 +14,56 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A snapshot plus the later publications, in order, equals the next snapshot. */
+/** Tests the invariant that a snapshot plus the later publications, in order, equals the next snapshot. */
 class PublicationInvariantTest {
     private static final int OPERATIONS = 300;
 
     @Test
     @Timeout(120)
-    void aFollowersPictureEqualsTheSnapshotAtEverySequence() {
+    void viewEqualsSnapshotAtEverySequence() {
         long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
         Random random = new Random(randomSeed);
-        try (InMemoryCluster neighbourhood = new InMemoryCluster(randomSeed)) {
-            neighbourhood.network.loss(0.1).reordering(0.1);
-            neighbourhood.deploy(InMemoryCluster.hastyOptions("a", 7_001));
-            neighbourhood.deploy(InMemoryCluster.hastyOptions("b", 7_002));
-            String third = neighbourhood.deploy(InMemoryCluster.hastyOptions("c", 7_003));
-            ClusterView view = neighbourhood.view("a");
+        try (InMemoryCluster cluster = new InMemoryCluster(randomSeed)) {
+            cluster.network.loss(0.1).reordering(0.1);
+            cluster.deploy(InMemoryCluster.shortTimeoutOptions("a", 7_001));
+            cluster.deploy(InMemoryCluster.shortTimeoutOptions("b", 7_002));
+            String third = cluster.deploy(InMemoryCluster.shortTimeoutOptions("c", 7_003));
+            ClusterView view = cluster.view("a");
             Map<Long, List<String>> followed = new ConcurrentHashMap<>();
-            followed.put(view.current().sequence(), Samples.told(view.current()));
+            followed.put(view.current().sequence(), Samples.describe(view.current()));
             List<Integer> resets = new CopyOnWriteArrayList<>();
             view.onReset(picture -> resets.add(1));
-            view.onChange(picture -> followed.put(picture.sequence(), Samples.told(picture)));
-            followed.put(view.current().sequence(), Samples.told(view.current()));
+            view.onChange(picture -> followed.put(picture.sequence(), Samples.describe(picture)));
+            followed.put(view.current().sequence(), Samples.describe(view.current()));
 
             List<ClusterPicture> snapshots = new ArrayList<>();
             for (int i = 0; i < OPERATIONS; i++) {
                 if (i == OPERATIONS / 3) {
-                    neighbourhood.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
-                    Waiting.result(neighbourhood.vertx.undeploy(third));
+                    cluster.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
+                    Waiting.result(cluster.vertx.undeploy(third));
                 }
                 if (i == 2 * OPERATIONS / 3) {
-                    neighbourhood.network.heal();
-                    neighbourhood.deploy(InMemoryCluster.hastyOptions("c", 7_003));
+                    cluster.network.heal();
+                    cluster.deploy(InMemoryCluster.shortTimeoutOptions("c", 7_003));
                 }
-                attempt(neighbourhood, random);
-                snapshots.add(Waiting.result(neighbourhood.service("a").snapshot()));
+                attempt(cluster, random);
+                snapshots.add(Waiting.result(cluster.service("a").snapshot()));
             }
             long last = snapshots.get(OPERATIONS - 1).sequence();
             while (followed.get(last) == null) {
-                Thread.onSpinWait(); // the view's handler stays the one above
+                Thread.onSpinWait(); // waits for the change handler above
             }
             for (ClusterPicture snapshot : snapshots) {
                 assertThat(followed.get(snapshot.sequence()))
                         .as("random seed %d, sequence %d", randomSeed, snapshot.sequence())
-                        .isEqualTo(Samples.told(snapshot));
+                        .isEqualTo(Samples.describe(snapshot));
             }
             assertThat(resets).as("random seed %d", randomSeed).isEmpty();
         }
     }
 
-    private static void attempt(InMemoryCluster neighbourhood, Random random) {
-        GossipService service = neighbourhood.service(random.nextBoolean() ? "a" : "b");
+    private static void attempt(InMemoryCluster cluster, Random random) {
+        GossipService service = cluster.service(random.nextBoolean() ? "a" : "b");
         String key = "k" + random.nextInt(20);
         Future<WriteReply> write = switch (random.nextInt(6)) {
             case 0 -> service.delete(key);
@@ -72,7 +72,7 @@ class PublicationInvariantTest {
             case 3 -> service.touch(key);
             default -> service.set(key, "v" + random.nextInt(1_000));
         };
-        // There may be nothing to delete: that is one of the cases.
+        // A 404 for a missing key is expected.
         Waiting.result(write.otherwiseEmpty());
     }
 }

@@ -16,7 +16,7 @@ class PublicationJsonTest {
             "{\"node_id\":\"b\",\"generation_id\":18446744073709551615,\"gossip_advertise_addr\":\"[::1]:2\"}";
 
     @Test
-    void writesAMembersPublicationAsTheContractHasIt() {
+    void writesMembersPublicationInDocumentedFormat() {
         MembersPublication publication = new MembersPublication(
                 7,
                 "c",
@@ -34,7 +34,7 @@ class PublicationJsonTest {
     }
 
     @Test
-    void writesAKeysPublicationAsTheContractHasIt() {
+    void writesKeysPublicationInDocumentedFormat() {
         assertThat(everyKind().toJson().encode())
                 .isEqualTo("{\"sequence\":18446744073709551615,\"cluster_id\":\"c\",\"node\":" + ID_B
                         + ",\"reset\":true,\"max_version\":9223372036854775808,\"last_gc_version\":2,\"changes\":["
@@ -45,7 +45,7 @@ class PublicationJsonTest {
     }
 
     @Test
-    void readsWhatItWroteNumbersAbove63BitsIncluded() {
+    void roundTripsNumbersAbove63Bits() {
         JsonObject parsed = new JsonObject(everyKind().toJson().encode());
         assertThat(KeysPublication.fromJson(parsed)).isEqualTo(everyKind());
 

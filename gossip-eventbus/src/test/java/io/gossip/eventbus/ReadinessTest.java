@@ -18,13 +18,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadinessTest {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(Waiting.TIMEOUT_SECONDS);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(Waiting.TIMEOUT_SECONDS);
 
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
+    private final InMemoryCluster cluster = new InMemoryCluster();
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     private static GossipOptions options(String name, int port, String... seedNodes) {
@@ -34,11 +34,11 @@ class ReadinessTest {
     }
 
     private Readiness readiness(String prefix) {
-        return Waiting.result(neighbourhood.service(prefix).status()).readiness();
+        return Waiting.result(cluster.service(prefix).status()).readiness();
     }
 
     private Readiness until(String prefix, Predicate<Readiness> condition) {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         Readiness latest = readiness(prefix);
         while (!condition.test(latest) && System.nanoTime() < deadline) {
             latest = readiness(prefix);
@@ -49,54 +49,54 @@ class ReadinessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "127.0.0.1:7001"})
-    void isReadyAtOnceWithoutASeedNodeButItself(String seedNode) {
-        neighbourhood.deploy(seedNode.isEmpty() ? options("a", 7_001) : options("a", 7_001, seedNode));
+    void isReadyImmediatelyWithoutOtherSeeds(String seedNode) {
+        cluster.deploy(seedNode.isEmpty() ? options("a", 7_001) : options("a", 7_001, seedNode));
 
         assertThat(readiness("a")).isEqualTo(new Readiness(true, "no other seed node is configured"));
     }
 
     @Test
     void waitsForTheFirstPeerAndStaysReadyWithoutIt() {
-        neighbourhood.deploy(options("a", 7_001, "127.0.0.1:7001", "127.0.0.1:7002"));
+        cluster.deploy(options("a", 7_001, "127.0.0.1:7001", "127.0.0.1:7002"));
         assertThat(readiness("a"))
                 .isEqualTo(new Readiness(false, "no peer has answered yet, seed nodes: 127.0.0.1:7002"));
 
-        String peer = neighbourhood.deploy(options("b", 7_002, "127.0.0.1:7001"));
+        String peer = cluster.deploy(options("b", 7_002, "127.0.0.1:7001"));
         assertThat(until("a", Readiness::ready).reason()).isEqualTo("a peer has answered");
         until("b", Readiness::ready);
 
-        Waiting.result(neighbourhood.vertx.undeploy(peer));
+        Waiting.result(cluster.vertx.undeploy(peer));
         assertThat(readiness("a").ready()).isTrue();
     }
 
     @Test
-    void waitsNoLongerThanConfigured() {
-        neighbourhood.deploy(options("a", 7_001, "no-such-host.invalid:7002").setReadyTimeoutMillis(200));
+    void becomesReadyAfterTimeout() {
+        cluster.deploy(options("a", 7_001, "no-such-host.invalid:7002").setReadyTimeoutMillis(200));
 
         assertThat(until("a", Readiness::ready).reason()).startsWith("no peer has answered within 200 ms");
     }
 
     @Test
-    void isNotReadyWhileAGreaterGenerationOfItLives() {
+    void isNotReadyWhileNewerGenerationIsLive() {
         GossipOptions old = options("a", 7_001);
         old.getNode().setGeneration(1L);
-        GossipOptions young = options("a", 7_002, "127.0.0.1:7001").setAddressPrefix("young");
-        young.getNode().setGeneration(2L);
-        neighbourhood.deploy(old);
-        neighbourhood.deploy(young);
+        GossipOptions newer = options("a", 7_002, "127.0.0.1:7001").setAddressPrefix("newer");
+        newer.getNode().setGeneration(2L);
+        cluster.deploy(old);
+        cluster.deploy(newer);
 
         assertThat(until("a", verdict -> !verdict.ready()).reason()).contains("greater generation");
-        assertThat(until("young", Readiness::ready).reason()).isEqualTo("a peer has answered");
+        assertThat(until("newer", Readiness::ready).reason()).isEqualTo("a peer has answered");
     }
 
     @Test
     void isNotReadyWhileItsSocketIsBroken() {
-        InMemoryNetwork network = neighbourhood.network;
-        AtomicBoolean cut = new AtomicBoolean(); // or the repair could be over before it is looked at
+        InMemoryNetwork network = cluster.network;
+        AtomicBoolean cut = new AtomicBoolean(); // delays the repair until the test has seen the failure
         Transport cable = (vertx, address) -> cut.get()
                 ? Future.failedFuture(new IOException("cable cut"))
                 : network.transport().open(vertx, address);
-        Waiting.result(neighbourhood.vertx.deployVerticle(new GossipVerticle(options("a", 7_001), cable)));
+        Waiting.result(cluster.vertx.deployVerticle(new GossipVerticle(options("a", 7_001), cable)));
 
         cut.set(true);
         assertThat(network.breakSocket(InMemoryCluster.address(7_001), new IOException("cable cut")))
@@ -108,10 +108,10 @@ class ReadinessTest {
     }
 
     @Test
-    void isToldInTheStatusAsJson() {
-        neighbourhood.deploy(options("a", 7_001, "127.0.0.1:7002"));
+    void isPartOfStatusJson() {
+        cluster.deploy(options("a", 7_001, "127.0.0.1:7002"));
 
-        NodeStatus status = Waiting.result(neighbourhood.service("a").status());
+        NodeStatus status = Waiting.result(cluster.service("a").status());
 
         assertThat(status.toJson().getJsonObject("readiness").encode())
                 .isEqualTo("{\"ready\":false,\"reason\":\"" + status.readiness().reason() + "\"}");

@@ -11,20 +11,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ReconfigureMemberTest {
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
+    private final InMemoryCluster cluster = new InMemoryCluster();
     private final GossipOptions options = InMemoryCluster.options("a", 7_001)
             .setInitialKeyValues(Map.of("kept", "1", "changed", "1", "gone", "1"))
             .setService(new ServiceOffer("searcher", 1, null));
-    private GossipVerticle verticle = new GossipVerticle(options, neighbourhood.network.transport());
+    private GossipVerticle verticle = new GossipVerticle(options, cluster.network.transport());
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     private void start() {
-        verticle = new GossipVerticle(options, neighbourhood.network.transport());
-        Waiting.result(neighbourhood.vertx.deployVerticle(verticle));
+        verticle = new GossipVerticle(options, cluster.network.transport());
+        Waiting.result(cluster.vertx.deployVerticle(verticle));
     }
 
     private Reconfiguration reconfigure(GossipOptions wanted) {
@@ -32,7 +32,7 @@ class ReconfigureMemberTest {
     }
 
     private MemberPicture self() {
-        ClusterPicture picture = Waiting.result(neighbourhood.service("a").snapshot());
+        ClusterPicture picture = Waiting.result(cluster.service("a").snapshot());
         return picture.member(picture.self()).orElseThrow();
     }
 
@@ -41,9 +41,9 @@ class ReconfigureMemberTest {
     }
 
     @Test
-    void setsWhatIsNewOrChangedAmongTheInitialKeysAndLeavesTheRest() {
+    void writesOnlyNewAndChangedInitialKeys() {
         start();
-        Waiting.result(neighbourhood.service("a").set("kept", "by the application"));
+        Waiting.result(cluster.service("a").set("kept", "by the application"));
         GossipOptions wanted = verticle.options().setInitialKeyValues(Map.of("kept", "1", "changed", "2", "new", "1"));
         assertThat(reconfigure(wanted)).isEqualTo(new Reconfiguration(List.of("initialKeyValues"), List.of()));
         assertThat(value("changed")).isEqualTo("2");
@@ -65,7 +65,7 @@ class ReconfigureMemberTest {
     }
 
     @Test
-    void namesTheNodesOptionsBehindItsOwn() {
+    void listsNodeOptionsAfterVerticleOptions() {
         start();
         GossipOptions wanted = verticle.options().setReadyTimeoutMillis(5).setAddressPrefix("b");
         wanted.getNode().setFanout(7).setClusterId("other");
@@ -77,7 +77,7 @@ class ReconfigureMemberTest {
     }
 
     @Test
-    void readinessFollowsTheSeedNodesAndTheTimeoutInForce() {
+    void readinessUsesCurrentSeedsAndTimeout() {
         options.getNode().setSeedNodes(List.of("127.0.0.1:7099"));
         start();
         assertThat(status().ready()).isFalse();
@@ -92,7 +92,7 @@ class ReconfigureMemberTest {
     }
 
     @Test
-    void aKeyThatMustNotBeSetChangesNothing() {
+    void rejectedKeyChangesNothing() {
         start();
         GossipOptions wanted = verticle.options().setInitialKeyValues(Map.of("changed", "2", "gossip:state", "x"));
         wanted.getNode().setFanout(7);
@@ -102,7 +102,7 @@ class ReconfigureMemberTest {
     }
 
     @Test
-    void keysAreMeasuredByTheLimitThatComesWithThem() {
+    void validatesKeysAgainstNewSizeLimit() {
         options.getNode().setMaxEntryBytes(100);
         start();
         GossipOptions wanted = verticle.options().setInitialKeyValues(Map.of("large", "x".repeat(500)));
@@ -113,7 +113,7 @@ class ReconfigureMemberTest {
     }
 
     @Test
-    void aServiceOfATypeThatIsNewAsWellWaitsForTheRestart() {
+    void serviceOfNewTypeNeedsRestart() {
         start();
         GossipOptions wanted = verticle.options()
                 .setServiceTypes(Map.of("billing", false))
@@ -123,11 +123,11 @@ class ReconfigureMemberTest {
     }
 
     @Test
-    void aMemberThatDoesNotRunIsNotReconfigured() {
+    void failsIfMemberIsNotRunning() {
         assertThat(Waiting.failure(verticle.reconfigure(options))).hasMessageContaining("not running");
     }
 
     private Readiness status() {
-        return Waiting.result(neighbourhood.service("a").status()).readiness();
+        return Waiting.result(cluster.service("a").status()).readiness();
     }
 }

@@ -13,14 +13,14 @@ import io.gossip.core.state.NodeSnapshot;
 import java.util.List;
 import java.util.Random;
 
-/** Values that several tests start from. */
+/** Sample values that several tests share. */
 final class Samples {
     static final NodeIdentity A = new NodeIdentity("a", 1, GossipAddress.parse("127.0.0.1:1"));
     static final NodeIdentity B = new NodeIdentity("b", -1, GossipAddress.parse("[::1]:2"));
 
     private Samples() {}
 
-    /** A picture of a cluster of which only this node itself is known. */
+    /** Returns a snapshot that contains only the local member. */
     static ClusterPicture alone(long sequence) {
         NodeSnapshot node = new NodeSnapshot(A, 3, List.of(entry("k", "v", 1)), 1, 0);
         MemberSnapshot self = new MemberSnapshot(node, MemberState.LIVE);
@@ -62,8 +62,8 @@ final class Samples {
         };
     }
 
-    /** All that publications tell about a member: heartbeats are left out. */
-    static List<String> told(ClusterPicture picture) {
+    /** Describes the state that publications carry for each member, which excludes heartbeats. */
+    static List<String> describe(ClusterPicture picture) {
         return picture.members().stream()
                 .map(member -> member.identity() + " " + member.state() + " "
                         + Long.toUnsignedString(member.maxVersion()) + " "

@@ -8,19 +8,19 @@ import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.util.Random;
 
-/** Plays the member behind a view: its publications are made by hand. */
+/** A member whose publications the test supplies. */
 final class ScriptedNode implements AutoCloseable {
     private static final GossipAddresses GOSSIP = new GossipAddresses("gossip");
 
     final Vertx vertx = Vertx.vertx();
     private LocalMember member;
     private boolean missed;
-    ClusterPicture truth = Samples.alone(0);
+    ClusterPicture actual = Samples.alone(0);
 
     ScriptedNode() {
         GossipCodecs.register(vertx);
         member = LocalMember.claim(vertx, GOSSIP);
-        member.reset(truth);
+        member.reset(actual);
     }
 
     @Override
@@ -33,44 +33,44 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     void publish(ClusterPublication publication) {
-        truth = truth.after(publication);
+        actual = actual.after(publication);
         if (missed) {
             missed = false;
-            member.reset(truth);
+            member.reset(actual);
         } else {
             member.apply(publication);
         }
     }
 
-    /** It happened, but no view hears of it. */
+    /** Applies a publication without notifying the views. */
     void miss(ClusterPublication publication) {
-        truth = truth.after(publication);
+        actual = actual.after(publication);
         missed = true;
     }
 
-    /** Publishes at random, and has the views miss a tenth of it. */
+    /** Applies random publications, a tenth of which the views miss. */
     void publishAtRandom(Random random, int publications) {
         for (int i = 0; i < publications; i++) {
-            ClusterPublication next = Samples.random(truth.sequence() + 1, random);
+            ClusterPublication next = Samples.random(actual.sequence() + 1, random);
             if (random.nextInt(10) == 0) {
                 miss(next);
             } else {
                 publish(next);
             }
         }
-        publish(Samples.keys(truth.sequence() + 1, Samples.A, Samples.set("last", "", 1)));
+        publish(Samples.keys(actual.sequence() + 1, Samples.A, Samples.set("last", "", 1)));
     }
 
-    /** Another member takes the place of this one. */
+    /** Replaces the member with a new one at the same prefix. */
     void restart(ClusterPicture first) {
         member.release();
         member = LocalMember.claim(vertx, GOSSIP);
-        truth = first;
+        actual = first;
         member.reset(first);
     }
 
-    void assertReachesTheTruth(ClusterView view) {
-        ClusterPicture reached = Views.until(view, picture -> picture.sequence() == truth.sequence());
-        assertThat(Samples.told(reached)).isEqualTo(Samples.told(truth));
+    void assertCatchesUp(ClusterView view) {
+        ClusterPicture reached = Views.until(view, picture -> picture.sequence() == actual.sequence());
+        assertThat(Samples.describe(reached)).isEqualTo(Samples.describe(actual));
     }
 }

@@ -19,19 +19,19 @@ import org.junit.jupiter.api.Test;
 class ServiceRegistryTest {
     private static final Duration LONG = Duration.ofSeconds(Waiting.TIMEOUT_SECONDS - 1);
 
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
+    private final InMemoryCluster cluster = new InMemoryCluster();
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     @Test
     void findsProvidersByTypeAndShardUntilTheyAreGone() {
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
-        String second = neighbourhood.deploy(offering("b", 7_002, "storage", 1));
-        neighbourhood.deploy(offering("c", 7_003, "storage", 2));
-        neighbourhood.deploy(offering("d", 7_004, "api_gateway", 0));
+        cluster.deploy(InMemoryCluster.options("a", 7_001));
+        String second = cluster.deploy(offering("b", 7_002, "storage", 1));
+        cluster.deploy(offering("c", 7_003, "storage", 2));
+        cluster.deploy(offering("d", 7_004, "api_gateway", 0));
         ServiceRegistry registry = registry("a");
 
         Waiting.result(registry.awaitProviders("storage", 2, LONG));
@@ -45,9 +45,9 @@ class ServiceRegistryTest {
                 .extracting(member -> member.identity().nodeId())
                 .containsExactly("a");
 
-        neighbourhood.acquaint("a", "b");
-        Waiting.result(neighbourhood.vertx.undeploy(second));
-        ClusterView view = neighbourhood.view("a");
+        cluster.awaitAllLive("a", "b");
+        Waiting.result(cluster.vertx.undeploy(second));
+        ClusterView view = cluster.view("a");
         Views.until(view, picture -> picture.providers("storage").size() == 1);
         assertThat(view.current().services().keySet()).containsExactly("api_gateway", "storage");
     }
@@ -58,7 +58,7 @@ class ServiceRegistryTest {
         for (int i = 0; i < 3; i++) {
             GossipOptions options = offering(members.get(i), 7_001 + i, "storage", i);
             options.getNode().setZone(i < 2 ? "east" : "west");
-            neighbourhood.deploy(options);
+            cluster.deploy(options);
         }
         ServiceRegistry first = registry("a");
         ServiceRegistry second = registry("b");
@@ -77,7 +77,7 @@ class ServiceRegistryTest {
         assertThat(first.owner("searcher", "key")).isEmpty();
         assertThat(first.owners("searcher", "key", 2)).isEmpty();
 
-        ClusterView view = neighbourhood.view("a");
+        ClusterView view = cluster.view("a");
         assertThat(view.current().owners("storage", "key", 3)).hasSize(3);
         Waiting.result(second.withdraw());
         Views.until(view, picture -> picture.providers("storage").size() == 2);
@@ -85,10 +85,10 @@ class ServiceRegistryTest {
     }
 
     @Test
-    void takesTurns() {
-        neighbourhood.deploy(offering("a", 7_001, "storage", 0));
-        neighbourhood.deploy(offering("b", 7_002, "storage", 0));
-        neighbourhood.deploy(offering("c", 7_003, "storage", 1));
+    void selectsProvidersRoundRobin() {
+        cluster.deploy(offering("a", 7_001, "storage", 0));
+        cluster.deploy(offering("b", 7_002, "storage", 0));
+        cluster.deploy(offering("c", 7_003, "storage", 1));
         ServiceRegistry registry = registry("a");
         Waiting.result(registry.awaitProviders("storage", 3, LONG));
 
@@ -103,22 +103,22 @@ class ServiceRegistryTest {
     }
 
     @Test
-    void registersUpdatesAndWithdrawsTypesOfTheUsersOwn() {
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001).setServiceTypes(Map.of("billing", true)));
+    void registersUpdatesAndWithdrawsCustomType() {
+        cluster.deploy(InMemoryCluster.options("a", 7_001).setServiceTypes(Map.of("billing", true)));
         ServiceRegistry registry = registry("a");
-        List<List<String>> told = Collections.synchronizedList(new ArrayList<>());
+        List<List<String>> reported = Collections.synchronizedList(new ArrayList<>());
         Registration watch = registry.onProviders(
                 "billing",
-                providers -> told.add(providers.stream()
+                providers -> reported.add(providers.stream()
                         .map(provider -> provider.service().shard() + "@" + provider.host())
                         .toList()));
 
         Waiting.result(registry.register("billing", 1, "127.0.0.1:81"));
         Waiting.result(registry.register("billing", 1, "127.0.0.1:81"));
-        Waiting.result(neighbourhood.service("a").set("other", "key"));
+        Waiting.result(cluster.service("a").set("other", "key"));
         Waiting.result(registry.register("billing", 2, null));
         Waiting.result(registry.withdraw());
-        ClusterView view = neighbourhood.view("a");
+        ClusterView view = cluster.view("a");
         Views.until(view, picture -> picture.providers("billing").isEmpty());
         assertThat(Waiting.failure(registry.register("cook", 0, null)))
                 .isInstanceOfSatisfying(
@@ -126,21 +126,22 @@ class ServiceRegistryTest {
                         reply -> assertThat(reply.failureCode()).isEqualTo(400));
 
         Waiting.result(registry.awaitProviders("billing", 0, LONG));
-        assertThat(told).containsExactly(List.of(), List.of("1@127.0.0.1:81"), List.of("2@127.0.0.1:81"), List.of());
+        assertThat(reported)
+                .containsExactly(List.of(), List.of("1@127.0.0.1:81"), List.of("2@127.0.0.1:81"), List.of());
         watch.close();
         Waiting.result(registry.register("billing", 3, null));
         Waiting.result(registry.awaitProviders("billing", 1, LONG));
-        assertThat(told).hasSize(4);
+        assertThat(reported).hasSize(4);
     }
 
     @Test
-    void findsForeignTypesAndTakesForeignValuesForSpectators() {
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001));
-        neighbourhood.deploy(InMemoryCluster.options("b", 7_002)
+    void findsUndeclaredTypesAndIgnoresMalformedServices() {
+        cluster.deploy(InMemoryCluster.options("a", 7_001));
+        cluster.deploy(InMemoryCluster.options("b", 7_002)
                 .setInitialKeyValues(
                         Map.of("service", "{\"type\":\"cook\",\"sharded\":true,\"shard\":7,\"host\":\"h\"}")));
-        neighbourhood.deploy(InMemoryCluster.options("c", 7_003).setInitialKeyValues(Map.of("service", "[{\"type\":")));
-        ClusterView view = neighbourhood.view("a");
+        cluster.deploy(InMemoryCluster.options("c", 7_003).setInitialKeyValues(Map.of("service", "[{\"type\":")));
+        ClusterView view = cluster.view("a");
         Views.until(
                 view,
                 picture -> picture.providers("cook", 7).size() == 1
@@ -154,10 +155,10 @@ class ServiceRegistryTest {
     }
 
     @Test
-    void findsOnlyMembersThatShowTheRequiredKeys() {
-        neighbourhood.deploy(InMemoryCluster.options("a", 7_001).setRequiredKeys(List.of("service", "warm")));
-        neighbourhood.deploy(offering("b", 7_002, "storage", 0));
-        ClusterView view = neighbourhood.view("a");
+    void findsOnlyMembersWithRequiredKeys() {
+        cluster.deploy(InMemoryCluster.options("a", 7_001).setRequiredKeys(List.of("service", "warm")));
+        cluster.deploy(offering("b", 7_002, "storage", 0));
+        ClusterView view = cluster.view("a");
         Views.until(
                 view,
                 picture -> picture.member("b")
@@ -167,17 +168,17 @@ class ServiceRegistryTest {
         assertThat(view.current().readyMembers()).isEmpty();
         assertThat(view.current().providers("storage")).isEmpty();
 
-        Waiting.result(neighbourhood.service("b").set("warm", ""));
+        Waiting.result(cluster.service("b").set("warm", ""));
         Views.until(view, picture -> picture.providers("storage").size() == 1);
         assertThat(view.current().readyMembers()).hasSize(1);
 
-        Waiting.result(neighbourhood.service("b").delete("warm"));
+        Waiting.result(cluster.service("b").delete("warm"));
         Views.until(view, picture -> picture.providers("storage").isEmpty());
         assertThat(view.current().liveMembers()).hasSize(2);
     }
 
     private ServiceRegistry registry(String name) {
-        return ServiceRegistry.create(neighbourhood.view(name), neighbourhood.service(name));
+        return ServiceRegistry.create(cluster.view(name), cluster.service(name));
     }
 
     private static GossipOptions offering(String name, int port, String type, long shard) {

@@ -31,7 +31,7 @@ class ServiceTypesTest {
     }
 
     @Test
-    void saysWhatIsWrongAndWhatIsAllowed() {
+    void errorsNameInvalidAndAllowedValues() {
         assertThatThrownBy(() -> ServiceTypes.KNOWN.service("cook", 0, "1.2.3.4:5"))
                 .hasMessage("Unknown service type 'cook', allowed: analytics, api_gateway, data_processor,"
                         + " load_balancer, searcher, storage");
@@ -66,7 +66,7 @@ class ServiceTypesTest {
                 "{\"type\":\"x\",\"sharded\":true,\"shard\":1e99,\"host\":\"h\"}",
                 "{\"type\":\"x\",\"sharded\":true,\"shard\":0,\"host\":null}"
             })
-    void takesForeignValuesForNoService(String value) {
+    void parsesMalformedValueAsEmpty(String value) {
         assertThat(ServiceInfo.parse(value)).isEmpty();
     }
 }

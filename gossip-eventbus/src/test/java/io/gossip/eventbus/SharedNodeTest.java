@@ -22,22 +22,22 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A verticle beside a node that somebody else has started, and goes on with. */
+/** Tests a verticle on a node that was started elsewhere and outlives it. */
 class SharedNodeTest {
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
+    private final InMemoryCluster cluster = new InMemoryCluster();
     private final GossipNode node = Waiting.result(GossipNode.start(
-            neighbourhood.vertx,
+            cluster.vertx,
             InMemoryCluster.options("a", 7_001).getNode(),
             Map.of("own", "1"),
-            neighbourhood.network.transport()));
+            cluster.network.transport()));
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     private String deploy(GossipVerticle verticle) {
-        return Waiting.result(neighbourhood.vertx.deployVerticle(verticle));
+        return Waiting.result(cluster.vertx.deployVerticle(verticle));
     }
 
     private static GossipOptions options() {
@@ -47,23 +47,23 @@ class SharedNodeTest {
     }
 
     @Test
-    void isOneMemberWithTheNode() {
-        neighbourhood.deploy(InMemoryCluster.options("b", 7_002));
+    void usesIdentityAndKeysOfExistingNode() {
+        cluster.deploy(InMemoryCluster.options("b", 7_002));
         deploy(new GossipVerticle(options(), node));
 
         ClusterPicture seen = Views.until(
-                neighbourhood.view("b"),
+                cluster.view("b"),
                 picture -> picture.member("a")
                         .filter(member -> member.service().isPresent())
                         .isPresent());
 
         assertThat(seen.members()).hasSize(2);
         assertThat(seen.member("a").orElseThrow().identity()).isEqualTo(node.self());
-        GossipService service = neighbourhood.service("gossip");
+        GossipService service = cluster.service("gossip");
         assertThat(Waiting.result(service.get("own")).value()).isEqualTo("1");
         assertThat(Waiting.result(service.get("color")).value()).isEqualTo("red");
-        ClusterView view = neighbourhood.view("gossip");
-        Waiting.result(neighbourhood.service("b").set("news", "1"));
+        ClusterView view = cluster.view("gossip");
+        Waiting.result(cluster.service("b").set("news", "1"));
         Views.until(
                 view,
                 picture -> picture.member("b")
@@ -82,21 +82,21 @@ class SharedNodeTest {
                 .as("while deployed")
                 .isTrue();
 
-        Waiting.result(neighbourhood.vertx.undeploy(deployment));
+        Waiting.result(cluster.vertx.undeploy(deployment));
         rounds.drainPermits();
         assertThat(rounds.tryAcquire(2, 60, TimeUnit.SECONDS)).as("afterwards").isTrue();
     }
 
     @Test
-    void leavesTheNodeToItsOwnerAndTakesBackWhatItSaid() {
+    void undeployKeepsNodeRunningAndDeletesOwnKeys() {
         for (int i = 0; i < 2; i++) {
             String deployment = deploy(new GossipVerticle(options(), node));
-            GossipService service = neighbourhood.service("gossip");
+            GossipService service = cluster.service("gossip");
             Waiting.result(service.serveHttp(HttpAddress.parse("127.0.0.1:80").orElseThrow()));
-            Throwable refusal = Waiting.failure(service.leave());
-            assertThat(((ReplyException) refusal).failureCode()).isEqualTo(422);
+            Throwable failure = Waiting.failure(service.leave());
+            assertThat(((ReplyException) failure).failureCode()).isEqualTo(422);
 
-            Waiting.result(neighbourhood.vertx.undeploy(deployment));
+            Waiting.result(cluster.vertx.undeploy(deployment));
 
             assertThat(node.termination().isComplete()).isFalse();
             assertThat(get("own")).contains("1");
@@ -104,8 +104,8 @@ class SharedNodeTest {
             assertThat(get(ServiceInfo.KEY)).isEmpty();
             assertThat(get(ReservedKeys.HTTP)).isEmpty();
         }
-        Waiting.result(
-                node.<Object>withState(access -> access.set("own", "2"))); // would fail if somebody still listened
+        Waiting.result(node.<Object>withState(
+                access -> access.set("own", "2"))); // would fail if the verticle still observed the node
     }
 
     private Optional<String> get(String key) {
@@ -113,7 +113,7 @@ class SharedNodeTest {
     }
 
     @Test
-    void reconfiguresWhatIsItsOwn() {
+    void reconfigureIgnoresNodeOptions() {
         GossipVerticle verticle = new GossipVerticle(options(), node);
         deploy(verticle);
         GossipNodeOptions before = node.options();
@@ -128,13 +128,13 @@ class SharedNodeTest {
     }
 
     @Test
-    void refusesKeysThatTheNodeCannotHaveAndAStore() {
+    void rejectsReservedKeysStoreAndNullNode() {
         GossipOptions reserved = new GossipOptions().setInitialKeyValues(Map.of("a", "1", "gossip:state", "leaving"));
-        assertThat(Waiting.failure(neighbourhood.vertx.deployVerticle(new GossipVerticle(reserved, node))))
+        assertThat(Waiting.failure(cluster.vertx.deployVerticle(new GossipVerticle(reserved, node))))
                 .hasMessageContaining("'gossip:state' starts with 'gossip:', which is reserved");
         assertThat(get("a")).isEmpty();
 
-        assertThat(Waiting.failure(neighbourhood.vertx.deployVerticle(
+        assertThat(Waiting.failure(cluster.vertx.deployVerticle(
                         new GossipVerticle(options(), node).memberStore(new UnusedStore()))))
                 .hasMessageContaining("cannot use memberStore with a node that is already running");
         assertThatThrownBy(() -> new GossipVerticle(options(), (GossipNode) null))

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class StatusNameTest {
     @Test
-    void namesAreThoseOfTheContract() {
+    void usesDocumentedNames() {
         assertThat(EntryStatus.values()).extracting(StatusName::of).containsExactly("Set", "Delete", "DeleteAfterTtl");
         assertThat(KeyChange.Kind.values())
                 .extracting(StatusName::of)
@@ -19,7 +19,7 @@ class StatusNameTest {
     }
 
     @Test
-    void everyNameIsReadBack() {
+    void parsesEveryName() {
         for (EntryStatus status : EntryStatus.values()) {
             assertThat(JsonFields.status(StatusName.of(status))).isEqualTo(status);
         }
@@ -29,7 +29,7 @@ class StatusNameTest {
     }
 
     @Test
-    void anUnknownNameIsRefused() {
+    void rejectsUnknownName() {
         assertThatThrownBy(() -> JsonFields.status("Expired")).hasMessage("unknown status of a key: Expired");
         assertThatThrownBy(() -> JsonFields.kind("set")).hasMessage("unknown status of a key change: set");
     }

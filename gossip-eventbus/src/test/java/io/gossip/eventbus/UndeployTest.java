@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What verticles and views leave behind in a Vert.x that lives on: nothing. */
+/** Tests that verticles and views release all their resources in a Vert.x instance that keeps running. */
 class UndeployTest {
     private final Set<String> consumed = ConcurrentHashMap.newKeySet();
     private final AtomicInteger consumers = new AtomicInteger();
@@ -63,7 +63,7 @@ class UndeployTest {
 
             Waiting.result(view.close());
             Waiting.failure(never);
-            // Both at once: the last one takes the codecs away.
+            // Undeploy concurrently. The last verticle unregisters the codecs.
             Waiting.result(Future.all(deployments.stream().map(vertx::undeploy).toList()));
 
             assertThat(sockets).hasValue(0);
@@ -90,7 +90,7 @@ class UndeployTest {
     }
 
     private String deploy(String name, int port) {
-        // More than one page, so that one is held.
+        // The keys fill more than one page, so that a snapshot is pinned.
         GossipOptions options =
                 InMemoryCluster.options(name, port).setInitialKeyValues(Map.of("k", "v".repeat(4_096), "l", ""));
         return Waiting.result(vertx.deployVerticle(
@@ -109,7 +109,7 @@ class UndeployTest {
         });
     }
 
-    // There is no other way to ask for them.
+    // Vert.x has no API that lists its timers.
     private int timers() throws ReflectiveOperationException {
         Field timeouts = vertx.getClass().getDeclaredField("timeouts");
         timeouts.setAccessible(true);
@@ -125,7 +125,7 @@ class UndeployTest {
         }
     }
 
-    /** Follows and waits, and leaves all cleaning up to its undeployment. */
+    /** A verticle that follows a view and waits, and relies on undeployment for all cleanup. */
     private static final class Viewer extends VerticleBase {
         private final String prefix;
 
@@ -148,7 +148,7 @@ class UndeployTest {
             return new EventBusMetrics<>() {
                 @Override
                 public String handlerRegistered(String address) {
-                    if (!address.startsWith("__vertx")) { // those of replies
+                    if (!address.startsWith("__vertx")) { // ignores reply addresses
                         consumed.add(address);
                         consumers.incrementAndGet();
                     }

@@ -18,22 +18,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class VerticlePersistenceTest {
-    private final InMemoryCluster neighbourhood = new InMemoryCluster();
-    private final StoreInMemory store = new StoreInMemory();
+    private final InMemoryCluster cluster = new InMemoryCluster();
+    private final InMemoryStore store = new InMemoryStore();
 
     @AfterEach
     void close() {
-        neighbourhood.close();
+        cluster.close();
     }
 
     @Test
-    void keysAndServiceAreAsTheyWereLeftUnlessTheirConfigurationChanged() {
+    void restoresKeysAndServiceUnlessTheirConfigurationChanged() {
         String first = deploy(options("searcher"));
-        GossipService service = neighbourhood.service("a");
+        GossipService service = cluster.service("a");
         Waiting.result(service.set("color", "red"));
         Waiting.result(service.setService(new ServiceInfo("load_balancer", false, 0, "127.0.0.1:1")));
         long generation = Waiting.result(service.snapshot()).self().generation();
-        Waiting.result(neighbourhood.vertx.undeploy(first));
+        Waiting.result(cluster.vertx.undeploy(first));
 
         String second = deploy(options("searcher"));
         ClusterPicture again = Waiting.result(service.snapshot());
@@ -41,7 +41,7 @@ class VerticlePersistenceTest {
         MemberPicture self = again.member(again.self()).orElseThrow();
         assertThat(self.entry("color").orElseThrow().value()).isEqualTo("red");
         assertThat(self.service().orElseThrow().type()).isEqualTo("load_balancer");
-        Waiting.result(neighbourhood.vertx.undeploy(second));
+        Waiting.result(cluster.vertx.undeploy(second));
 
         deploy(options("storage"));
         ClusterPicture changed = Waiting.result(service.snapshot());
@@ -54,20 +54,20 @@ class VerticlePersistenceTest {
     }
 
     @Test
-    void aLiveChangeOfTheConfigurationIsRememberedAtTheNextStart() {
-        GossipVerticle verticle = new GossipVerticle(options("searcher"), neighbourhood.network.transport());
-        String first = Waiting.result(neighbourhood.vertx.deployVerticle(verticle.memberStore(store)));
-        GossipService service = neighbourhood.service("a");
+    void persistsLiveReconfiguration() {
+        GossipVerticle verticle = new GossipVerticle(options("searcher"), cluster.network.transport());
+        String first = Waiting.result(cluster.vertx.deployVerticle(verticle.memberStore(store)));
+        GossipService service = cluster.service("a");
         GossipOptions changed = options("searcher").setInitialKeyValues(Map.of("color", "green"));
         Waiting.result(verticle.reconfigure(changed.setService(null)));
         Waiting.result(service.set("color", "red"));
-        Waiting.result(neighbourhood.vertx.undeploy(first));
+        Waiting.result(cluster.vertx.undeploy(first));
 
         String second = deploy(new GossipOptions(changed));
         MemberPicture self = self(service);
         assertThat(self.entry("color").orElseThrow().value()).isEqualTo("red");
         assertThat(self.service()).isEmpty();
-        Waiting.result(neighbourhood.vertx.undeploy(second));
+        Waiting.result(cluster.vertx.undeploy(second));
 
         deploy(options("searcher"));
         assertThat(self(service).entry("color").orElseThrow().value()).isEqualTo("blue");
@@ -75,38 +75,38 @@ class VerticlePersistenceTest {
     }
 
     @Test
-    void aServiceOfAMemberThatWasKilledFollowsItToItsNewAddress() {
+    void serviceMovesToNewAddressAfterCrash() {
         for (boolean configured : new boolean[] {true, false}) {
             GossipOptions options =
                     configured ? options("searcher") : options("searcher").setService(null);
-            GossipService service = neighbourhood.service("a");
+            GossipService service = cluster.service("a");
             String first = deploy(options);
             Waiting.result(service.serveHttp(http(8_001)));
-            Waiting.result(service.setService("storage", 3, null)); // at run time, which outlives a restart
+            Waiting.result(service.setService("storage", 3, null)); // a runtime change, which is persisted
             assertThat(self(service).service().orElseThrow().host()).isEqualTo("127.0.0.1:8001");
-            StoreInMemory killed = store.copy();
-            Waiting.result(neighbourhood.vertx.undeploy(first));
+            InMemoryStore killed = store.copy();
+            Waiting.result(cluster.vertx.undeploy(first));
 
-            String second = Waiting.result(neighbourhood.vertx.deployVerticle(
-                    new GossipVerticle(options, neighbourhood.network.transport()).memberStore(killed)));
+            String second = Waiting.result(cluster.vertx.deployVerticle(
+                    new GossipVerticle(options, cluster.network.transport()).memberStore(killed)));
             assertThat(self(service).service().orElseThrow().host()).isEqualTo("127.0.0.1:7001");
             Waiting.result(service.serveHttp(http(8_002)));
             assertThat(self(service).service()).contains(new ServiceInfo("storage", true, 3, "127.0.0.1:8002"));
-            Waiting.result(neighbourhood.vertx.undeploy(second));
+            Waiting.result(cluster.vertx.undeploy(second));
         }
     }
 
     @Test
-    void aHostThatWasToldStaysAfterAMemberWasKilled() {
+    void explicitHostSurvivesCrash() {
         String first = deploy(options("searcher"));
-        GossipService service = neighbourhood.service("a");
+        GossipService service = cluster.service("a");
         Waiting.result(service.serveHttp(http(8_001)));
         Waiting.result(service.setService("storage", 3, "127.0.0.1:9042"));
-        StoreInMemory killed = store.copy();
-        Waiting.result(neighbourhood.vertx.undeploy(first));
+        InMemoryStore killed = store.copy();
+        Waiting.result(cluster.vertx.undeploy(first));
 
-        Waiting.result(neighbourhood.vertx.deployVerticle(
-                new GossipVerticle(options("searcher"), neighbourhood.network.transport()).memberStore(killed)));
+        Waiting.result(cluster.vertx.deployVerticle(
+                new GossipVerticle(options("searcher"), cluster.network.transport()).memberStore(killed)));
         Waiting.result(service.serveHttp(http(8_002)));
 
         assertThat(self(service).service().orElseThrow().host()).isEqualTo("127.0.0.1:9042");
@@ -122,23 +122,23 @@ class VerticlePersistenceTest {
     }
 
     @Test
-    void aWriteThatCouldNotBeStoredSaysSo() {
+    void writeFailsWith503IfNotPersisted() {
         deploy(options("searcher"));
         store.broken = true;
 
-        Throwable failure = Waiting.failure(neighbourhood.service("a").set("color", "red"));
+        Throwable failure = Waiting.failure(cluster.service("a").set("color", "red"));
 
         assertThat(failure)
                 .isInstanceOf(ReplyException.class)
-                .hasMessageContaining("the change is in effect, but not stored: no room");
+                .hasMessageContaining("the change is in effect, but not stored: disk full");
         assertThat(((ReplyException) failure).failureCode()).isEqualTo(503);
     }
 
     @Test
-    void aReconfigurationWhoseKeysCouldNotBeStoredIsInForce() {
+    void reconfigurationAppliesEvenIfNotPersisted() {
         GossipVerticle verticle =
-                new GossipVerticle(options("searcher"), neighbourhood.network.transport()).memberStore(store);
-        Waiting.result(neighbourhood.vertx.deployVerticle(verticle));
+                new GossipVerticle(options("searcher"), cluster.network.transport()).memberStore(store);
+        Waiting.result(cluster.vertx.deployVerticle(verticle));
         GossipOptions wanted = verticle.options().setInitialKeyValues(Map.of("color", "green"));
         wanted.getNode().setFanout(7);
         store.broken = true;
@@ -147,7 +147,7 @@ class VerticlePersistenceTest {
                 .containsExactly("initialKeyValues", "node.fanout");
 
         assertThat(verticle.options().getInitialKeyValues()).containsEntry("color", "green");
-        ClusterPicture picture = Waiting.result(neighbourhood.service("a").snapshot());
+        ClusterPicture picture = Waiting.result(cluster.service("a").snapshot());
         assertThat(picture.member(picture.self())
                         .orElseThrow()
                         .entry("color")
@@ -158,8 +158,8 @@ class VerticlePersistenceTest {
     }
 
     private String deploy(GossipOptions options) {
-        return Waiting.result(neighbourhood.vertx.deployVerticle(
-                new GossipVerticle(options, neighbourhood.network.transport()).memberStore(store)));
+        return Waiting.result(cluster.vertx.deployVerticle(
+                new GossipVerticle(options, cluster.network.transport()).memberStore(store)));
     }
 
     private static GossipOptions options(String service) {
@@ -168,13 +168,13 @@ class VerticlePersistenceTest {
                 .setService(new ServiceOffer(service, 0, null));
     }
 
-    private static final class StoreInMemory implements MemberStore {
+    private static final class InMemoryStore implements MemberStore {
         private final MemoryImage image = new MemoryImage();
         private volatile boolean broken;
 
-        /** As the disk of a process that is killed now. */
-        synchronized StoreInMemory copy() {
-            StoreInMemory copy = new StoreInMemory();
+        /** Returns the contents that would survive if the process were killed now. */
+        synchronized InMemoryStore copy() {
+            InMemoryStore copy = new InMemoryStore();
             image.records().forEach(copy.image::add);
             return copy;
         }
@@ -188,13 +188,13 @@ class VerticlePersistenceTest {
         public synchronized void append(List<MemberRecord> records) throws IOException {
             records.forEach(image::add);
             if (broken) {
-                throw new IOException("no room");
+                throw new IOException("disk full");
             }
         }
 
         @Override
         public void close() {
-            // Nothing is held.
+            // There is nothing to release.
         }
     }
 }

@@ -17,25 +17,25 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Micrometer is optional: without it on the class path a member runs, deployed by its class name too. */
+/** Tests that a member runs without the optional Micrometer dependency, even when it is deployed by class name. */
 class WithoutMicrometerTest {
     @Test
-    void aMemberRuns() throws Exception {
+    void memberRunsWithoutMicrometer() throws Exception {
         URL[] classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry -> !entry.contains("micrometer"))
                 .map(WithoutMicrometerTest::url)
                 .toArray(URL[]::new);
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        try (URLClassLoader poor = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
-            assertThatThrownBy(() -> poor.loadClass("io.micrometer.core.instrument.MeterRegistry"))
+        try (URLClassLoader isolated = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
+            assertThatThrownBy(() -> isolated.loadClass("io.micrometer.core.instrument.MeterRegistry"))
                     .isInstanceOf(ClassNotFoundException.class);
-            Class<?> program = poor.loadClass(Program.class.getName());
+            Class<?> program = isolated.loadClass(Program.class.getName());
 
-            thread.setContextClassLoader(poor); // where Vert.x looks for verticles
+            thread.setContextClassLoader(isolated); // Vert.x loads verticles from it
             Object nodeId = ((Supplier<?>) program.getConstructor().newInstance()).get();
 
-            assertThat(nodeId).isEqualTo("poor");
+            assertThat(nodeId).isEqualTo("isolated");
         } finally {
             thread.setContextClassLoader(before);
         }
@@ -49,16 +49,16 @@ class WithoutMicrometerTest {
         }
     }
 
-    /** What runs there: deploys a member and asks it for its node id. */
+    /** Deploys a member in the isolated class loader, and returns its node id. */
     public static final class Program implements Supplier<String> {
-        /** Nothing to set up. */
+        /** Creates the program; called by reflection. */
         public Program() {}
 
         @Override
         public String get() {
             Vertx vertx = Vertx.vertx();
             try {
-                JsonObject node = new JsonObject().put("nodeId", "poor").put("listenAddress", "127.0.0.1:0");
+                JsonObject node = new JsonObject().put("nodeId", "isolated").put("listenAddress", "127.0.0.1:0");
                 DeploymentOptions options = new DeploymentOptions().setConfig(new JsonObject().put("node", node));
                 Waiting.result(vertx.deployVerticle(GossipVerticle.class.getName(), options));
                 return Waiting.result(GossipService.create(vertx, "gossip").status())

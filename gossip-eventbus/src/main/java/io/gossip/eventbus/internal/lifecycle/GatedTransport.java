@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * A transport that holds received datagrams back until a future completes. A node sends keys only in response to a datagram,
- * or to members that it has heard from, so until then nobody learns its keys.
+ * or to members that it has heard from, so until then no other member learns its keys.
  */
 public final class GatedTransport implements Transport {
     /** The buffer's capacity. Further datagrams are dropped, and gossip repeats them. */

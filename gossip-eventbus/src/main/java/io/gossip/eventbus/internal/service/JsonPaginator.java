@@ -35,11 +35,11 @@ final class JsonPaginator {
     private static final int MEMBER_BYTES = 200;
     private static final int ENTRY_BYTES = 60;
 
-    private final Supplier<Future<ClusterPicture>> pictures;
+    private final Supplier<Future<ClusterPicture>> snapshots;
     private final PinnedSnapshots pinned;
 
-    JsonPaginator(Vertx vertx, Supplier<Future<ClusterPicture>> pictures) {
-        this.pictures = pictures;
+    JsonPaginator(Vertx vertx, Supplier<Future<ClusterPicture>> snapshots) {
+        this.snapshots = snapshots;
         pinned = new PinnedSnapshots(vertx);
     }
 
@@ -69,7 +69,7 @@ final class JsonPaginator {
     private Future<JsonObject> page(JsonRequest request, PageRenderer renderer) {
         int bytes = pageBytes(request);
         if (!request.has("page")) {
-            return pictures.get().map(picture -> render(picture, null, new Page(0, 0, bytes), renderer));
+            return snapshots.get().map(picture -> render(picture, null, new Page(0, 0, bytes), renderer));
         }
         PageCursor at = PageCursor.parse(request.text("page"));
         ClusterPicture picture = pinned.find(at.readerId())

@@ -44,7 +44,7 @@ public final class DefaultClusterView implements ClusterView {
     private final HandlerList<ClusterPicture> changes;
     private final AwaitedConditions conditions;
     private final Promise<ClusterView> first = Promise.promise();
-    private @Nullable MessageConsumer<SnapshotUpdate> pictures;
+    private @Nullable MessageConsumer<SnapshotUpdate> updates;
     private @Nullable ExternalMemberFollower externalFollower;
     private volatile @Nullable SnapshotUpdate latest;
     private volatile boolean catchUpScheduled;
@@ -78,7 +78,7 @@ public final class DefaultClusterView implements ClusterView {
 
     private void start() {
         MessageConsumer<SnapshotUpdate> consumer = LocalMember.follow(vertx, addresses, this::onUpdate);
-        pictures = consumer;
+        updates = consumer;
         consumer.endHandler(undeployed -> end());
         DiscardedMessages.onDiscard(consumer, this::scheduleCatchUp);
         consumer.completion().onComplete(registered -> begin(), first::tryFail);
@@ -229,8 +229,8 @@ public final class DefaultClusterView implements ClusterView {
 
     private Future<Void> stop() {
         end();
-        MessageConsumer<SnapshotUpdate> consumer = pictures;
-        pictures = null;
+        MessageConsumer<SnapshotUpdate> consumer = updates;
+        updates = null;
         return consumer == null ? Future.succeededFuture() : consumer.unregister();
     }
 }
