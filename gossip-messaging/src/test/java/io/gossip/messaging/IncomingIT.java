@@ -76,7 +76,7 @@ class IncomingIT {
 
         assertThat(Waiting.failure(MessageNode.join(talkers.vertx, "b", sameAddress)))
                 .hasMessageContaining("messages of 'b' cannot listen at " + sameAddress.getListenAddress()
-                        + ": messages of 'a' is there already");
+                        + ": messages of 'a' already uses this port");
         talkers.stop("a");
         Waiting.result(MessageNode.join(talkers.vertx, "b", sameAddress));
     }

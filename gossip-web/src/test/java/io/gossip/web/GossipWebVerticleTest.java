@@ -63,7 +63,8 @@ class GossipWebVerticleTest {
         String first = WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(red)));
 
         assertThatThrownBy(() -> WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(green))))
-                .hasMessageContaining("127.0.0.1:" + port + ": HTTP of 'red' is there already, set another port");
+                .hasMessageContaining(
+                        "127.0.0.1:" + port + ": HTTP of 'red' already uses this port; set a different one");
         WebFixture.await(web.vertx.undeploy(first));
         WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(green)));
     }
@@ -78,7 +79,7 @@ class GossipWebVerticleTest {
 
         WebFixture.await(web.vertx.undeploy(first));
         assertThatThrownBy(() -> WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(green))))
-                .hasMessageContaining("HTTP of 'red' is there already");
+                .hasMessageContaining("HTTP of 'red' already uses this port");
 
         WebFixture.await(web.vertx.undeploy(second));
         WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(green)));

@@ -43,8 +43,8 @@ public final class PortClaim {
         Holders now = claims.merge(
                 key, new Holders(name, 1), (existing, one) -> existing.name.equals(name) ? existing.plus(1) : existing);
         if (!now.name.equals(name)) {
-            throw new IllegalStateException(
-                    name + " cannot listen at " + key + ": " + now.name + " is there already, set another port");
+            throw new IllegalStateException(name + " cannot listen at " + key + ": " + now.name
+                    + " already uses this port; set a different one");
         }
         return new PortClaim(claims, key, true);
     }
