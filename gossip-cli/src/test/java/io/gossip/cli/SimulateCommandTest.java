@@ -92,10 +92,10 @@ final class SimulateCommandTest {
 
     @Test
     void exploresAGivenNumberOfScenarios() {
-        Run run = Run.of("simulate", "--explore", "--count", "3", "--random-seed", "1");
+        Run run = Run.of("simulate", "--explore", "--count", "3", "--random-seed", "4");
 
         assertThat(run.status()).as(run.out()).isZero();
-        assertThat(run.out()).startsWith("3 scenarios from random seed 1, ").hasLineCount(1);
+        assertThat(run.out()).startsWith("3 scenarios from random seed 4, ").hasLineCount(1);
         assertThat(run.err())
                 .startsWith("waivers: ")
                 .contains("with any waiver, 0 (0.0 %) with a whole-run waiver, ", "% of member-time waived");
