@@ -278,6 +278,7 @@ class DashboardIT {
         browser.awaitText("#connection-text", "Live");
         browser.await("the error is hidden", () -> !browser.find("#trouble").isDisplayed());
         browser.awaitText("#event-view", "Reconnected");
+        DashboardCluster.await(second.service().delete("while/away")); // other tests count this member's keys
         DashboardCluster.await(cluster.vertx().undeploy(deployment));
     }
 
