@@ -12,7 +12,7 @@
 
   <artifactId>gossip-cluster-common</artifactId>
   <name>gossip cluster common</name>
-  <description>Internal code that the cluster manager shares with other modules: map serialization, reserved keys and status.</description>
+  <description>Code that the cluster manager shares with other modules: map serialization, reserved keys and status.</description>
 
   <properties>
     <japicmp.skip>false</japicmp.skip>

@@ -3,7 +3,7 @@ package io.gossip.cluster;
 
 import io.gossip.common.internal.status.ClusterManagerJson;
 import io.gossip.common.internal.status.ClusterManagerMonitor;
-import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -2,7 +2,7 @@
 package io.gossip.cluster;
 
 import io.gossip.common.internal.status.ClusterManagerMonitor;
-import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;

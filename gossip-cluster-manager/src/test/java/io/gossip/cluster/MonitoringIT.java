@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.gossip.common.internal.status.ClusterManagerMonitor;
-import io.gossip.common.internal.status.ClusterManagerStatus;
-import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
-import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
-import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.MapUsage;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.internal.service.GossipServiceClient;

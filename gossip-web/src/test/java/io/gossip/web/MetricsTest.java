@@ -4,7 +4,7 @@ package io.gossip.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.status.ClusterManagerMonitor;
-import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;

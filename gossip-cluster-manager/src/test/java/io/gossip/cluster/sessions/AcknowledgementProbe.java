@@ -2,8 +2,8 @@
 package io.gossip.cluster.sessions;
 
 import io.gossip.common.internal.status.ClusterManagerMonitor;
-import io.gossip.common.internal.status.ClusterManagerStatus;
-import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.util.Objects;

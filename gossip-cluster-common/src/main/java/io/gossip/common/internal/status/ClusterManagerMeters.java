@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.status;
 
-import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
-import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
-import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.MapUsage;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.identity.Utf8;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

@@ -6,10 +6,11 @@ import static io.gossip.common.internal.status.ClusterManagerMeters.MAX_NAME_CHA
 import static io.gossip.common.internal.status.ClusterManagerMeters.OTHER_MAPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
-import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
-import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
-import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.MapUsage;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;

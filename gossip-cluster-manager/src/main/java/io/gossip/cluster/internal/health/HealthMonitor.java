@@ -3,10 +3,10 @@ package io.gossip.cluster.internal.health;
 
 import io.gossip.cluster.internal.logging.ManagerLog;
 import io.gossip.common.internal.status.ClusterManagerMonitor;
-import io.gossip.common.internal.status.ClusterManagerStatus;
-import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
-import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
-import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -17,7 +17,7 @@ import io.gossip.cluster.internal.vertx.EventBusConnections;
 import io.gossip.cluster.internal.vertx.VertxInternals;
 import io.gossip.common.internal.keys.BusKeys;
 import io.gossip.common.internal.status.ClusterManagerMonitor;
-import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;

@@ -7,7 +7,7 @@ import io.gossip.cluster.internal.maps.MapProblems;
 import io.gossip.cluster.internal.maps.ReplicatedMaps;
 import io.gossip.cluster.internal.maps.replication.MapMember;
 import io.gossip.cluster.internal.maps.replication.Replica;
-import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.vertx.VertxTimers;

@@ -9,7 +9,7 @@ import io.gossip.cluster.internal.maps.replication.Replica;
 import io.gossip.cluster.internal.maps.replication.ReplicaEnvironment;
 import io.gossip.cluster.internal.maps.store.EntryStore;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
-import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.propagation;
 
-import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
-import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.lifecycle;
 
-import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.Readiness;

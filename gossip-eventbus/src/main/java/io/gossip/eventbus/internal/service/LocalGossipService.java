@@ -6,7 +6,7 @@ import static io.gossip.eventbus.internal.service.ArgumentChecks.target;
 import static io.gossip.eventbus.internal.service.ArgumentChecks.text;
 
 import io.gossip.common.internal.status.ClusterManagerMonitor;
-import io.gossip.common.internal.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;

@@ -2,8 +2,8 @@
 package io.gossip.web.internal.api;
 
 import io.gossip.common.internal.status.ClusterManagerJson;
-import io.gossip.common.internal.status.ClusterManagerStatus;
-import io.gossip.common.internal.status.ClusterManagerStatus.MapUsage;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.core.identity.Utf8;
 import io.gossip.web.internal.cluster.CachedQuery;
 import io.gossip.web.internal.rendering.JsonResponse;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.common.internal.status;
+package io.gossip.common.status;
 
 import java.util.Collections;
 import java.util.EnumMap;

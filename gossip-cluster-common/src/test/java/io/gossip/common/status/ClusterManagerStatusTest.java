@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.common.internal.status;
+package io.gossip.common.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import io.gossip.common.internal.status.ClusterManagerStatus.Kind;
-import io.gossip.common.internal.status.ClusterManagerStatus.Operation;
-import io.gossip.common.internal.status.ClusterManagerStatus.Problem;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
