@@ -12,7 +12,7 @@
 
   <artifactId>gossip-benchmarks</artifactId>
   <name>gossip benchmarks</name>
-  <description>Speed of the hot paths, measured with JMH.</description>
+  <description>JMH benchmarks of the hot paths, and comparisons with other systems.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -58,7 +58,7 @@
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>
-    <!-- Native UDP on Linux, where Vert.x is asked to prefer it; elsewhere that of the JDK is used. -->
+    <!-- The native transport for Linux. Other systems use the JDK's. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>

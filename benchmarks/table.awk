@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# Makes a table in Markdown of lines "row, side, unit, value" with tabs between: the median of each side, and of false deaths the
-# sum. The value "null" did not happen in time, and counts as longer than all others.
+# Turns tab-separated lines of "row, side, unit, value" into a Markdown table with each side's median. False positives are summed.
+# The value "null" is a timeout, and sorts after all other values.
 #
 #   -v sides=A,B,C    the columns
-#   -v ratios=C/A     further columns, separated by commas: where both sides have a value in each turn, the median of the turns' ratios
+#   -v ratios=C/A     more columns, separated by commas, each with the median of the ratios of the single turns
 
 function summary(list, unit,    a, n, i, j, t, sum) {
     n = split(list, a, " ")
@@ -15,12 +15,12 @@ function summary(list, unit,    a, n, i, j, t, sum) {
         for (j = i - 1; j > 0 && a[j] > t; j--) a[j + 1] = a[j]
         a[j + 1] = t
     }
-    return unit == "false deaths" ? sum : (a[int((n + 1) / 2)] + a[int(n / 2) + 1]) / 2
+    return unit == "false positives" ? sum : (a[int((n + 1) / 2)] + a[int(n / 2) + 1]) / 2
 }
 
 function shown(x,    text) {
     if (x == "") return "–"
-    if (x >= NEVER) return "not in time"
+    if (x >= NEVER) return "timeout"
     text = sprintf(x < 100 && x != int(x) ? "%.1f" : "%.0f", x)
     while (match(text, /[0-9][0-9][0-9][0-9](,|$)/)) text = substr(text, 1, RSTART) "," substr(text, RSTART + 1)
     return text
@@ -30,10 +30,10 @@ function quotient(x, y) {
     return x == "" || y == "" || y == 0 || x >= NEVER || y >= NEVER ? "–" : sprintf(x / y < 0.1 ? "%.3f" : "%.2f", x / y)
 }
 
-# The speed of a machine drifts, so each value is compared with the one of the same turn. With gaps, the medians are.
+# The speed of a machine drifts, so each value is compared with the one of the same turn. If values are missing, the medians are compared.
 function ratio(above, below, unit,    a, b, n, i, turns) {
     n = split(above, a, " ")
-    if (n == 0 || n != split(below, b, " ") || unit == "false deaths" || (above below " ") ~ / (null|[0.]+) /)
+    if (n == 0 || n != split(below, b, " ") || unit == "false positives" || (above below " ") ~ / (null|[0.]+) /)
         return quotient(summary(above, unit), summary(below, unit))
     for (i = 1; i <= n; i++) turns = turns " " a[i] / b[i]
     return quotient(summary(turns, unit), 1)

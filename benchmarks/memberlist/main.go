@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// A cluster of hashicorp/memberlist in one process over loopback, with the settings people start with. It does the work of
-// `gossip bench news`, and prints one JSON line with the same names.
+// A cluster of hashicorp/memberlist in one process over loopback, with default settings. It runs the workload of
+// `gossip bench news`, and prints one JSON line with the same field names.
 package main
 
 import (
@@ -37,12 +37,12 @@ var (
 	kills       = flag.Int("kills", 3, "members that end without a word")
 )
 
-// sent counts all bytes of UDP, and those of TCP in both directions at the end that opened the connection.
+// sent counts all UDP bytes, and the TCP bytes of both directions at the side that opened the connection.
 var sent atomic.Int64
 
 var datagrams, dropPermille atomic.Int64
 
-// passes counts a datagram, unless it is to be lost.
+// passes counts a datagram, unless the simulated packet loss drops it.
 func passes(b []byte) bool {
 	if rand.Int63n(1000) < dropPermille.Load() {
 		return false
@@ -103,7 +103,7 @@ func (b broadcast) Invalidates(memberlist.Broadcast) bool { return false }
 func (b broadcast) Message() []byte                       { return b }
 func (b broadcast) Finished()                             {}
 
-// member is one member with what it saw of the others. Each passes on every broadcast once, as serf does.
+// member is one member and its view of the others. Each forwards every broadcast once, as serf does.
 type member struct {
 	name   string
 	list   *memberlist.Memberlist
@@ -228,7 +228,7 @@ func main() {
 		}
 	}
 	result["newcomer_ms"] = median(times, *newcomers)
-	// A process that is killed is silent and no more: memberlist keeps no connection open.
+	// A killed process only falls silent, because memberlist keeps no connection open.
 	result["silent_ms"] = median(detect(members), *kills)
 	result["killed_ms"] = result["silent_ms"]
 	line, err := json.Marshal(result)
@@ -251,7 +251,7 @@ func allSeeAll(members []*member) bool {
 	})
 }
 
-// allKnow tells whether a newcomer sees all, and all see it.
+// allKnow reports whether a new member and all others see each other.
 func allKnow(members []*member, newcomer *member) bool {
 	for _, m := range members {
 		if _, known := m.when(m.heard, newcomer.name); !known {
@@ -261,7 +261,7 @@ func allKnow(members []*member, newcomer *member) bool {
 	return int(newcomer.live.Load()) == len(members)
 }
 
-// spread tells how long broadcasts of members at random take to the last member.
+// spread measures how long broadcasts by random members take to reach the last member.
 func spread(members []*member, trials int) []float64 {
 	var times []float64
 	for trial := 0; trial < trials; trial++ {
@@ -276,14 +276,14 @@ func spread(members []*member, trials int) []float64 {
 	return times
 }
 
-// detect tells how long it takes until the last member calls one dead that ended without a word.
+// detect measures how long it takes until the last member has detected a silent failure.
 func detect(members []*member) []float64 {
 	var times []float64
 	for trial := 0; trial < *kills; trial++ {
 		victim := members[len(members)-1-trial]
 		victim.gone = true
 		from := time.Now()
-		go victim.list.Shutdown() // it says no goodbye
+		go victim.list.Shutdown() // without a graceful leave
 		times = append(times, toTheLast(members, from, 30*time.Second, func(m *member) (time.Time, bool) {
 			return m.when(m.lost, victim.name)
 		})...)
@@ -292,7 +292,7 @@ func detect(members []*member) []float64 {
 	return times
 }
 
-// toTheLast waits until all members that run have seen something; nothing if that takes too long.
+// toTheLast waits until all running members have seen an event. A timeout gives no result.
 func toTheLast(members []*member, from time.Time, patience time.Duration, seen func(*member) (time.Time, bool)) []float64 {
 	last := from
 	isSeen := until(patience, func() bool {
@@ -325,7 +325,7 @@ func until(patience time.Duration, condition func() bool) bool {
 	return false
 }
 
-// median takes what did not happen in time for longer than all else.
+// median sorts timeouts after all other values.
 func median(times []float64, trials int) any {
 	if len(times) <= trials/2 {
 		return nil

@@ -83,7 +83,7 @@ fn rss_mib() -> f64 {
     let statm = std::fs::read_to_string("/proc/self/statm").unwrap();
     statm.split(' ').nth(1).unwrap().parse::<f64>().unwrap() * 4096.0 / 1048576.0
 }
-/// Datagrams the kernel threw away for a full receive buffer, machine-wide.
+/// Datagrams the kernel dropped because a receive buffer was full, machine-wide.
 fn udp_rcvbuf_errors() -> u64 {
     let text = std::fs::read_to_string("/proc/net/snmp").unwrap();
     let mut lines = text.lines().filter(|l| l.starts_with("Udp:"));
@@ -194,7 +194,7 @@ impl Cluster {
         self.handles.iter().flatten().count()
     }
 
-    /// Waits until every running node sees `want` live nodes; the time since start, if in time.
+    /// Waits until every running node sees `want` live nodes; returns the time since the start, or nothing on timeout.
     async fn converged(&self, want: usize, timeout: Duration) -> Option<f64> {
         let limit = Instant::now() + timeout;
         loop {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-//! The usual question of protocol version 2: brief buckets, as docs/reference/protocol.md has them.
+//! The steady-state SYN of protocol version 2, with brief buckets. See docs/reference/protocol.md.
 
 use chitwire::{Entry, MAGIC, SYN};
 
@@ -14,7 +14,7 @@ struct Member {
     max_version: u64,
 }
 
-/// The members in the order of their places.
+/// The members in digest order, which follows from their fingerprints.
 pub struct Roster(Vec<Member>);
 
 impl Roster {
@@ -38,7 +38,7 @@ impl Roster {
     }
 }
 
-/// Whether a SYN-ACK is the usual answer: it names nobody and does not ask back, so the question was understood.
+/// Whether a SYN-ACK is the steady-state response, which lists no member and requests nothing. It shows that the SYN was understood.
 pub fn is_usual(answer: &[u8]) -> bool {
     answer.get(4..6) == Some(&[BUCKETS, 0])
 }

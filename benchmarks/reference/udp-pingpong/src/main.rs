@@ -28,7 +28,7 @@ const HELP: &str = "udp-pingpong --target IP:PORT (--file SYN | --empty-syn CLUS
 
 const PATIENCE: Duration = Duration::from_millis(500);
 
-/// Waits equally long whether or not the socket blocks.
+/// Uses the same timeout whether or not the socket blocks.
 fn receive(socket: &UdpSocket, buf: &mut [u8]) -> io::Result<usize> {
     let from = Instant::now();
     loop {
@@ -115,7 +115,7 @@ fn main() {
         std::fs::write(file, &syn).unwrap();
     }
     let bump = has("--bump") && !entries.is_empty();
-    // Where the heartbeats lie in a version 0 SYN, for bumping them in place.
+    // The offsets of the heartbeats in a version 0 SYN, for incrementing them in place.
     let mut offsets = Vec::new();
     if bump && version == 0 {
         let mut at = 4 + 2;
@@ -182,7 +182,7 @@ fn main() {
                     other += 1;
                     continue;
                 };
-                // Anything but an answer to a SYN is the server's own gossip.
+                // Anything but a response to a SYN is the server's own gossip.
                 if kind != wire::SYN_ACK && kind != wire::BAD_CLUSTER {
                     other += 1;
                     continue;

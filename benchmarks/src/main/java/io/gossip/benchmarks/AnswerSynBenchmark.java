@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Decode a SYN of members we know and answer it: the work a node does most often. */
+/** Measures decoding a SYN of known members and responding to it, which is a node's most frequent task. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -29,11 +29,11 @@ import org.openjdk.jmh.annotations.Warmup;
 public class AnswerSynBenchmark {
     private static final int HEADER_BYTES = 4;
 
-    /** Members known to both sides; of 10,000 both name as many as a datagram holds. */
+    /** The number of members that both sides know. With 10,000, each digest lists as many as fit into a datagram. */
     @Param({"10", "100", "1000", "10000"})
     public int members;
 
-    /** Protocol version of the exchange. */
+    /** The protocol version of the handshake. */
     @Param({"V0", "V1"})
     public ProtocolVersion version = ProtocolVersion.V0;
 
@@ -41,22 +41,22 @@ public class AnswerSynBenchmark {
     private byte[] syn;
     private long beats;
 
-    /** Makes the engine know its members. */
+    /** Populates the engine with its members. */
     @Setup
     public void setUp() {
         cluster = new KnownCluster(members, 2_000, version);
         syn = cluster.synOfTheSameDigest();
     }
 
-    /** Nothing is new: the same SYN again and again. */
+    /** Handles the same SYN repeatedly, so nothing in it is new. */
     @Benchmark
     public List<Effect> nothingNew() {
         return cluster.answer(syn);
     }
 
     /**
-     * Every heartbeat is fresh, so that the failure detector works. In version 1 the digest would have to be compressed
-     * anew for each SYN, which is the sender's work and not measured here, so the SYN stays as it is there.
+     * Handles a SYN in which every heartbeat is fresh, which exercises the failure detector. In V1 the SYN stays
+     * unchanged, because compressing each digest again is the sender's work and must not be measured.
      */
     @Benchmark
     public List<Effect> freshHeartbeats() {
@@ -73,7 +73,7 @@ public class AnswerSynBenchmark {
         int at = HEADER_BYTES + Short.BYTES;
         for (int i = 0; i < count; i++) {
             int heartbeatAt = at + Short.BYTES + (bytes.getShort(at) & 0xffff) + Long.BYTES + 1 + 4 + Short.BYTES;
-            if (i > 0) { // the first entry is the engine's own, and nobody else may raise that
+            if (i > 0) { // The first entry is the engine's own, which no other member may raise.
                 bytes.putLong(heartbeatAt, 1_000 + beats);
             }
             at = heartbeatAt + 3 * Long.BYTES;

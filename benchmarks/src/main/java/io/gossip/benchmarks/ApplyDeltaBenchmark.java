@@ -21,7 +21,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Apply a node delta to a state of many keys: the cost must follow the delta. Making the delta's values is included. */
+/**
+ * Measures applying a delta to a large state, including the creation of the delta's values. The cost must depend only
+ * on the size of the delta.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -29,11 +32,11 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class ApplyDeltaBenchmark {
-    /** Keys in the state. */
+    /** The number of keys in the state. */
     @Param({"1000", "100000"})
     public int keys;
 
-    /** Keys that the delta overwrites. */
+    /** The number of keys that the delta overwrites. */
     @Param({"1", "500"})
     public int changed;
 
@@ -52,7 +55,7 @@ public class ApplyDeltaBenchmark {
         }
     }
 
-    /** The next keys in turn get new values. */
+    /** Overwrites the next keys, in round-robin order. */
     @Benchmark
     public AppliedDelta apply() {
         long from = node.maxVersion();

@@ -27,7 +27,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Follow one publication in a picture of many members and keys: the cost must follow the change, not the picture. */
+/**
+ * Measures applying one publication to a large snapshot. The cost must depend on the change, not on the size of the
+ * snapshot.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -35,7 +38,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class ApplyPublicationBenchmark {
-    /** Members in the picture, and all keys of all of them. */
+    /** The number of members in the snapshot, and their total number of keys. */
     @Param({"1000/100000", "10000/100000", "1/100000", "1000/1000"})
     public String size = "1000/100000";
 
@@ -44,7 +47,7 @@ public class ApplyPublicationBenchmark {
     private KeysPublication versionsOnly;
     private MembersPublication oneDeath;
 
-    /** Fills the picture. */
+    /** Fills the snapshot. */
     @Setup
     public void setUp() {
         int members = Integer.parseInt(size.substring(0, size.indexOf('/')));
@@ -76,19 +79,19 @@ public class ApplyPublicationBenchmark {
         return "key-%06d".formatted(number);
     }
 
-    /** One key of one member. */
+    /** Changes one key of one member. */
     @Benchmark
     public ClusterPicture oneKey() {
         return picture.after(oneKey);
     }
 
-    /** No key at all. */
+    /** Changes a member's versions, but no key. */
     @Benchmark
     public ClusterPicture versionsOnly() {
         return picture.after(versionsOnly);
     }
 
-    /** One member's state. */
+    /** Marks one member as dead. */
     @Benchmark
     public ClusterPicture oneDeath() {
         return picture.after(oneDeath);

@@ -19,7 +19,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Answer a peer that lacks a few keys of a state with many: the cost must follow the few, not the many. */
+/**
+ * Measures responding to a peer that lacks a few keys of a large state. The cost must depend only on the missing keys.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -29,15 +31,15 @@ import org.openjdk.jmh.annotations.Warmup;
 public class BuildDeltaBenchmark {
     private static final int HEADER_BYTES = 4;
 
-    /** Members known; of 10,000 a digest names as many as a datagram holds. */
+    /** The number of known members. With 10,000, the digest lists as many as fit into a datagram. */
     @Param({"1", "100", "10000"})
     public int members = 1;
 
-    /** Keys in the state. */
+    /** The number of keys in the state. */
     @Param({"1000", "100000"})
     public int keys;
 
-    /** Keys that the peer lacks. */
+    /** The number of keys that the peer lacks. */
     @Param({"1", "1000"})
     public int stale;
 
@@ -54,7 +56,7 @@ public class BuildDeltaBenchmark {
         ByteBuffer.wrap(syn).order(ByteOrder.LITTLE_ENDIAN).putLong(maxVersionAt, keys - stale);
     }
 
-    /** The whole answer, delta included. */
+    /** Builds the whole response, including the delta. */
     @Benchmark
     public List<Effect> answer() {
         return cluster.answer(syn);

@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Bytes to message and back, for a SYN of known members. A whole datagram holds some 1,300 of them in version 0. */
+/** Measures encoding and decoding a SYN of known members. In V0, a datagram holds about 1,300 members. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -33,16 +33,16 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class CodecBenchmark {
-    /** The most members of which one digest can tell. */
-    private static final int MOST_V0 = 1_000;
+    /** The maximum number of members in one digest. */
+    private static final int MAX_MEMBERS_V0 = 1_000;
 
-    private static final int MOST_V1 = 4_500;
+    private static final int MAX_MEMBERS_V1 = 4_500;
 
-    /** Members known; of 10,000 the digest names as many as a datagram holds, evenly spread. */
+    /** The number of known members. With 10,000, the digest lists an even sample that fits into a datagram. */
     @Param({"10", "100", "1000", "10000"})
     public int members;
 
-    /** Protocol version of the message. */
+    /** The protocol version of the message. */
     @Param({"V0", "V1"})
     public ProtocolVersion version = ProtocolVersion.V0;
 
@@ -58,7 +58,7 @@ public class CodecBenchmark {
         for (int i = 0; i < members; i++) {
             identities.add(KnownCluster.identity(i));
         }
-        int named = Math.min(members, version == ProtocolVersion.V0 ? MOST_V0 : MOST_V1);
+        int named = Math.min(members, version == ProtocolVersion.V0 ? MAX_MEMBERS_V0 : MAX_MEMBERS_V1);
         for (int i = 0; i < named; i++) {
             NodeIdentity identity = identities.get((int) ((long) i * members / named));
             entries.add(new NodeDigest(identity, 300_000 + 7_919L * i % 100_000, 0, 5));
@@ -70,13 +70,13 @@ public class CodecBenchmark {
         datagram = codec.encode(envelope);
     }
 
-    /** As a node reads it. */
+    /** Decodes the message the way a node does. */
     @Benchmark
     public Decoded decode() {
         return codec.decodeInPassing(datagram);
     }
 
-    /** As tools write it; a node has its digest prepared. */
+    /** Encodes the message the way tools do. A node keeps its digest encoded in advance. */
     @Benchmark
     public byte[] encode() {
         return codec.encode(envelope);

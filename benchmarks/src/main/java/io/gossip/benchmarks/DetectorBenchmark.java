@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The failure detectors of all members, asked one after the other: mostly a matter of the processor's caches. */
+/** Measures the failure detector for all members in turn. The result depends mostly on the CPU caches. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -26,7 +26,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class DetectorBenchmark {
     private static final long INTERVAL_NANOS = 100_000_000;
 
-    /** Members watched. */
+    /** The number of monitored members. */
     @Param({"10", "100", "1000", "10000"})
     public int members;
 
@@ -45,7 +45,7 @@ public class DetectorBenchmark {
         }
     }
 
-    /** One sign of life of each. */
+    /** Records one heartbeat for each member. */
     @Benchmark
     public void heartbeats() {
         nowNanos += INTERVAL_NANOS;
@@ -54,7 +54,7 @@ public class DetectorBenchmark {
         }
     }
 
-    /** Who is live? */
+    /** Counts the live members. */
     @Benchmark
     public int judge() {
         int live = 0;

@@ -32,8 +32,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The engines of a whole cluster in one thread, without socket and kernel: what is left of a cluster in one process when
- * only the protocol counts. Mostly a matter of the processor's caches, as each member keeps something of each other.
+ * Measures the protocol alone: the engines of a whole cluster run on one thread, without sockets. The result depends
+ * mostly on the CPU caches, because each member keeps state about every other.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -45,22 +45,22 @@ public class EnginesBenchmark {
     private static final long INTERVAL_NANOS = 100_000_000;
     private static final int FIRST_PORT = 20_000;
 
-    /** Members, each with an engine. */
+    /** The number of members, each with its own engine. */
     @Param({"10", "100"})
     public int members;
 
-    /** Protocol version of all. */
+    /** The protocol version of all members. */
     @Param({"V0", "V1"})
     public ProtocolVersion version = ProtocolVersion.V0;
 
-    private final Queue<Delivery> underWay = new ArrayDeque<>();
+    private final Queue<Delivery> inFlight = new ArrayDeque<>();
     private final Map<GossipAddress, Gossiper> byAddress = new HashMap<>();
     private List<NodeIdentity> identities;
     private long nowNanos;
 
     private record Delivery(byte[] datagram, GossipAddress source, GossipAddress target) {}
 
-    /** Lets the members meet, and fills a part of their windows. */
+    /** Lets the members join, and partly fills their sampling windows. */
     @Setup
     public void setUp() {
         identities = IntStream.range(0, members)
@@ -88,7 +88,7 @@ public class EnginesBenchmark {
                 .build();
     }
 
-    /** One round of each member in turn, and all that comes of it; returns the number of datagrams. */
+    /** Runs one round of each member, delivers all resulting datagrams, and returns their number. */
     @Benchmark
     public int roundOfAll() {
         int datagrams = 0;
@@ -96,7 +96,7 @@ public class EnginesBenchmark {
             nowNanos += INTERVAL_NANOS / members;
             GossipAddress address = identity.gossipAddress();
             send(engine(address).handle(new Input.RoundDue(), nowNanos), address);
-            for (Delivery next = underWay.poll(); next != null; next = underWay.poll()) {
+            for (Delivery next = inFlight.poll(); next != null; next = inFlight.poll()) {
                 datagrams++;
                 Input input = new Input.Received(next.datagram(), next.source());
                 send(engine(next.target()).handle(input, nowNanos), next.target());
@@ -112,7 +112,7 @@ public class EnginesBenchmark {
     private void send(List<Effect> effects, GossipAddress source) {
         for (Effect effect : effects) {
             if (effect instanceof Effect.Send send) {
-                underWay.add(new Delivery(send.datagram(), source, send.target()));
+                inFlight.add(new Delivery(send.datagram(), source, send.target()));
             }
         }
     }

@@ -6,20 +6,23 @@ import com.hazelcast.config.JoinConfig;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 
-/** Vert.x's cluster manager on Hazelcast: quiet, found by TCP instead of multicast, otherwise as it comes. */
+/**
+ * Creates the Hazelcast cluster manager with TCP discovery instead of multicast, without logging, and otherwise with
+ * its defaults.
+ */
 public final class HazelcastOnTcp {
     private static final int PORT = 15_701;
 
     private HazelcastOnTcp() {}
 
     /**
-     * A cluster manager that has not joined yet.
+     * Creates a cluster manager that has not joined yet.
      *
-     * @param host where it listens, at the first port that is free
-     * @param first the host of the first member
+     * @param host the host on which it listens, at the first free port
+     * @param seedHost the host of the first member
      * @return the cluster manager
      */
-    public static ClusterManager manager(String host, String first) {
+    public static ClusterManager manager(String host, String seedHost) {
         Config config = new Config().setClusterName("side-by-side");
         config.setProperty("hazelcast.logging.type", "none");
         config.setProperty("hazelcast.phone.home.enabled", "false");
@@ -28,7 +31,7 @@ public final class HazelcastOnTcp {
         JoinConfig join = config.getNetworkConfig().getJoin();
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
-        join.getTcpIpConfig().setEnabled(true).addMember(first + ":" + PORT);
+        join.getTcpIpConfig().setEnabled(true).addMember(seedHost + ":" + PORT);
         return new HazelcastClusterManager(config);
     }
 }

@@ -11,7 +11,9 @@ import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the bytes of heap that a key (20 bytes, value 100 bytes) and a known member cost. Run with a fixed -Xmx. */
+/**
+ * Prints the heap bytes per key (20 bytes, with a value of 100 bytes) and per known member. Run it with a fixed -Xmx.
+ */
 public final class HeapPerKey {
     private static final int KEYS = 200_000;
     private static final int MEMBERS = 5_000;
@@ -21,7 +23,7 @@ public final class HeapPerKey {
     private HeapPerKey() {}
 
     /**
-     * Measures and prints a line each.
+     * Prints one line per measurement.
      *
      * @param args none
      */
@@ -31,7 +33,7 @@ public final class HeapPerKey {
         report("the same after 1,000 heartbeats", MEMBERS, () -> {
             KnownCluster cluster = cluster(MEMBERS, null);
             for (int beat = 1; beat <= WINDOW + 1; beat++) {
-                cluster.hearAll(beat);
+                cluster.deliverHeartbeats(beat);
             }
             return cluster;
         });

@@ -28,8 +28,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One engine that knows many members: each with five keys of 20 bytes, itself with some keys of 20 bytes. The same state
- * as the reference's server is given in side-by-side runs.
+ * An engine that knows many members, each with five values of 20 bytes, and that owns some such values itself. The
+ * chitchat server gets the same state in the side-by-side runs.
  */
 final class KnownCluster {
     static final String CLUSTER_ID = "bench";
@@ -84,8 +84,8 @@ final class KnownCluster {
         }
     }
 
-    /** Lets every member beat, a second after the last time. */
-    void hearAll(int beat) {
+    /** Advances the clock by one second and delivers a fresh heartbeat of every member. */
+    void deliverHeartbeats(int beat) {
         nowNanos += 1_000_000_000;
         for (int from = 1; from < members; from += 500) {
             List<NodeDigest> digest = new ArrayList<>();
@@ -110,7 +110,7 @@ final class KnownCluster {
         return engine.handle(new Input.RoundDue(), nowNanos += 1_000_000);
     }
 
-    /** A SYN that shows the engine exactly what it knows already, in the engine's own version. */
+    /** Returns a SYN in the engine's protocol version whose digest equals the engine's own. */
     byte[] synOfTheSameDigest() {
         for (Effect effect : engine.handle(new Input.GossipRequested(SEED_NODE), nowNanos)) {
             if (effect instanceof Effect.Send send) {

@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Whom to gossip with. */
+/** Measures the selection of the peers for a round. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -31,7 +31,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class PeerSelectionBenchmark {
     private static final int FANOUT = 3;
 
-    /** Members to choose from. */
+    /** The number of members to choose from. */
     @Param({"10", "100", "1000", "10000"})
     public int members;
 
@@ -39,7 +39,7 @@ public class PeerSelectionBenchmark {
     private final PeerSelector selector = new PeerSelector();
     private Peers peers;
 
-    /** One member in ten is dead. */
+    /** Creates the members, of which one in ten is dead. */
     @Setup
     public void setUp() {
         List<GossipAddress> known = new ArrayList<>();
@@ -53,7 +53,7 @@ public class PeerSelectionBenchmark {
         peers = new Peers(known, live, dead, List.of(KnownCluster.SEED_NODE));
     }
 
-    /** One choice. */
+    /** Selects the peers for one round. */
     @Benchmark
     public PeerSelection select() {
         return selector.select(peers, FANOUT, random);

@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A whole round: choose peers, judge every member, collect what is old, write the SYN. */
+/** Measures a whole round: peer selection, failure detection, garbage collection and encoding the SYN. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -25,19 +25,19 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class RoundBenchmark {
-    /** Members known; 10,000 are more than a datagram holds. */
+    /** The number of known members. 10,000 do not fit into one datagram. */
     @Param({"10", "100", "1000", "10000"})
     public int members;
 
     private KnownCluster cluster;
 
-    /** Makes the engine know its members. */
+    /** Populates the engine with its members. */
     @Setup
     public void setUp() {
         cluster = new KnownCluster(members, 10, ProtocolVersion.V0);
     }
 
-    /** One round. */
+    /** Runs one round. */
     @Benchmark
     public List<Effect> round() {
         return cluster.round();

@@ -18,12 +18,15 @@ import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Members with datagrams of 1,232 bytes and else the defaults: one side of the network that {@code .ci/small-datagrams} lays out. */
+/**
+ * The members on one side of the network that {@code .ci/small-datagrams} creates. They limit datagrams to 1,232 bytes,
+ * and otherwise use the defaults.
+ */
 public final class SmallDatagrams {
     private static final int FIRST_PORT = 7_300;
     private static final int LARGE_KEYS = 10;
 
-    /** Kept, or its level would be forgotten. */
+    /** A strong reference, without which the logger would lose its level. */
     private static final Logger LOGGER = Logger.getLogger("io.gossip");
 
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
@@ -33,9 +36,11 @@ public final class SmallDatagrams {
     private SmallDatagrams() {}
 
     /**
-     * Prints a line for each step, the last with the deaths seen; the members run on until the process is ended.
+     * Prints a line per step, and finally the number of members that were declared dead. The members keep running until
+     * the process is terminated.
      *
-     * @param args own host, seed node, members here, members in all, seconds at rest
+     * @param args the local host, the seed node, the number of local members, the total number of members, and the idle
+     *     seconds
      */
     public static void main(String[] args) {
         LOGGER.setLevel(Level.SEVERE);

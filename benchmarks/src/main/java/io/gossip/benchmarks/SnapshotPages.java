@@ -10,27 +10,28 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads the JSON snapshot of a large state page by page over the event bus, again and again, and prints for how long each
- * page took from request to reply, the making of the page on the node's event loop and its copy for the reader included.
+ * Reads the JSON snapshot of a large state page by page over the event bus, and prints the latency per page. It
+ * includes building the page on the node's event loop and copying it for the reader.
  */
 public final class SnapshotPages {
     private static final int KEYS = 100_000;
     private static final int VALUE_BYTES = 100;
-    private static final int READINGS = 20;
+    private static final int READS = 20;
     private static final int WARM_UP = 10;
 
     private SnapshotPages() {}
 
     /**
-     * Measures and prints one line.
+     * Prints a Markdown table with one row per page size.
      *
-     * @param args bytes of a page, 131,072 if not given
-     * @throws Exception if the member cannot be started or does not answer
+     * @param args the page sizes in bytes (default: 131072)
+     * @throws Exception if the member cannot be started or does not respond
      */
     public static void main(String[] args) throws Exception {
         Vertx vertx = Vertx.vertx();
@@ -39,29 +40,32 @@ public final class SnapshotPages {
             GossipOptions options = new GossipOptions().setInitialKeyValues(keys());
             options.getNode().setListenAddress("127.0.0.1:7001").setMaxStateBytes(1L << 30);
             await(vertx.deployVerticle(new GossipVerticle(options, network.transport())));
-            JsonObject request = new JsonObject()
-                    .put("action", "snapshot")
-                    .put("page_bytes", args.length > 0 ? Integer.parseInt(args[0]) : 131_072);
-            for (int i = 0; i < WARM_UP; i++) {
-                read(vertx, request);
+            System.out.println("| page size | median | 99th percentile | maximum |\n| --- | --- | --- | --- |");
+            for (String pageBytes : args.length > 0 ? List.of(args) : List.of("131072")) {
+                measure(vertx, Integer.parseInt(pageBytes));
             }
-            List<Long> nanos = new ArrayList<>();
-            for (int i = 0; i < READINGS; i++) {
-                nanos.addAll(read(vertx, request));
-            }
-            long[] sorted = nanos.stream().mapToLong(Long::longValue).sorted().toArray();
-            System.out.printf(
-                    "%d pages of %d bytes in %d readings of %d keys: median %.2f ms, 99 %% %.2f ms, longest %.2f ms%n",
-                    sorted.length,
-                    request.getInteger("page_bytes"),
-                    READINGS,
-                    KEYS,
-                    millis(sorted, 0.5),
-                    millis(sorted, 0.99),
-                    millis(sorted, 1));
         } finally {
             await(vertx.close());
         }
+    }
+
+    private static void measure(Vertx vertx, int pageBytes) throws Exception {
+        JsonObject request = new JsonObject().put("action", "snapshot").put("page_bytes", pageBytes);
+        for (int i = 0; i < WARM_UP; i++) {
+            read(vertx, request);
+        }
+        List<Long> nanos = new ArrayList<>();
+        for (int i = 0; i < READS; i++) {
+            nanos.addAll(read(vertx, request));
+        }
+        long[] sorted = nanos.stream().mapToLong(Long::longValue).sorted().toArray();
+        System.out.printf(
+                Locale.ROOT,
+                "| %,d KiB | %.2f ms | %.2f ms | %.2f ms |%n",
+                pageBytes >> 10,
+                millis(sorted, 0.5),
+                millis(sorted, 0.99),
+                millis(sorted, 1));
     }
 
     private static List<Long> read(Vertx vertx, JsonObject request) throws Exception {

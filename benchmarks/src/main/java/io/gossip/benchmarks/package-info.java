@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Speed of the hot paths. A benchmark measures; it asserts nothing about time. */
+/** JMH benchmarks of the hot paths, and small measurement programs. They assert nothing about time. */
 @NullMarked
 package io.gossip.benchmarks;
 

@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Three members of the event bus, clustered by gossip, at hosts whose cables lose datagrams and are cut and mended again. Each sends
- * requests all the time: they have to reach exactly those that are on its side. {@code .ci/bad-network} is this.
+ * The test behind {@code .ci/bad-network}. Three event bus members run on hosts whose links lose packets, and are
+ * partitioned and healed. Each member sends requests continuously, which must reach exactly the members on its side.
  */
 public final class BadNetwork {
     private static final int HOSTS = 3;
     private static final int LOST_PERCENT = 10;
-    private static final long MOST_MILLIS = 60_000;
+    private static final long TIMEOUT_MILLIS = 60_000;
 
     private final Network network = Network.of(HOSTS);
     private final List<Member> members = new ArrayList<>();
@@ -23,56 +23,55 @@ public final class BadNetwork {
     private BadNetwork() {}
 
     /**
-     * Runs it; the exit status is 1 if something is not as it has to be.
+     * Runs the test, and exits with status 1 if it fails.
      *
-     * @param args how many times to cut each cable, or nothing to cut one once
+     * @param args how often each link is disconnected; without arguments, one link is disconnected once
      */
     public static void main(String[] args) {
         int cuts = args.length == 0 ? 1 : HOSTS * Integer.parseInt(args[0]);
         BadNetwork run = new BadNetwork();
-        if (!run.network.hasCables()) {
-            System.out.println("--- SKIPPED, no network namespaces here: the event bus in a bad network");
+        if (!run.network.isAvailable()) {
+            System.out.println("--- SKIPPED, network namespaces are not available: the event bus in a bad network");
             return;
         }
-        System.exit(run.goesOn(cuts) ? 0 : 1);
+        System.exit(run.passes(cuts) ? 0 : 1);
     }
 
-    private boolean goesOn(int cuts) {
+    private boolean passes(int cuts) {
         for (int host = 0; host < HOSTS; host++) {
             members.add(Member.start(network, Kind.GOSSIP, host, "serve+ask"));
             members.get(host).awaitDone();
         }
         Set<Integer> all = IntStream.range(0, HOSTS).boxed().collect(Collectors.toSet());
-        boolean isWell = reach("in a good network: all", all);
+        boolean passed = reach("without packet loss: all members", all);
         boolean loses = network.lose(LOST_PERCENT);
-        String loss = loses ? "while " + LOST_PERCENT + " % is lost" : "this system can lose nothing on purpose";
-        isWell = isWell && reach(loss + ": all", all);
-        for (int cut = 0; cut < cuts && isWell; cut++) {
+        String loss = loses ? "at " + LOST_PERCENT + " % packet loss" : "packet loss is not available on this system";
+        passed = passed && reach(loss + ": all members", all);
+        for (int cut = 0; cut < cuts && passed; cut++) {
             int alone = cut % HOSTS;
             Set<Integer> others = all.stream().filter(host -> host != alone).collect(Collectors.toSet());
-            isWell = network.cut(alone)
-                    && reach("host " + alone + " is cut off: the others", others)
-                    && reach("and it alone", Set.of(alone))
-                    && network.mend(alone)
-                    && reach("it is connected again: all", all);
+            passed = network.partition(alone)
+                    && reach("host " + alone + " is partitioned: the other members", others)
+                    && reach("the members on the isolated side", Set.of(alone))
+                    && network.heal(alone)
+                    && reach("after healing: all members", all);
         }
-        return isWell;
+        return passed;
     }
 
-    /** Waits until the requests of each of these reach all of them and nobody else. */
+    /** Waits until the requests of each given host reach exactly the given hosts. */
     private boolean reach(String what, Set<Integer> hosts) {
         long begin = System.currentTimeMillis();
         Set<String> servers = hosts.stream().map(network::host).collect(Collectors.toSet());
-        boolean isWell = Trio.await(
-                () -> hosts.stream().allMatch(host -> reaches(members.get(host), begin, servers)), MOST_MILLIS);
+        boolean passed = Trio.await(
+                () -> hosts.stream().allMatch(host -> reaches(members.get(host), begin, servers)), TIMEOUT_MILLIS);
         System.out.printf(
                 "--- %s reach one another%s, after %d ms%n",
-                what, isWell ? "" : ": FAILED", System.currentTimeMillis() - begin);
-        return isWell;
+                what, passed ? "" : ": FAILED", System.currentTimeMillis() - begin);
+        return passed;
     }
 
-    // By the requests of one second whose outcome is certain by now. TCP takes its time where much is lost, so a few
-    // may fail.
+    // Examines the last second of requests whose outcome is known. TCP is slow under heavy loss, so a few may fail.
     private static boolean reaches(Member member, long begin, Set<String> servers) {
         long now = System.currentTimeMillis();
         List<Request> requests = member.requestsSince(Math.max(begin, now - 2_000)).stream()
@@ -83,7 +82,7 @@ public final class BadNetwork {
                 && lost <= requests.size() / 10
                 && requests.stream()
                         .filter(request -> !request.isLost())
-                        .map(Request::who)
+                        .map(Request::outcome)
                         .collect(Collectors.toSet())
                         .equals(servers);
     }

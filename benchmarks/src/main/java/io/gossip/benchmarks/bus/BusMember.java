@@ -19,26 +19,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One member in a process of its own. Of each request that it sends it prints when, in milliseconds since 1970, and who answered; of
- * each command that it reads, how long it took or how much there is. It ends with the process that started it.
+ * An event bus member in its own process, which exits with its parent. For each request it prints the send time in
+ * epoch milliseconds and the responder. For each command on standard input it prints a duration or an amount.
  */
 public final class BusMember {
-    /** Who answered a request that nobody did. */
-    static final String NOBODY = "-";
+    /** The responder that is printed for a request without a response. */
+    static final String NO_RESPONSE = "-";
 
-    /** What lines begin with that are not about requests. */
+    /** The prefix of the lines that report the result of a command. */
     static final String DONE = "done ";
 
     private static final long PAUSE_MILLIS = 20;
-    private static final DeliveryOptions PATIENCE = new DeliveryOptions().setSendTimeout(1_000);
+    private static final DeliveryOptions DELIVERY_OPTIONS = new DeliveryOptions().setSendTimeout(1_000);
 
     private BusMember() {}
 
     /**
      * Runs a member.
      *
-     * @param args what clusters it; its host; that of the first member; whether it serves, asks, or does both: {@code serve},
-     *     {@code ask}, {@code serve+ask}
+     * @param args the cluster manager, the member's host, the first member's host, and the role: {@code serve},
+     *     {@code ask} or {@code serve+ask}
      * @throws IOException if commands cannot be read
      */
     public static void main(String[] args) throws IOException {
@@ -59,7 +59,7 @@ public final class BusMember {
         }
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-            obey(vertx, line.split(" ", -1));
+            execute(vertx, line.split(" ", -1));
         }
     }
 
@@ -74,13 +74,13 @@ public final class BusMember {
 
     private static void ask(EventBus bus) {
         long sent = System.currentTimeMillis();
-        bus.<String>request("service", "", PATIENCE)
+        bus.<String>request("service", "", DELIVERY_OPTIONS)
                 .map(Message::body)
-                .otherwise(NOBODY)
-                .onSuccess(who -> System.out.println(sent + " " + who));
+                .otherwise(NO_RESPONSE)
+                .onSuccess(responder -> System.out.println(sent + " " + responder));
     }
 
-    private static void obey(Vertx vertx, String[] command) {
+    private static void execute(Vertx vertx, String[] command) {
         long begin = System.nanoTime();
         switch (command[0]) {
             case "register-in-turn" -> {
@@ -105,7 +105,7 @@ public final class BusMember {
                 done(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
                 System.exit(0);
             }
-            default -> throw new IllegalArgumentException("there is no command " + command[0]);
+            default -> throw new IllegalArgumentException("Unknown command: " + command[0]);
         }
         done(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
     }

@@ -14,14 +14,15 @@ import java.util.function.Predicate;
 import java.util.jar.JarFile;
 
 /**
- * Vert.x's event bus on gossip and on Hazelcast, each with its defaults: a client sends a request every 20 ms to a service on two
- * other members, to which things happen. Each of them happens to a cluster of its own. Prints one table; takes a quarter of an hour, and needs what {@link Loopback} does.
+ * Compares the Vert.x event bus on gossip and on Hazelcast under faults. A client sends a request every 20 ms to a
+ * service on two other members, and each fault is injected into a new cluster. It has the requirements of
+ * {@link Loopback}.
  *
- * <p>{@code java -cp benchmarks.jar io.gossip.benchmarks.bus.BusSideBySide}
+ * <p>{@code benchmarks/record event-bus} runs it.
  */
 public final class BusSideBySide {
-    /** Hazelcast bears a minute of silence. */
-    private static final long MOST_MILLIS = 90_000;
+    /** Longer than Hazelcast's heartbeat timeout of one minute. */
+    private static final long TIMEOUT_MILLIS = 90_000;
 
     private final Table table = new Table();
     private final Hosts network;
@@ -32,9 +33,9 @@ public final class BusSideBySide {
     }
 
     /**
-     * Runs all, and prints the table.
+     * Runs all measurements and prints a Markdown table.
      *
-     * @param args {@code GOSSIP} or {@code HAZELCAST}, to measure that alone
+     * @param args {@code GOSSIP} or {@code HAZELCAST}, to measure only that side
      * @throws IOException if the jar cannot be read
      */
     public static void main(String[] args) throws IOException {
@@ -53,7 +54,7 @@ public final class BusSideBySide {
                 trio -> registrations(trio, kind),
                 trio -> crash(trio, kind),
                 trio -> freeze(trio, kind),
-                trio -> orderlyStop(trio, kind),
+                trio -> gracefulStop(trio, kind),
                 trio -> rollingRestart(trio, kind),
                 trio -> partition(trio, kind));
         for (Consumer<Trio> run : runs) {
@@ -64,7 +65,7 @@ public final class BusSideBySide {
             }
         }
         put("start of the first member, JVM included", kind, seconds(median(first)));
-        put("start of a further member, JVM included", kind, seconds(median(next)));
+        put("start of another member, JVM included", kind, seconds(median(next)));
         put("closing a member", kind, seconds(closeMillis));
     }
 
@@ -83,25 +84,28 @@ public final class BusSideBySide {
 
     private void registrations(Trio trio, Kind kind) {
         Member client = trio.member(0);
-        put("heap in use of a member of three", kind, client.obey("heap") + " MiB");
-        client.obey("register-in-turn 100"); // warms up
-        put("500 registrations, one after the other", kind, seconds(client.obey("register-in-turn 500")));
-        put("500 registrations at once", kind, seconds(client.obey("register-at-once 500")));
-        put("20,000 registrations at once", kind, seconds(client.obey("register-at-once 20000")));
-        put("heap in use with these", kind, client.obey("heap") + " MiB");
+        put("heap per member", kind, client.execute("heap") + " MiB");
+        client.execute("register-in-turn 100"); // warm-up
+        put("500 registrations, one after the other", kind, seconds(client.execute("register-in-turn 500")));
+        put("500 registrations at once", kind, seconds(client.execute("register-at-once 500")));
+        put("20,000 registrations at once", kind, seconds(client.execute("register-at-once 20000")));
+        put("heap per member with these registrations", kind, client.execute("heap") + " MiB");
     }
 
     private void crash(Trio trio, Kind kind) {
-        put("requests lost when a server is killed", kind, trio.lossBy(trio.member(2)::kill, MOST_MILLIS));
+        put("requests lost: a server is killed", kind, trio.lossBy(trio.member(2)::kill, TIMEOUT_MILLIS));
     }
 
     private void freeze(Trio trio, Kind kind) {
-        Loss loss = trio.lossBy(() -> trio.member(2).signal("STOP"), MOST_MILLIS);
-        put("… is frozen", kind, loss);
+        Loss loss = trio.lossBy(() -> trio.member(2).signal("STOP"), TIMEOUT_MILLIS);
+        put("requests lost: a server is frozen", kind, loss);
     }
 
-    private void orderlyStop(Trio trio, Kind kind) {
-        put("… stops in good order", kind, trio.lossBy(() -> closeMillis = trio.leave(2), MOST_MILLIS));
+    private void gracefulStop(Trio trio, Kind kind) {
+        put(
+                "requests lost: a server leaves gracefully",
+                kind,
+                trio.lossBy(() -> closeMillis = trio.leave(2), TIMEOUT_MILLIS));
     }
 
     private void rollingRestart(Trio trio, Kind kind) {
@@ -112,31 +116,31 @@ public final class BusSideBySide {
                         trio.startAgain(server);
                     }
                 },
-                MOST_MILLIS);
-        put("… both servers are restarted, one after the other", kind, loss);
+                TIMEOUT_MILLIS);
+        put("requests lost: rolling restart of both servers", kind, loss);
     }
 
     private void partition(Trio trio, Kind kind) {
-        put("… is cut off", kind, trio.lossBy(() -> network.cut(2), MOST_MILLIS));
+        put("requests lost: a server is partitioned", kind, trio.lossBy(() -> network.partition(2), TIMEOUT_MILLIS));
         long begin = System.currentTimeMillis();
-        Loss loss = trio.lossBy(() -> network.mend(2), MOST_MILLIS);
-        boolean isBack = trio.awaitAnswersOf(
-                Set.of(network.host(1), network.host(2)), begin + MOST_MILLIS - System.currentTimeMillis());
+        Loss loss = trio.lossBy(() -> network.heal(2), TIMEOUT_MILLIS);
+        boolean isBack = trio.awaitResponsesFrom(
+                Set.of(network.host(1), network.host(2)), begin + TIMEOUT_MILLIS - System.currentTimeMillis());
         long back = trio.member(0).requestsSince(begin).stream()
-                .filter(request -> request.who().equals(network.host(2)))
+                .filter(request -> request.outcome().equals(network.host(2)))
                 .mapToLong(request -> request.sentMillis() - begin)
                 .min()
-                .orElse(MOST_MILLIS);
-        put("… is connected again", kind, loss);
+                .orElse(TIMEOUT_MILLIS);
+        put("requests lost: the partition heals", kind, loss);
         put(
-                "that server answers again",
+                "that server responds again",
                 kind,
-                isBack ? "after " + seconds(back) : "not within " + seconds(MOST_MILLIS));
+                isBack ? "after " + seconds(back) : "not within " + seconds(TIMEOUT_MILLIS));
     }
 
-    /** How much each adds to Vert.x, compressed as in a jar. */
+    /** Reports the compressed size of the classes that each side adds to Vert.x. */
     private void sizes() throws IOException {
-        String row = "classes beside Vert.x, compressed";
+        String row = "classes in addition to Vert.x, compressed";
         put(row, Kind.GOSSIP, size(name -> name.matches("io/gossip/(core|transport|cluster)/.*|.*zstd.*")));
         put(row, Kind.HAZELCAST, size(name -> name.contains("hazelcast") && !name.startsWith("io/gossip")));
     }

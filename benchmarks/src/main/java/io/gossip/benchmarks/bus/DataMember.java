@@ -26,17 +26,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * One member that uses Vert.x's shared data as it is told, and answers each command with a number. Under load it prints of each
- * operation when it began and how many milliseconds it took. It ends with its input.
+ * A member that executes shared data commands from standard input and prints a number for each. Under load, it prints
+ * the start time and the milliseconds of each operation. It exits when its input ends.
  */
 public final class DataMember {
-    /** The answer to a command that failed. */
+    /** The result of a failed command. */
     static final long FAILED = -1;
 
     static final List<String> OPERATIONS = List.of("incrementAndGet", "putIfAbsent", "get", "getLock");
 
     private static final long PAUSE_MILLIS = 20;
-    private static final long PATIENCE_MILLIS = 100_000;
+    private static final long TIMEOUT_MILLIS = 100_000;
     private static final int IN_FLIGHT = 200;
 
     /** On two cores the common pool has one thread by default, and Hazelcast then starts a thread for each operation. */
@@ -64,7 +64,7 @@ public final class DataMember {
     /**
      * Runs a member.
      *
-     * @param args what clusters it; its host; that of another member
+     * @param args the cluster manager, the member's host, and the host of another member
      * @throws IOException if commands cannot be read
      */
     public static void main(String[] args) throws IOException {
@@ -81,7 +81,7 @@ public final class DataMember {
         System.out.println(BusMember.DONE + 0);
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-            System.out.println(BusMember.DONE + member.obey(line.split(" ", -1)));
+            System.out.println(BusMember.DONE + member.execute(line.split(" ", -1)));
         }
         Runtime.getRuntime().halt(0);
     }
@@ -95,10 +95,10 @@ public final class DataMember {
 
     /** {@return whether a member sees all three members and can write} */
     static boolean isWorking(Member member) {
-        return member.obey("members") == 3 && member.obey("add 0") != FAILED;
+        return member.execute("members") == 3 && member.execute("add 0") != FAILED;
     }
 
-    private long obey(String[] command) {
+    private long execute(String[] command) {
         return switch (command[0]) {
             case "members" -> manager.getNodes().size();
             case "leads" -> leads() ? 1 : 0;
@@ -126,7 +126,7 @@ public final class DataMember {
             }
             case "rest" -> {
                 isLoaded = false;
-                Trio.await(() -> open.get() == 0, 2 * PATIENCE_MILLIS);
+                Trio.await(() -> open.get() == 0, 2 * TIMEOUT_MILLIS);
                 yield 0;
             }
             case "heap" -> {
@@ -135,11 +135,11 @@ public final class DataMember {
             }
             case "threads" -> ManagementFactory.getThreadMXBean().getThreadCount();
             case "leave" -> vertx.close().map(0L).await();
-            default -> throw new IllegalArgumentException("there is no command " + command[0]);
+            default -> throw new IllegalArgumentException("Unknown command: " + command[0]);
         };
     }
 
-    /** In Hazelcast the oldest member does. */
+    /** Returns whether this member is the leader. In Hazelcast, that is the oldest member. */
     private boolean leads() {
         if (manager instanceof GossipClusterManager gossip) {
             GossipNode node = Objects.requireNonNull(gossip.node());
@@ -152,12 +152,12 @@ public final class DataMember {
 
     private static long outcome(Future<Long> operation) {
         return operation
-                .timeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .otherwise(FAILED)
                 .await();
     }
 
-    /** Nobody else wants the same lock or key. */
+    /** Performs an uncontended operation: no other caller uses the same lock or key. */
     private Future<?> perform(String operation) {
         long number = keys.incrementAndGet();
         return switch (operation) {
@@ -173,7 +173,7 @@ public final class DataMember {
         };
     }
 
-    /** {@return how many nanoseconds each operation took that succeeded} */
+    /** {@return the nanoseconds that each successful operation took} */
     private List<Long> measure(String operation, int inFlight, long millis) {
         List<Long> nanos = Collections.synchronizedList(new ArrayList<>());
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
@@ -206,9 +206,9 @@ public final class DataMember {
             return;
         }
         long begin = System.currentTimeMillis();
-        perform(operation).timeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).onComplete(done -> {
+        perform(operation).timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).onComplete(done -> {
             System.out.println(begin + " "
-                    + (done.succeeded() ? Long.toString(System.currentTimeMillis() - begin) : BusMember.NOBODY));
+                    + (done.succeeded() ? Long.toString(System.currentTimeMillis() - begin) : BusMember.NO_RESPONSE));
             vertx.setTimer(PAUSE_MILLIS, timer -> load(operation));
         });
     }

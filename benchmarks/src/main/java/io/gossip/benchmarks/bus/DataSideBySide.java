@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Compares Vert.x's locks, counters and maps on gossip and on Hazelcast under faults, with three new processes for each trial. Prints
- * one table, and needs what {@link Loopback} needs. {@link DataSpeed} measures throughput and latency.
+ * Compares Vert.x's locks, counters and maps on gossip and on Hazelcast under faults, with three new processes for each
+ * trial. It has the requirements of {@link Loopback}. {@link DataSpeed} measures throughput and latency.
  *
- * <p>{@code java -cp benchmarks.jar io.gossip.benchmarks.bus.DataSideBySide}
+ * <p>{@code benchmarks/record consistent-faults} runs it.
  */
 public final class DataSideBySide {
-    private static final long MOST_MILLIS = 120_000;
+    private static final long TIMEOUT_MILLIS = 120_000;
     private static final int ROLLING_ROUNDS = 2;
 
     private enum Trial {
@@ -39,30 +39,30 @@ public final class DataSideBySide {
     }
 
     /**
-     * Runs the trials, and prints the table.
+     * Runs the trials and prints a Markdown table.
      *
-     * @param args to run less than all: {@code GOSSIP} or {@code HAZELCAST}; {@code KILL}, {@code FREEZE}, {@code
-     *     ROLLING} or {@code CUT}
+     * @param args optional filters: {@code GOSSIP} or {@code HAZELCAST}, and {@code KILL}, {@code FREEZE},
+     *     {@code ROLLING} or {@code CUT}
      * @throws IOException if the jar cannot be read
      */
     public static void main(String[] args) throws IOException {
-        List<String> words = new ArrayList<>(List.of(args));
-        List<Trial> trials = chosen(Trial.values(), words);
-        List<Kind> kinds = chosen(Kind.values(), words);
-        if (!words.isEmpty()) {
-            throw new IllegalArgumentException(
-                    words + " is none of " + List.of(Kind.values()) + " and " + List.of(Trial.values()));
+        List<String> arguments = new ArrayList<>(List.of(args));
+        List<Trial> trials = chosen(Trial.values(), arguments);
+        List<Kind> kinds = chosen(Kind.values(), arguments);
+        if (!arguments.isEmpty()) {
+            throw new IllegalArgumentException(arguments + " are unknown arguments. Use " + List.of(Kind.values())
+                    + " and " + List.of(Trial.values()));
         }
         Table table = new Table();
         Hosts loopback = new Loopback();
         for (Trial trial : trials) {
             for (Kind kind : kinds) {
-                // Gossip leaves the address of its outgoing connections to the system, so only a cable cuts them.
+                // gossip does not bind its outgoing connections, so only disconnecting a link partitions them.
                 Hosts hosts = trial == Trial.CUT && kind == Kind.GOSSIP ? Network.of(3) : loopback;
                 new DataSideBySide(table, kind, hosts).run(trial);
             }
         }
-        String row = "classes beside Vert.x, compressed";
+        String row = "classes in addition to Vert.x, compressed";
         table.put(
                 row,
                 Kind.GOSSIP,
@@ -72,9 +72,10 @@ public final class DataSideBySide {
         table.print();
     }
 
-    /** Takes those that are named out of the words; all if none is. */
-    private static <E extends Enum<E>> List<E> chosen(E[] all, List<String> words) {
-        List<E> named = Stream.of(all).filter(one -> words.remove(one.name())).toList();
+    /** Removes the named constants from the arguments and returns them, or returns all constants if none is named. */
+    private static <E extends Enum<E>> List<E> chosen(E[] all, List<String> arguments) {
+        List<E> named =
+                Stream.of(all).filter(one -> arguments.remove(one.name())).toList();
         return named.isEmpty() ? List.of(all) : named;
     }
 
@@ -83,7 +84,7 @@ public final class DataSideBySide {
             for (int host = 0; host < 3; host++) {
                 members.add(start(host, 0));
             }
-            awaitWhole();
+            awaitCluster();
             switch (trial) {
                 case KILL -> loseLeader("leader killed", Member::kill);
                 case FREEZE -> loseLeader("leader frozen", leader -> leader.signal("STOP"));
@@ -101,24 +102,24 @@ public final class DataSideBySide {
         return member;
     }
 
-    private void awaitWhole() {
-        await("one cluster that counts", () -> members.stream().allMatch(DataMember::isWorking));
+    private void awaitCluster() {
+        await("a working cluster", () -> members.stream().allMatch(DataMember::isWorking));
     }
 
     private void await(String what, BooleanSupplier condition) {
-        if (!Trio.await(condition, MOST_MILLIS)) {
-            throw new IllegalStateException(kind + ": waited in vain for " + what);
+        if (!Trio.await(condition, TIMEOUT_MILLIS)) {
+            throw new IllegalStateException(kind + ": timed out waiting for " + what);
         }
     }
 
     private Member leader() {
         return members.stream()
-                .filter(member -> member.obey("leads") == 1)
+                .filter(member -> member.execute("leads") == 1)
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** Waits until each of them has done some hundred operations more. */
+    /** Waits until each member has completed another 300 operations. */
     private void awaitWork(List<Member> workers) {
         long begin = System.currentTimeMillis();
         await(
@@ -128,7 +129,7 @@ public final class DataSideBySide {
     }
 
     private void loseLeader(String row, Consumer<Member> fault) {
-        members.forEach(member -> member.obey("load"));
+        members.forEach(member -> member.execute("load"));
         awaitWork(members);
         Member leader = leader();
         List<Member> others =
@@ -136,42 +137,44 @@ public final class DataSideBySide {
         long begin = System.currentTimeMillis();
         fault.accept(leader);
         awaitWork(others);
-        others.forEach(member -> member.obey("rest"));
+        others.forEach(member -> member.execute("rest"));
         report(row, others, begin);
     }
 
-    /** The next one stops as soon as the one before has started. Each finishes its own operations first, as a server would. */
+    /**
+     * Stops each member as soon as the previous one has started. Like a server, each finishes its own operations first.
+     */
     private void rollingRestart() {
-        members.forEach(member -> member.obey("load"));
+        members.forEach(member -> member.execute("load"));
         awaitWork(members);
         List<Member> all = new ArrayList<>(members);
         long begin = System.currentTimeMillis();
         for (int turn = 0; turn < 3 * ROLLING_ROUNDS; turn++) {
             int host = turn % 3;
-            members.get(host).obey("rest");
-            members.get(host).obey("leave");
+            members.get(host).execute("rest");
+            members.get(host).execute("leave");
             members.get(host).kill();
             members.set(host, start(host, (host + 1) % 3));
-            members.get(host).obey("load");
+            members.get(host).execute("load");
             all.add(members.get(host));
         }
         awaitWork(members);
-        members.forEach(member -> member.obey("rest"));
-        report("all restarted in turn, twice", all, begin);
+        members.forEach(member -> member.execute("rest"));
+        report("two rolling restarts", all, begin);
     }
 
     private void report(String row, List<Member> workers, long beginMillis) {
-        // With those that were under way.
+        // Includes the operations that were in flight at the fault.
         List<Request> all = workers.stream()
                 .flatMap(member -> member.requestsSince(beginMillis - 500).stream())
                 .toList();
         long longest = all.stream()
                 .filter(request -> !request.isLost())
-                .mapToLong(request -> Long.parseLong(request.who()))
+                .mapToLong(request -> Long.parseLong(request.outcome()))
                 .max()
                 .orElseThrow();
         table.put(
-                row + ": operations failed; the longest other",
+                row + ": failed operations; slowest success",
                 kind,
                 String.format(
                         Locale.ROOT,
@@ -182,33 +185,35 @@ public final class DataSideBySide {
     }
 
     private void cut() {
-        members.get(0).obey("add 100");
-        Trio.await(() -> false, 3_000); // for the copies
-        Member apart = leader();
-        int host = members.indexOf(apart);
+        members.get(0).execute("add 100");
+        Trio.await(() -> false, 3_000); // lets Hazelcast write its backups
+        Member isolated = leader();
+        int host = members.indexOf(isolated);
         Member other = members.get((host + 1) % 3);
-        if (!hosts.cut(host)) {
-            throw new IllegalStateException("the network cannot be cut");
+        if (!hosts.partition(host)) {
+            throw new IllegalStateException("Cannot partition the network. This needs root, Linux and iproute2.");
         }
-        List<Member> sides = List.of(other, apart);
-        await("both sides to notice", () -> other.obey("members") == 2 && apart.obey("members") == 1);
+        List<Member> sides = List.of(other, isolated);
+        await(
+                "both sides to detect the partition",
+                () -> other.execute("members") == 2 && isolated.execute("members") == 1);
         table.put(
-                "leader cut off: sides that get one lock",
+                "leader partitioned: sides that get the same lock",
                 kind,
-                sides.stream().filter(side -> side.obey("lock") == 1).count());
+                sides.stream().filter(side -> side.execute("lock") == 1).count());
         table.put(
-                "… that win one `putIfAbsent`",
+                "leader partitioned: sides that win the same `putIfAbsent`",
                 kind,
-                sides.stream().filter(side -> side.obey("win") == 1).count());
+                sides.stream().filter(side -> side.execute("win") == 1).count());
         int confirmed = 100
-                + (other.obey("add 10") == DataMember.FAILED ? 0 : 10)
-                + (apart.obey("add 20") == DataMember.FAILED ? 0 : 20);
-        hosts.mend(host);
-        awaitWhole();
-        Trio.await(() -> false, 10_000); // Hazelcast merges data after members
+                + (other.execute("add 10") == DataMember.FAILED ? 0 : 10)
+                + (isolated.execute("add 20") == DataMember.FAILED ? 0 : 20);
+        hosts.heal(host);
+        awaitCluster();
+        Trio.await(() -> false, 10_000); // Hazelcast merges the data later than the membership.
         table.put(
-                "… add 10 and 20 to 100: confirmed; counted after healing",
+                "leader partitioned: acknowledged counter value; value after healing",
                 kind,
-                confirmed + "; " + other.obey("add 0"));
+                confirmed + "; " + other.execute("add 0"));
     }
 }

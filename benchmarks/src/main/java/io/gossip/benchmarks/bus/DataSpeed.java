@@ -41,11 +41,12 @@ public final class DataSpeed {
         }
 
         long measure(String measurement, int round, long millis) {
-            List<Member> followers =
-                    members.stream().filter(member -> member.obey("leads") == 0).toList();
+            List<Member> followers = members.stream()
+                    .filter(member -> member.execute("leads") == 0)
+                    .toList();
             Member member = followers.get(round % followers.size());
-            long sample = member.obey(measurement + " " + millis);
-            if (sample == DataMember.FAILED || member.obey("clear") == DataMember.FAILED) {
+            long sample = member.execute(measurement + " " + millis);
+            if (sample == DataMember.FAILED || member.execute("clear") == DataMember.FAILED) {
                 throw new IllegalStateException("An operation failed on " + name + " while measuring " + measurement);
             }
             return sample;
@@ -66,7 +67,7 @@ public final class DataSpeed {
 
         long largest(String command) {
             return members.stream()
-                    .mapToLong(member -> member.obey(command))
+                    .mapToLong(member -> member.execute(command))
                     .max()
                     .orElseThrow();
         }
@@ -86,7 +87,7 @@ public final class DataSpeed {
         String classPath = System.getProperty("java.class.path");
         // Hazelcast needs addresses that an interface has, which are the first three.
         Side hazelcast = new Side("Hazelcast", Kind.HAZELCAST, classPath, hosts, 0);
-        Side current = new Side("this version", Kind.GOSSIP, classPath, hosts, MEMBERS);
+        Side current = new Side("gossip", Kind.GOSSIP, classPath, hosts, MEMBERS);
         Side release = new Side(args[0], Kind.GOSSIP, args[1], hosts, 2 * MEMBERS);
         List<Side> sides = List.of(current, release, hazelcast);
 

@@ -3,17 +3,19 @@ package io.gossip.benchmarks.bus;
 
 import java.util.List;
 
-/** Where members run, numbered from 0. */
+/** The hosts on which members run, numbered from 0. */
 interface Hosts {
     /** {@return the address of a host} */
     String host(int i);
 
-    /** {@return a command that runs at a host} */
+    /** {@return the command, wrapped so that it runs on a host} */
     List<String> at(int i, List<String> command);
 
-    /** Lets nothing pass between a host and the others, and closes no connection; returns whether that could be done. */
-    boolean cut(int i);
+    /**
+     * Drops all packets between a host and the others without closing connections, and returns whether that succeeded.
+     */
+    boolean partition(int i);
 
-    /** Ends a cut; returns whether that could be done. */
-    boolean mend(int i);
+    /** Heals a partition, and returns whether that succeeded. */
+    boolean heal(int i);
 }

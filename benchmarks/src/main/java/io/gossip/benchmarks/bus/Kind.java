@@ -6,29 +6,30 @@ import io.gossip.cluster.GossipClusterManager;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 
-/** What clusters Vert.x, each with its defaults unless the environment has settings for gossip. */
+/** The cluster managers under test. Each has its defaults, unless the environment has settings for gossip. */
 enum Kind {
     GOSSIP {
         @Override
-        ClusterManager manager(String host, String first) {
+        ClusterManager manager(String host, String seedHost) {
             return new GossipClusterManager(GossipNodeOptions.ofProcess()
                     .setListenAddress(host + ":" + GOSSIP_PORT)
-                    .addSeedNode(first + ":" + GOSSIP_PORT));
+                    .addSeedNode(seedHost + ":" + GOSSIP_PORT));
         }
     },
     HAZELCAST {
         @Override
-        ClusterManager manager(String host, String first) {
-            System.setProperty("hazelcast.socket.bind.any", "false"); // or a cut would miss its connections
-            // Else it looks for the other side of a cut after five minutes.
+        ClusterManager manager(String host, String seedHost) {
+            System.setProperty(
+                    "hazelcast.socket.bind.any", "false"); // Otherwise a partition would miss its connections.
+            // By default, Hazelcast looks for the other side of a partition only after five minutes.
             System.setProperty("hazelcast.merge.first.run.delay.seconds", "10");
             System.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
-            return HazelcastOnTcp.manager(host, first);
+            return HazelcastOnTcp.manager(host, seedHost);
         }
     };
 
     private static final int GOSSIP_PORT = 17_280;
 
-    /** A cluster manager at one host that finds the others through the first one's. */
-    abstract ClusterManager manager(String host, String first);
+    /** Creates a cluster manager on a host that joins through the seed host. */
+    abstract ClusterManager manager(String host, String seedHost);
 }

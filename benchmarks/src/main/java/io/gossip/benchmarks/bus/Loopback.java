@@ -4,17 +4,14 @@ package io.gossip.benchmarks.bus;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Hosts that are addresses of the loopback, in a network namespace of its own, so that nothing can leave it. Needs root, Linux and
- * iproute2.
- */
+/** Hosts that are loopback addresses in an isolated network namespace. It needs root, Linux and iproute2. */
 final class Loopback implements Hosts {
     private static final String NAME = "loopback-" + ProcessHandle.current().pid();
 
-    /** Makes it; it goes with this process. */
+    /** Creates the namespace, which is deleted when this process exits. */
     Loopback() {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Network.ip("netns del " + NAME)));
-        // The rule that delivers to local addresses has to come after those that cut.
+        // The rule for local delivery must come after the rules that partition the network.
         boolean built = Network.ip("netns add " + NAME)
                 && ip("link set lo up")
                 && ip("rule add pref 100 lookup local")
@@ -23,7 +20,7 @@ final class Loopback implements Hosts {
             built = ip("address add " + host(i) + "/32 dev lo");
         }
         if (!built) {
-            throw new IllegalStateException("cannot make a network namespace: that needs root, Linux and iproute2");
+            throw new IllegalStateException("Cannot create a network namespace. This needs root, Linux and iproute2.");
         }
     }
 
@@ -38,14 +35,16 @@ final class Loopback implements Hosts {
                 .toList();
     }
 
-    /** Whole only for programs that bind their outgoing connections to their host's address. */
+    /**
+     * Partitions a host. This is complete only for programs that bind their outgoing connections to the host's address.
+     */
     @Override
-    public boolean cut(int i) {
+    public boolean partition(int i) {
         return rules("add", i);
     }
 
     @Override
-    public boolean mend(int i) {
+    public boolean heal(int i) {
         return rules("del", i);
     }
 

@@ -11,14 +11,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A {@link BusMember} as seen by who started it. */
+/** Starts and controls the process of a {@link BusMember} or {@link DataMember}, and collects its output. */
 final class Member {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
 
-    /** One request: when it was sent, in milliseconds since 1970, and who answered. */
-    record Request(long sentMillis, String who) {
+    /**
+     * A request, with its send time in epoch milliseconds and its outcome: the responder of a {@link BusMember}, or the
+     * milliseconds of a {@link DataMember}.
+     */
+    record Request(long sentMillis, String outcome) {
         boolean isLost() {
-            return who.equals(BusMember.NOBODY);
+            return outcome.equals(BusMember.NO_RESPONSE);
         }
     }
 
@@ -29,21 +32,21 @@ final class Member {
 
     private Member(Process process) {
         this.process = process;
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly)); // also of a frozen one
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly)); // also ends a frozen process
         commands = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
         Thread reader = new Thread(() -> read(process.inputReader(StandardCharsets.UTF_8)), "member");
         reader.setDaemon(true);
         reader.start();
     }
 
-    /** Starts one at a host of a network; see {@link BusMember#main} for the role. */
+    /** Starts a member on a host. See {@link BusMember#main} for the role. */
     static Member start(Hosts network, Kind kind, int host, String role) {
         List<String> jvmOptions = List.of("-cp", System.getProperty("java.class.path"));
         return start(
                 network, host, jvmOptions, BusMember.class, kind.name(), network.host(host), network.host(0), role);
     }
 
-    /** Starts a program that prints as a {@link BusMember} does. */
+    /** Starts a program whose output has the format of {@link BusMember}. */
     static Member start(Hosts network, int host, List<String> jvmOptions, Class<?> program, String... arguments) {
         List<String> command = new ArrayList<>(
                 List.of(ProcessHandle.current().info().command().orElse("java"), "-XX:+UseSerialGC", "-Xmx512m"));
@@ -73,16 +76,16 @@ final class Member {
                 }
             }
         } catch (IOException killed) {
-            // Then there is nothing more to read.
+            // The process has ended, so there is no more output.
         }
     }
 
-    /** {@return what it says of the command before, or of its start} */
+    /** {@return the result of the last command, or of the start} */
     long awaitDone() {
         try {
-            Long amount = done.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            Long amount = done.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (amount == null) {
-                throw new IllegalStateException("a member says nothing for " + PATIENCE_SECONDS + " s");
+                throw new IllegalStateException("A member did not respond within " + TIMEOUT_SECONDS + " s");
             }
             return amount;
         } catch (InterruptedException e) {
@@ -90,12 +93,12 @@ final class Member {
         }
     }
 
-    long obey(String command) {
+    long execute(String command) {
         commands.println(command);
         return awaitDone();
     }
 
-    /** {@return its requests sent from a moment on whose outcome is known} */
+    /** {@return the completed requests that were sent at or after the given time} */
     List<Request> requestsSince(long millis) {
         synchronized (requests) {
             return requests.stream()
@@ -114,7 +117,7 @@ final class Member {
         }
     }
 
-    /** Waits for the end of one that leaves or was killed. */
+    /** Waits until a member that is leaving or was killed has exited. */
     void awaitEnd() {
         try {
             process.waitFor();

@@ -6,22 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Some hosts on one switch. Each is a network namespace, with an address that is reserved for documentation, so that its cable
- * can be cut and can lose datagrams. Needs root, Linux and iproute2, and nft to lose something.
+ * Hosts on a virtual switch, whose links can be disconnected and can lose packets. Each host is a network namespace
+ * with an address that is reserved for documentation. It needs root, Linux and iproute2, and nft for packet loss.
  */
 final class Network implements Hosts {
     private static final String PREFIX = "bus-" + ProcessHandle.current().pid() + "-";
     private static final String SWITCH = PREFIX + "switch";
 
     private final int hosts;
-    private final boolean hasCables;
+    private final boolean isAvailable;
 
-    private Network(int hosts, boolean hasCables) {
+    private Network(int hosts, boolean isAvailable) {
         this.hosts = hosts;
-        this.hasCables = hasCables;
+        this.isAvailable = isAvailable;
     }
 
-    /** Makes one, which goes with this process. */
+    /** Creates a network, which is deleted when this process exits. */
     static Network of(int hosts) {
         Network wanted = new Network(hosts, true);
         Runtime.getRuntime().addShutdownHook(new Thread(wanted::remove));
@@ -39,17 +39,17 @@ final class Network implements Hosts {
                     && ip("-n " + host + " addr add " + host(i) + "/24 dev cable")
                     && ip("-n " + host + " link set lo up")
                     && ip("-n " + host + " link set cable up")
-                    // The same on every machine, whatever congestion control it prefers.
+                    // Use the same congestion control on every machine.
                     && ip("-n " + host + " route change 192.0.2.0/24 dev cable congctl reno")
                     && ip("-n " + SWITCH + " link set to-" + i + " up")
-                    && mend(i);
+                    && heal(i);
         }
         return built;
     }
 
-    /** {@return whether this system let us make it} */
-    boolean hasCables() {
-        return hasCables;
+    /** {@return whether the network could be created on this system} */
+    boolean isAvailable() {
+        return isAvailable;
     }
 
     @Override
@@ -64,18 +64,18 @@ final class Network implements Hosts {
         return whole;
     }
 
-    /** Takes a cable out of the switch; the host does not see that. */
+    /** Detaches a link from the switch. The host does not notice that. */
     @Override
-    public boolean cut(int i) {
+    public boolean partition(int i) {
         return ip("-n " + SWITCH + " link set to-" + i + " nomaster");
     }
 
     @Override
-    public boolean mend(int i) {
+    public boolean heal(int i) {
         return ip("-n " + SWITCH + " link set to-" + i + " master switch");
     }
 
-    /** Has all hosts lose some of what comes by their cables; returns whether this system can do that. */
+    /** Makes all hosts drop a share of their incoming packets, and returns whether this system supports that. */
     boolean lose(int percent) {
         boolean loses = true;
         for (int i = 0; i < hosts && loses; i++) {

@@ -11,14 +11,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** A client and two servers, one at each host of a network. */
+/** A cluster of one client and two servers, each on its own host. */
 final class Trio implements AutoCloseable {
-    /** So long no request may be lost until all is well again; the last ones wait for a second. */
-    private static final long CALM_MILLIS = 3_000;
+    /**
+     * The cluster has recovered once no request was lost for this long. It includes the request timeout of one second.
+     */
+    private static final long RECOVERED_AFTER_MILLIS = 3_000;
 
     private static final long START_MILLIS = 60_000;
 
-    /** For Hazelcast to move its partitions, and for gossip to learn the rhythm of heartbeats. */
+    /** The time for Hazelcast to migrate its partitions, and for gossip to learn the heartbeat intervals. */
     private static final long SETTLE_MILLIS = 10_000;
 
     private final Hosts network;
@@ -32,9 +34,9 @@ final class Trio implements AutoCloseable {
         for (int host = 0; host < 3; host++) {
             members.add(start(host));
         }
-        if (!awaitAnswersOf(Set.of(network.host(1), network.host(2)), START_MILLIS)) {
+        if (!awaitResponsesFrom(Set.of(network.host(1), network.host(2)), START_MILLIS)) {
             close();
-            throw new IllegalStateException("the members on " + kind + " do not reach one another");
+            throw new IllegalStateException("The members on " + kind + " did not form a cluster");
         }
         long begin = System.currentTimeMillis();
         await(() -> System.currentTimeMillis() - begin > SETTLE_MILLIS, START_MILLIS);
@@ -46,7 +48,7 @@ final class Trio implements AutoCloseable {
         return member;
     }
 
-    /** {@return how long each start took, from that of the JVM until it was on the bus} */
+    /** {@return for each member, the time from the start of its JVM until it had joined the event bus} */
     List<Long> startMillis() {
         return startMillis;
     }
@@ -55,9 +57,9 @@ final class Trio implements AutoCloseable {
         return members.get(host);
     }
 
-    /** Stops a server in good order; returns how long that took. */
+    /** Stops a server gracefully, and returns the milliseconds that it took. */
     long leave(int host) {
-        long millis = members.get(host).obey("leave");
+        long millis = members.get(host).execute("leave");
         members.get(host).awaitEnd();
         return millis;
     }
@@ -67,30 +69,30 @@ final class Trio implements AutoCloseable {
     }
 
     /**
-     * What a fault cost the client.
+     * The requests that the client lost because of a fault.
      *
-     * @param lost how many requests nobody answered
-     * @param lastMillis when the last of them was sent, after the fault; 0 if there was none
-     * @param isOver whether none was lost any more when the measurement ended
+     * @param lost the number of requests without a response
+     * @param lastMillis the time from the fault until the last of them was sent, or 0 if there was none
+     * @param isOver whether the losses had stopped when the measurement ended
      */
     record Loss(int lost, long lastMillis, boolean isOver) {
         @Override
         public String toString() {
             String time = String.format(Locale.ROOT, "%.1f s", lastMillis / 1e3);
-            return lost == 0 ? "0" : lost + (isOver ? " in " + time : " in " + time + ", and on");
+            return lost == 0 ? "0" : lost + (isOver ? " in " + time : " in " + time + ", ongoing");
         }
     }
 
-    /** Does something to the cluster, and waits until no request is lost any more. */
-    Loss lossBy(Runnable fault, long mostMillis) {
+    /** Injects a fault, and waits until requests are no longer lost. */
+    Loss lossBy(Runnable fault, long timeoutMillis) {
         long begin = System.currentTimeMillis();
         fault.run();
         long end = System.currentTimeMillis();
         boolean isOver = await(
                 () -> System.currentTimeMillis()
                                 - Math.max(end, begin + lossSince(begin).lastMillis())
-                        > CALM_MILLIS,
-                mostMillis);
+                        > RECOVERED_AFTER_MILLIS,
+                timeoutMillis);
         Loss loss = lossSince(begin);
         return new Loss(loss.lost(), loss.lastMillis(), isOver);
     }
@@ -103,24 +105,24 @@ final class Trio implements AutoCloseable {
         return new Loss(lost.size(), last - begin, true);
     }
 
-    /** Waits until the client's requests of half a second go to exactly these; returns whether they did in time. */
-    boolean awaitAnswersOf(Set<String> servers, long mostMillis) {
+    /** Waits until the requests of the last half second reached exactly these servers. Returns false on timeout. */
+    boolean awaitResponsesFrom(Set<String> servers, long timeoutMillis) {
         return await(
                 () -> {
                     List<Request> all = members.get(0).requestsSince(System.currentTimeMillis() - 500);
                     return all.size() >= 10
                             && all.stream()
-                                    .map(Request::who)
+                                    .map(Request::outcome)
                                     .collect(Collectors.toSet())
                                     .equals(servers);
                 },
-                mostMillis);
+                timeoutMillis);
     }
 
-    static boolean await(BooleanSupplier condition, long mostMillis) {
+    static boolean await(BooleanSupplier condition, long timeoutMillis) {
         long begin = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - begin > TimeUnit.MILLISECONDS.toNanos(mostMillis)) {
+            if (System.nanoTime() - begin > TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
                 return false;
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * The clustered event bus of Vert.x on gossip side by side with the one on Hazelcast, in processes that are killed, frozen, cut off
- * and started again.
+ * Comparisons of the cluster manager with Hazelcast's, in processes that are killed, frozen, partitioned and restarted.
  */
 @NullMarked
 package io.gossip.benchmarks.bus;

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits on the main thread. */
+/** Blocking waits for the main thread. */
 final class Blocking {
     private static final int SECONDS = 60;
 
@@ -18,7 +18,7 @@ final class Blocking {
         try {
             return future.toCompletionStage().toCompletableFuture().get(SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | InterruptedException e) {
-            throw new IllegalStateException("did not succeed: " + e, e);
+            throw new IllegalStateException("The operation failed: " + e, e);
         }
     }
 
@@ -26,7 +26,7 @@ final class Blocking {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("not within " + SECONDS + " s: " + what);
+                throw new IllegalStateException("Timed out after " + SECONDS + " s waiting until " + what);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
         }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Vert.x's own event bus, clustered with Hazelcast. A direct message is a request with an empty reply, since a plain send is
- * confirmed by nobody; a publication is confirmed by nobody at all.
+ * The Vert.x event bus, clustered with Hazelcast. A direct message is a request with an empty reply, because a plain
+ * send is not acknowledged. A broadcast is a publication, which is never acknowledged.
  */
 final class ClusteredBus implements Contender {
     private final List<Vertx> instances = new ArrayList<>();

@@ -5,18 +5,18 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.function.Consumer;
 
-/** A way for some nodes of one process to talk to each other over TCP. */
+/** A system under test, through which several nodes in one process exchange messages over TCP. */
 interface Contender extends AutoCloseable {
-    /** What it is called in the table. */
+    /** Returns the name for the table. */
     String name();
 
-    /** Every payload that any node receives goes here, on that node's event loop. */
+    /** Sets the consumer of all received payloads. It runs on the receiving node's event loop. */
     void onReceive(Consumer<Buffer> reader);
 
-    /** Node 0 sends to another; completes when the receiver confirmed it. */
+    /** Sends from node 0 to another node. The future completes when the receiver has acknowledged the message. */
     Future<?> direct(int receiver, Buffer payload);
 
-    /** Node 0 sends to all others; completes when it may be followed by the next. */
+    /** Sends from node 0 to all other nodes. The future completes when the next message may be sent. */
     Future<?> broadcast(Buffer payload);
 
     @Override

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Members of ours, each with a Vert.x of its own. */
+/** A cluster of {@link MessageNode}s, each with its own Vert.x instance. */
 final class MessageNodes implements Contender {
     private final List<Vertx> instances = new ArrayList<>();
     private final List<MessageNode> nodes = new ArrayList<>();
@@ -34,7 +34,8 @@ final class MessageNodes implements Contender {
             nodes.add(
                     Blocking.result(MessageNode.start(vertx, new MessageNodeOptions(gossip, new MessagingOptions()))));
         }
-        nodes.forEach(node -> Blocking.until(() -> node.peers().current().size() == count - 1, "everybody sees all"));
+        nodes.forEach(
+                node -> Blocking.until(() -> node.peers().current().size() == count - 1, "every node sees all others"));
     }
 
     private static int freePort() {

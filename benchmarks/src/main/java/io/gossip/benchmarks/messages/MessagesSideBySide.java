@@ -7,18 +7,21 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Messages per second and latency of ten nodes in one process, ours and the clustered event bus in turn, so that both meet
- * the same machine. Latency is from the send to the receiver's handler; processor time is that of the whole process, per
- * message that arrived. A round that is not printed warms up both.
+ * Compares the throughput and latency of direct messages with those of the clustered event bus, with ten nodes in one
+ * process. The sides alternate, so that changes in the machine's speed affect both. Latency runs from the send to the
+ * receiver's handler, and CPU time is that of the whole process per received message. The first round is a warm-up.
  *
- * <p>{@code java -cp benchmarks.jar io.gossip.benchmarks.messages.MessagesSideBySide [rounds]}
+ * <p>{@code benchmarks/record messages} runs it.
  */
 public final class MessagesSideBySide {
     private static final int NODES = 10;
@@ -30,40 +33,61 @@ public final class MessagesSideBySide {
     private MessagesSideBySide() {}
 
     /**
-     * Prints one line for each run.
+     * Prints one line per measurement, and then a Markdown table of the medians.
      *
-     * @param args how many rounds, 3 unless given
+     * @param args the number of rounds (default: 3)
      */
     public static void main(String[] args) {
         int rounds = args.length > 0 ? Integer.parseInt(args[0]) : 3;
         System.out.printf(
                 "%-24s %-10s %8s %12s %10s %10s %10s%n",
-                "who", "what", "bytes", "messages/s", "p50 us", "p99 us", "cpu us");
+                "system", "mode", "bytes", "messages/s", "p50 us", "p99 us", "cpu us");
         try (Contender ours = new MessageNodes(NODES);
                 Contender theirs = new ClusteredBus(NODES)) {
-            List<Meter> meters = new ArrayList<>(List.of(new Meter(ours), new Meter(theirs)));
+            List<Meter> columns = List.of(new Meter(ours), new Meter(theirs));
+            List<Meter> meters = new ArrayList<>(columns);
             for (int round = 0; round <= rounds; round++) {
                 boolean warmsUp = round == 0;
                 for (int bytes : PAYLOAD_BYTES) {
                     meters.forEach(meter -> meter.run(false, bytes, warmsUp));
                     meters.forEach(meter -> meter.run(true, bytes, warmsUp));
                 }
-                Collections.reverse(meters); // who comes second finds a warmer machine
+                Collections.reverse(meters); // The side that runs second finds a warmer machine.
             }
+            printMedians(columns.get(0), columns.get(1));
         }
-        System.exit(0); // Hazelcast leaves threads behind
+        System.exit(0); // Hazelcast leaves threads running.
     }
 
-    /** Sends to one contender and measures what arrives. */
+    private static void printMedians(Meter ours, Meter theirs) {
+        System.out.printf("%n| | %s | %s |%n| --- | --- | --- |%n", ours.system.name(), theirs.system.name());
+        for (String row : ours.samples.keySet()) {
+            System.out.println("| " + row + " | " + ours.median(row) + " | " + theirs.median(row) + " |");
+        }
+    }
+
+    /** Sends messages through one system and measures their arrival. */
     private static final class Meter {
-        private final Contender contender;
+        private final Contender system;
         private final AtomicInteger arrived = new AtomicInteger();
         private final AtomicLong failures = new AtomicLong();
+        private final Map<String, List<Double>> samples = new LinkedHashMap<>();
         private volatile long[] latencies = new long[0];
 
-        Meter(Contender contender) {
-            this.contender = contender;
-            contender.onReceive(this::receive);
+        Meter(Contender system) {
+            this.system = system;
+            system.onReceive(this::receive);
+        }
+
+        private void addSample(String row, double value) {
+            samples.computeIfAbsent(row, first -> new ArrayList<>()).add(value);
+        }
+
+        String median(String row) {
+            List<Double> sorted =
+                    Objects.requireNonNull(samples.get(row)).stream().sorted().toList();
+            double median = (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+            return String.format(Locale.ROOT, median < 100 ? "%.1f" : "%,.0f", median);
         }
 
         private void receive(Buffer payload) {
@@ -85,12 +109,15 @@ public final class MessagesSideBySide {
             if (warmsUp) {
                 return;
             }
+            String workload = String.format(Locale.ROOT, "%s, %,d B: ", broadcast ? "broadcast" : "direct", bytes);
+            addSample(workload + "messages per second", latencies.length / seconds);
+            addSample(workload + "CPU time per message, µs", cpu / 1e3 / latencies.length);
             long[] sorted = latencies.clone();
             Arrays.sort(sorted);
             System.out.printf(
                     Locale.ROOT,
                     "%-24s %-10s %8d %12.0f %10d %10d %10.1f%s%n",
-                    contender.name(),
+                    system.name(),
                     broadcast ? "broadcast" : "direct",
                     bytes,
                     sorted.length / seconds,
@@ -100,8 +127,8 @@ public final class MessagesSideBySide {
                     failures.get() > 0 ? " failures: " + failures.get() : "");
         }
 
-        // As many as the window are on their way: one is over when it is confirmed, or for a broadcast that nobody
-        // confirms, when everybody has got as many as were sent.
+        // Keeps at most a window of messages in flight. A message is complete when it is acknowledged, and an
+        // unacknowledged broadcast when all receivers have it.
         private void send(boolean broadcast, int bytes, int messages) {
             int receivers = broadcast ? NODES - 1 : 1;
             latencies = new long[messages * receivers];
@@ -114,7 +141,7 @@ public final class MessagesSideBySide {
                     Thread.onSpinWait();
                 }
                 Buffer payload = Buffer.buffer(new byte[bytes]).setLong(0, System.nanoTime());
-                (broadcast ? contender.broadcast(payload) : contender.direct(1 + i % (NODES - 1), payload))
+                (broadcast ? system.broadcast(payload) : system.direct(1 + i % (NODES - 1), payload))
                         .onComplete(done -> {
                             if (done.failed()) {
                                 failures.incrementAndGet();
@@ -122,7 +149,7 @@ public final class MessagesSideBySide {
                             window.release();
                         });
             }
-            Blocking.until(() -> arrived.get() >= latencies.length, "everything arrives");
+            Blocking.until(() -> arrived.get() >= latencies.length, "all messages have arrived");
         }
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Messages between members side by side with the clustered event bus of Vert.x on Hazelcast. */
+/** A comparison of direct messages with the Vert.x event bus on Hazelcast. */
 @NullMarked
 package io.gossip.benchmarks.messages;
 

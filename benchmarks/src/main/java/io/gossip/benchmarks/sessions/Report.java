@@ -32,9 +32,9 @@ final class Report {
             header.add("goal");
         }
         StringBuilder text = new StringBuilder(line(header)).append(line(Collections.nCopies(header.size(), "---")));
-        for (Figure figure : Figure.values()) {
-            if (results.stream().anyMatch(result -> result.get(figure).isPresent())) {
-                text.append(line(row(figure)));
+        for (Figure metric : Figure.values()) {
+            if (results.stream().anyMatch(result -> result.get(metric).isPresent())) {
+                text.append(line(row(metric)));
             }
         }
         for (Result result : results) {
@@ -43,15 +43,15 @@ final class Report {
         return text.toString();
     }
 
-    private List<String> row(Figure figure) {
-        List<String> cells = new ArrayList<>(List.of(figure.label()));
+    private List<String> row(Figure metric) {
+        List<String> cells = new ArrayList<>(List.of(metric.label()));
         results.forEach(
-                result -> cells.add(result.get(figure).map(figure::format).orElse(MISSING)));
-        cells.add(ratio(figure)
+                result -> cells.add(result.get(metric).map(metric::format).orElse(MISSING)));
+        cells.add(ratio(metric)
                 .map(ratio -> String.format(Locale.ROOT, "%.2f", ratio))
                 .orElse(""));
         if (hasGoals()) {
-            cells.add(goal(figure));
+            cells.add(goal(metric));
         }
         return cells;
     }
@@ -61,16 +61,16 @@ final class Report {
         return settings.members() == Settings.DEFAULT_MEMBERS && settings.entries() == Settings.DEFAULT_ENTRIES;
     }
 
-    private String goal(Figure figure) {
-        if (figure == Figure.REQUEST_RATE) {
+    private String goal(Figure metric) {
+        if (metric == Figure.REQUEST_RATE) {
             return "ratio of at least " + GOAL_RATE_RATIO
-                    + verdict(ratio(figure).map(r -> r >= GOAL_RATE_RATIO));
+                    + verdict(ratio(metric).map(r -> r >= GOAL_RATE_RATIO));
         }
-        if (figure == Figure.JOIN_TIME) {
-            return "ratio of at most 1" + verdict(ratio(figure).map(ratio -> ratio <= 1));
+        if (metric == Figure.JOIN_TIME) {
+            return "ratio of at most 1" + verdict(ratio(metric).map(ratio -> ratio <= 1));
         }
-        if (figure == Figure.HEAP) {
-            return "at most " + GOAL_HEAP_MIB + " MiB" + verdict(ours(figure).map(heap -> heap <= GOAL_HEAP_MIB));
+        if (metric == Figure.HEAP) {
+            return "at most " + GOAL_HEAP_MIB + " MiB" + verdict(ours(metric).map(heap -> heap <= GOAL_HEAP_MIB));
         }
         return "";
     }
@@ -83,13 +83,13 @@ final class Report {
                 : met.map(yes -> yes ? ": met" : ": missed").orElse(": not measured");
     }
 
-    private Optional<Double> ratio(Figure figure) {
-        return ours(figure)
-                .flatMap(ours -> bestPeer(figure).filter(best -> best > 0).map(best -> ours / best));
+    private Optional<Double> ratio(Figure metric) {
+        return ours(metric)
+                .flatMap(ours -> bestPeer(metric).filter(best -> best > 0).map(best -> ours / best));
     }
 
-    private Optional<Double> ours(Figure figure) {
-        return gossip().findFirst().flatMap(result -> result.get(figure));
+    private Optional<Double> ours(Figure metric) {
+        return gossip().findFirst().flatMap(result -> result.get(metric));
     }
 
     private Stream<Result> gossip() {
@@ -97,11 +97,11 @@ final class Report {
     }
 
     /** The figures of a peer that failed count too, so that its failure cannot improve the ratio. */
-    private Optional<Double> bestPeer(Figure figure) {
+    private Optional<Double> bestPeer(Figure metric) {
         Stream<Double> values = results.stream()
                 .filter(result -> result.side().isPeer())
-                .flatMap(result -> result.get(figure).stream());
-        return switch (figure.better()) {
+                .flatMap(result -> result.get(metric).stream());
+        return switch (metric.better()) {
             case HIGHER -> values.max(Comparator.naturalOrder());
             case LOWER -> values.min(Comparator.naturalOrder());
             case UNRANKED -> Optional.empty();

@@ -14,7 +14,7 @@ import java.util.Set;
 final class Result {
     private final Side side;
     private final String title;
-    private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+    private final Map<Figure, Double> metrics = new EnumMap<>(Figure.class);
     private final JsonObject details = new JsonObject();
     private final Set<String> failures = new LinkedHashSet<>();
 
@@ -31,12 +31,12 @@ final class Result {
         return title;
     }
 
-    void put(Figure figure, double value) {
-        figures.put(figure, value);
+    void put(Figure metric, double value) {
+        metrics.put(metric, value);
     }
 
-    Optional<Double> get(Figure figure) {
-        return Optional.ofNullable(figures.get(figure));
+    Optional<Double> get(Figure metric) {
+        return Optional.ofNullable(metrics.get(metric));
     }
 
     /** Records a value that appears only in the JSON line. */
@@ -54,7 +54,7 @@ final class Result {
 
     JsonObject toJson() {
         JsonObject json = JsonObject.of("side", side.id(), "product", title, "failures", new JsonArray(failures()));
-        figures.forEach((figure, value) -> json.put(figure.field(), Math.rint(value * 1_000) / 1_000));
+        metrics.forEach((metric, value) -> json.put(metric.field(), Math.rint(value * 1_000) / 1_000));
         return json.put("details", details);
     }
 }

@@ -224,9 +224,9 @@ final class SideRun {
         }
     }
 
-    private void putEntries(Figure figure, String subject, List<Integer> counts) {
+    private void putEntries(Figure metric, String subject, List<Integer> counts) {
         int fewest = Collections.min(counts);
-        result.put(figure, fewest);
+        result.put(metric, fewest);
         if (fewest < settings.entries()) {
             result.addFailure(subject + " saw " + fewest + " of " + settings.entries() + " entries");
         }

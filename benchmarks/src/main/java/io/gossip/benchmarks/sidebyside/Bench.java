@@ -7,35 +7,40 @@ import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** {@code gossip bench}: one run of a whole node or cluster, one JSON line on standard output. */
+/** The {@code gossip bench} command, which runs one benchmark of a node or cluster and prints one JSON line. */
 public final class Bench {
     private static final String HELP = """
-            gossip bench COMMAND [--name value]...
-              serve    one node that knows --nodes members and owns --own-keys keys, and answers for --seconds; prints READY
+            Usage: gossip bench COMMAND [--name value]...
+
+            Runs one benchmark on the loopback and prints a JSON line. Options are shown with their defaults.
+
+              serve    One node that knows --nodes members, owns --own-keys keys and responds for --seconds. Prints READY.
                        --nodes 10 --version 0 --port 19000 --own-keys 2000 --keys-per-node 5 --value-len 20 --seconds 60
-                       --client 127.0.0.1:P   the address of a client that is trusted as a seed node is
-              cluster  --n members in one process: join, steady state, spread of a key, detection of a killed member
+                       --client 127.0.0.1:PORT (a client that is trusted like a seed node)
+              cluster  --n members in one process: joining, idle cost, propagation of a write, and failure detection.
                        --n 10 --version 0 --interval 100 --initial INTERVAL --base 20000 --seconds 15 --settle 3
-                       --join-timeout 60 --spread 20 --kills 5 --drop 0 (permille) --warm-up 0 (members)
-                       --life-line 0 (1: as by default, and a killed member is known at once)
-                       --newcomers 0 (that come later, one by one) --awaited 0 (writes that wait until all confirm)
-              loss     cluster with --drop 250 --seconds 30 --spread 10 --kills 3
-              news     --n members with all options untouched: common start cold and warm, rest, writes, awaited writes, newcomers,
-                       SIGKILL of a process with and without life line, 10 and 25 % loss, ten writes a second by each member,
-                       and 500 awaited writes in a row among four
-                       --n 100 --base 20000 --warm-up N --settle 20 --seconds 10 --age 10 (seconds, of who is killed)
+                       --join-timeout 60 --spread 20 (writes) --kills 5 --drop 0 (per mille) --warm-up 0 (members)
+                       --life-line 0 (1 enables TCP liveness connections, which detect a kill at once)
+                       --newcomers 0 (members that join later) --awaited 0 (writes that wait for all members)
+              loss     The same as cluster, with --drop 250 --seconds 30 --spread 10 --kills 3.
+              news     --n members with default options: cold and warm start, idle cost, writes, awaited writes, late joins,
+                       SIGKILL with and without the life line, 10 and 25 % packet loss, ten writes per member and second,
+                       and 500 consecutive awaited writes among four members.
+                       --n 100 --base 20000 --warm-up N --settle 20 --seconds 10 --age 10 (seconds before the kill)
                        --loss-seconds 15 --burst-seconds 8
-              member   one more member of such a cluster, until standard input ends: --number 1 --base 20000 --life-line 1
-              sockets  --n sockets without an engine; with an --interval each asks three others, which answer
+              member   One more member of such a cluster, which runs until standard input ends.
+                       --number 1 --base 20000 --life-line 1
+              sockets  --n sockets without an engine. With an --interval, each sends requests to three others.
                        --n 100 --base 20000 --interval 0 --bytes 200 --settle 3 --seconds 15
-              seal     --n members at rest, plain and sealed in turns: the median ratio of processor time in eight phases
-                       --n 100 --base 20000 --interval 100 --seconds 2 (of a turn)
-              bulk     a newcomer fetches one member's keys
+              seal     --n idle members that alternate between plaintext and encryption: the median CPU ratio of eight phases.
+                       --n 100 --base 20000 --interval 100 --seconds 2 (per turn)
+              bulk     A new member receives the keys of one other member.
                        --keys 10000 --value-len 100 --version 0 --interval 100 --base 20000 --timeout 90 --warm-up 0 (keys)
-            --event-loops and --native (1 or 0) go with each. Everything on loopback. The names and defaults are those of the Rust chitchat-bench.
+
+            Every command also accepts --event-loops 2 and --native 1. Names and defaults match those of the Rust chitchat-bench.
             """;
 
-    private static final Set<String> EVERYWHERE = Set.of("version", "seconds", "native", "event-loops");
+    private static final Set<String> COMMON = Set.of("version", "seconds", "native", "event-loops");
     private static final Set<String> SERVE =
             Set.of("nodes", "port", "own-keys", "keys-per-node", "value-len", "client");
     private static final Set<String> CLUSTER = Set.of(
@@ -59,7 +64,10 @@ public final class Bench {
     private static final Set<String> SEAL = Set.of("n", "base", "interval");
     private static final Set<String> BULK = Set.of("keys", "value-len", "interval", "base", "timeout", "warm-up");
 
-    /** A hundred members tell of a hundred others: that would be measured, too. Kept, or its level would be forgotten. */
+    /**
+     * Its level is raised so that logging by a hundred members is not measured. The strong reference preserves the
+     * level.
+     */
     private static final Logger LOGGER = Logger.getLogger("io.gossip");
 
     private Bench() {}
@@ -67,7 +75,7 @@ public final class Bench {
     /**
      * Runs one command.
      *
-     * @param args command and options
+     * @param args the command and its options
      */
     public static void main(String[] args) {
         LOGGER.setLevel(Level.WARNING);
@@ -75,13 +83,13 @@ public final class Bench {
         try {
             run(command, args);
         } catch (IllegalArgumentException mistake) {
-            System.err.println("bench: " + mistake.getMessage() + "; see: bench help");
+            System.err.println("bench: " + mistake.getMessage() + ". Run: gossip bench help");
             System.exit(2);
         } catch (Exception failure) {
-            LOGGER.log(Level.SEVERE, "the run failed", failure);
+            LOGGER.log(Level.SEVERE, "The benchmark failed", failure);
             System.exit(1);
         }
-        System.exit(0); // Vert.x threads that a run left behind are no reason to stay
+        System.exit(0); // Vert.x threads may still be running.
     }
 
     private static void run(String command, String[] args) throws Exception {
@@ -95,12 +103,12 @@ public final class Bench {
             case "seal" -> SealRun.run(options(args, SEAL));
             case "bulk" -> BulkRun.run(options(args, BULK));
             case "help", "--help", "-h" -> System.out.print(HELP);
-            default -> throw new IllegalArgumentException("there is no command '" + command + "'");
+            default -> throw new IllegalArgumentException("unknown command '" + command + "'");
         }
     }
 
     private static Options options(String[] args, Set<String> ofCommand) {
-        Set<String> known = new HashSet<>(EVERYWHERE);
+        Set<String> known = new HashSet<>(COMMON);
         known.addAll(ofCommand);
         return Options.parse(Arrays.asList(args).subList(1, args.length), known);
     }

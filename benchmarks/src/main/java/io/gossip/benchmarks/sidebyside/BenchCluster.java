@@ -18,14 +18,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/** Members in one process that were all started at once with the first of them as seed node, each with an observer. */
+/** A cluster in one process. All members start at once with the first as their seed node, and each has an observer. */
 final class BenchCluster {
     private static final int TIMEOUT_SECONDS = 30;
 
-    /** What one member sees of the others, kept on its context and read by the thread that measures. */
+    /** One member's view of the others. It is written on the member's context and read by the measuring thread. */
     private static final class Observer {
-        private final BitSet live =
-                new BitSet(); // by number: sets of all pairs would show in the memory that is measured
+        private final BitSet live = new BitSet(); // A set of identities per member would distort the measured memory.
         private final AtomicInteger losses = new AtomicInteger();
         private volatile boolean gone;
 
@@ -60,7 +59,10 @@ final class BenchCluster {
     private final IntFunction<Future<GossipNode>> starter;
     private final int size;
 
-    /** {@code options} gives those of each member by its number; the first one listens at {@code base}. */
+    /**
+     * Starts the members. {@code options} maps a member's number to its options, and the first listens on port
+     * {@code base}.
+     */
     BenchCluster(Vertx vertx, int size, int base, IntFunction<GossipNodeOptions> options, CountingTransport transport)
             throws Exception {
         this.size = size;
@@ -75,7 +77,7 @@ final class BenchCluster {
         }
     }
 
-    /** Starts a member and an observer of it. */
+    /** Starts a member and its observer. */
     private Future<GossipNode> start(int i) {
         Observer observer = new Observer();
         observers.add(observer);
@@ -97,12 +99,12 @@ final class BenchCluster {
         return (System.nanoTime() - startedNanos) / 1e6;
     }
 
-    /** Waits until every member sees all others; returns the time since the start, ms, or NaN if it takes too long. */
+    /** Waits until every member sees all others. Returns the milliseconds since the start, or NaN on timeout. */
     double converged(int timeoutSeconds) throws InterruptedException {
         return BenchNodes.millisUntil(startedNanos, timeoutSeconds, () -> allSee(nodes.size()));
     }
 
-    /** Whether every member sees so many live, itself included. */
+    /** Returns whether every member sees this many live members, including itself. */
     boolean allSee(int members) {
         return observers.stream().allMatch(observer -> observer.seen() == members - 1);
     }
@@ -115,8 +117,8 @@ final class BenchCluster {
         return observers.stream().mapToInt(observer -> observer.seen()).sum();
     }
 
-    /** Members that come one after the other: how long until all see all. */
-    Samples newcomers(int trials) throws Exception {
+    /** Adds members one at a time, and measures how long it takes until every member sees all others. */
+    Samples joinMembers(int trials) throws Exception {
         Samples times = new Samples();
         for (int trial = 0; trial < trials; trial++) {
             long from = System.nanoTime();
@@ -131,7 +133,7 @@ final class BenchCluster {
         Samples first = new Samples();
         Samples all = new Samples();
         for (int trial = 0; trial < trials; trial++) {
-            int index = size - 1 - trial; // newcomers are judged by other gaps
+            int index = size - 1 - trial; // Skips the late joiners, whose heartbeat history differs.
             GossipNode victim = nodes.get(index);
             observers.get(index).gone = true;
             long killed = System.nanoTime();
@@ -144,7 +146,7 @@ final class BenchCluster {
         return "{\"all_ms\":" + all.json() + ",\"first_ms\":" + first.json() + ",\"timeouts\":" + all.timeouts() + "}";
     }
 
-    /** Waits until nobody takes a member for live; returns the time since it was killed, ms, or NaN. */
+    /** Waits until no member considers the victim live. Returns the milliseconds since the kill, or NaN on timeout. */
     double deadForAll(NodeIdentity victim, long killedNanos) throws InterruptedException {
         return BenchNodes.millisUntil(
                 killedNanos, TIMEOUT_SECONDS, () -> running().noneMatch(observer -> observer.sees(victim)));

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** How the nodes of all runs are set up, as the reference's are. */
+/** The node setup that all runs share. It matches that of the chitchat benchmark. */
 final class BenchNodes {
     static final String CLUSTER_ID = "bench";
     static final long FIRST_GENERATION = 1_700_000_000_000L;
@@ -39,8 +39,8 @@ final class BenchNodes {
         return GossipAddress.of(new byte[] {127, 0, 0, 1}, port);
     }
 
-    /** Says who a member is and where, and leaves all else as people find it. */
-    static GossipNodeOptions untouched(int i, int port) {
+    /** Returns options that set only the member's identity and address. */
+    static GossipNodeOptions defaultOptions(int i, int port) {
         return new GossipNodeOptions()
                 .setNodeId(id(i))
                 .setGeneration(FIRST_GENERATION + i)
@@ -49,7 +49,7 @@ final class BenchNodes {
     }
 
     static GossipNodeOptions options(int i, int port, ProtocolVersion version, int intervalMillis, int initialMillis) {
-        return untouched(i, port)
+        return defaultOptions(i, port)
                 .setProtocolVersion(version)
                 .setGossipIntervalMillis(intervalMillis)
                 .setInitialIntervalMillis(initialMillis)
@@ -77,7 +77,7 @@ final class BenchNodes {
         return text.toString();
     }
 
-    /** Waits for a condition; {@return the time since {@code fromNanos}, ms, or NaN if it takes too long} */
+    /** Waits for a condition. Returns the milliseconds since {@code fromNanos}, or NaN on timeout. */
     static double millisUntil(long fromNanos, int timeoutSeconds, BooleanSupplier condition)
             throws InterruptedException {
         long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
-/** A newcomer fetches the keys of the one member there is; the time is that until its observer saw the last one. */
+/** Measures how long a new member takes to receive all keys of the only other member. */
 final class BulkRun {
     private record Fetched(boolean done, long keys, double millis, double firstMillis, double cpuSeconds) {}
 
@@ -67,7 +67,7 @@ final class BulkRun {
                 BenchNodes.withSeed(BenchNodes.options(1, base + 1, version, interval, interval), base),
                 Map.of(),
                 transport));
-        // Some keys may be there before anyone can listen: the snapshot tells of them.
+        // Keys that arrive before the observer is registered are in the snapshot.
         LongConsumer arrived = count -> {
             if (count > 0) {
                 firstAt.compareAndSet(-1, System.nanoTime());

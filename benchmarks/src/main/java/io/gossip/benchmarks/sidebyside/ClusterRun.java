@@ -5,9 +5,9 @@ import io.vertx.core.Vertx;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** A whole cluster in one process: how it joins, what it costs at rest, how it spreads and detects. */
+/** Measures a cluster in one process: joining, idle cost, propagation of writes and failure detection. */
 final class ClusterRun {
-    /** Who is younger knows the rhythm of nobody yet, and waits longer before it calls somebody dead. */
+    /** A younger member has too few heartbeat samples, and takes longer to detect a failure. */
     private static final int YOUNGEST_OBSERVER_SECONDS = 10;
 
     private ClusterRun() {}
@@ -62,16 +62,16 @@ final class ClusterRun {
         long errors = Usage.receiveBufferErrors() - errorsBefore;
         long resident = Usage.residentMebibytes();
 
-        boolean stands = !Double.isNaN(joined);
+        boolean hasConverged = !Double.isNaN(joined);
         Writes writes = new Writes(cluster);
-        Samples written = writes.oneByOne(stands ? options.number("spread", lossy ? 10 : 20) : 0);
+        Samples written = writes.oneByOne(hasConverged ? options.number("spread", lossy ? 10 : 20) : 0);
         String spread = "{\"ms\":" + written.json() + ",\"timeouts\":" + written.timeouts() + "}";
-        String newcomers = cluster.newcomers(options.number("newcomers", 0)).json();
+        String joinMembers = cluster.joinMembers(options.number("newcomers", 0)).json();
         String awaited = writes.awaited(options.number("awaited", 0), n).json();
         if (options.number("newcomers", 0) > 0) {
             TimeUnit.SECONDS.sleep(YOUNGEST_OBSERVER_SECONDS);
         }
-        String detect = stands ? cluster.detect(options.number("kills", lossy ? 3 : 5)) : "null";
+        String detect = hasConverged ? cluster.detect(options.number("kills", lossy ? 3 : 5)) : "null";
         System.out.printf(
                 Locale.ROOT,
                 "{\"bench\":\"gossip-%s\",\"n\":%d,\"version\":%d,\"interval_ms\":%d,\"initial_interval_ms\":%d,"
@@ -87,7 +87,7 @@ final class ClusterRun {
                 initial,
                 drop,
                 spawned,
-                stands ? "%.0f".formatted(joined) : "null",
+                hasConverged ? "%.0f".formatted(joined) : "null",
                 pairs,
                 joinCpu,
                 joinMessages,
@@ -104,7 +104,7 @@ final class ClusterRun {
                 resident,
                 spread,
                 detect,
-                newcomers,
+                joinMembers,
                 awaited);
     }
 }

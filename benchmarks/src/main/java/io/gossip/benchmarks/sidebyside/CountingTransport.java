@@ -11,7 +11,7 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 
-/** UDP that counts what is sent, and loses some of it when asked to. */
+/** A UDP transport that counts what it sends, and can simulate packet loss. */
 final class CountingTransport implements Transport {
     private static final int TYPE_AT = 3;
 

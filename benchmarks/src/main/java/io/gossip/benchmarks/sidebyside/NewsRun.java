@@ -8,16 +8,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
-/** How fast news travels in a cluster whose options are all untouched. Times are until the last member knows. */
+/**
+ * Measures how fast changes propagate in a cluster with default options. Each time runs until the last member knows.
+ */
 final class NewsRun {
     private static final int TIMEOUT_SECONDS = 30;
     private static final int WARM_UP_INTERVAL_MILLIS = 100;
 
-    /** Then the members are at rest. The JVM compiles for a while longer, which is told apart. */
+    /**
+     * After this time the members are idle. The JIT compiler works for longer, and that period is reported separately.
+     */
     private static final int JOINED_SECONDS = 5;
 
     private static final int WRITES = 9;
-    private static final int NEWCOMERS = 3;
+    private static final int LATE_JOINERS = 3;
     private static final int WRITES_PER_MEMBER_AND_SECOND = 10;
     private static final int SMALL_CLUSTER = 4;
     private static final int AWAITED_IN_A_ROW = 500;
@@ -50,7 +54,7 @@ final class NewsRun {
         Writes writes = new Writes(cluster);
         put("write_ms", writes.oneByOne(WRITES).percentile(0.5));
         awaitedOneByOne(cluster, writes);
-        put("newcomer_ms", cluster.newcomers(NEWCOMERS).percentile(0.5));
+        put("newcomer_ms", cluster.joinMembers(LATE_JOINERS).percentile(0.5));
         kills(cluster);
         loss(cluster, writes);
         int burstSeconds = options.number("burst-seconds", 8);
@@ -73,7 +77,7 @@ final class NewsRun {
 
     private BenchCluster start(int members, UnaryOperator<GossipNodeOptions> change) throws Exception {
         IntFunction<GossipNodeOptions> each = i -> {
-            GossipNodeOptions own = change.apply(BenchNodes.untouched(i, base + i));
+            GossipNodeOptions own = change.apply(BenchNodes.defaultOptions(i, base + i));
             return options.text("version").isPresent() ? own.setProtocolVersion(options.version()) : own;
         };
         return new BenchCluster(vertx, members, base, each, new CountingTransport(true));
@@ -85,7 +89,10 @@ final class NewsRun {
         return cluster;
     }
 
-    /** The bytes are those of all ACKs: questions, receipts, and pushes, even those that follow the last receipt. */
+    /**
+     * Measures awaited writes. The bytes cover all ACKs: receipt requests, receipts and pushes, even those after the
+     * last receipt.
+     */
     private void awaitedOneByOne(BenchCluster cluster, Writes writes) throws Exception {
         Samples times = new Samples();
         long before = cluster.transport.ackBytes.sum();
@@ -115,7 +122,7 @@ final class NewsRun {
         BenchNodes.millisUntil(0, TIMEOUT_SECONDS, () -> cluster.allSee(members + 2));
         TimeUnit.SECONDS.sleep(options.number("age", 10));
         if (!cluster.allSee(members + 2)) {
-            throw new IllegalStateException("not all members are live for all others, so no death can be measured");
+            throw new IllegalStateException("Cannot measure failure detection, because the cluster has not converged");
         }
         put("killed_ms", withLine.kill(cluster));
         put("silent_ms", without.kill(cluster));

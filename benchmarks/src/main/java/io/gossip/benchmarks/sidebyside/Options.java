@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The options of one run: pairs of {@code --name value}. */
+/** The options of one run, as pairs of {@code --name value}. */
 final class Options {
     private final Map<String, String> values;
 
@@ -18,10 +18,10 @@ final class Options {
     }
 
     /**
-     * Reads them.
+     * Parses the arguments.
      *
-     * @param known the names that there are
-     * @throws IllegalArgumentException naming what is none of them, or has no number from 0
+     * @param known the valid option names
+     * @throws IllegalArgumentException if an option is unknown or has no value
      */
     static Options parse(List<String> args, Set<String> known) {
         Map<String, String> values = new HashMap<>();
@@ -31,7 +31,7 @@ final class Options {
             }
             String name = args.get(i).substring(2);
             if (!known.contains(name)) {
-                throw new IllegalArgumentException("there is no option --" + name + " here");
+                throw new IllegalArgumentException("this command has no option --" + name);
             }
             values.put(name, args.get(i + 1));
         }
@@ -46,15 +46,15 @@ final class Options {
         try {
             return Integer.parseUnsignedInt(value);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("--" + name + " must be a number from 0, was " + value, e);
+            throw new IllegalArgumentException("--" + name + " must be a non-negative integer, but is " + value, e);
         }
     }
 
-    /** A number of things of which there must be one at least. */
+    /** Returns a number that must be at least 1. */
     int count(String name, int otherwise) {
         int count = number(name, otherwise);
         if (count < 1) {
-            throw new IllegalArgumentException("--" + name + " must be at least 1, was " + values.get(name));
+            throw new IllegalArgumentException("--" + name + " must be at least 1, but is " + values.get(name));
         }
         return count;
     }
@@ -68,6 +68,6 @@ final class Options {
         return Arrays.stream(ProtocolVersion.values())
                 .filter(version -> version.code() == code)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the protocol has no --version " + code));
+                .orElseThrow(() -> new IllegalArgumentException("--version must be 0, 1 or 2, but is " + code));
     }
 }

@@ -5,7 +5,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** What a process used and sent while it was left alone. */
+/** The CPU time and traffic of a process during an idle period. */
 record Rest(double seconds, double cpuSeconds, long messages, long bytes) {
     static Rest measure(CountingTransport transport, int seconds) throws InterruptedException {
         long messages = transport.messages.sum();
@@ -24,9 +24,9 @@ record Rest(double seconds, double cpuSeconds, long messages, long bytes) {
         return cpuSeconds / seconds * 100;
     }
 
-    /** Under the names that all sides of a comparison use. */
+    /** Returns the values under the field names that all sides of a comparison share. */
     JsonObject json(int members) throws IOException {
-        long resident = Usage.residentMebibytes(); // before the classes of JSON are loaded
+        long resident = Usage.residentMebibytes(); // Read before the JSON classes are loaded.
         return new JsonObject()
                 .put("cpu_pct", Samples.rounded(percentOfACore()))
                 .put("msgs_per_node_s", Samples.rounded(messages / seconds / members))

@@ -6,11 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Measured times, ms, and what is told of them. */
+/** Latencies in milliseconds, and their statistics. */
 final class Samples {
     private final List<Double> millis = new ArrayList<>();
 
-    /** NaN for what did not happen in time: it counts as longer than all others. */
+    /** Adds a sample. NaN stands for a timeout, and sorts after all other values. */
     void add(double value) {
         millis.add(value);
     }
@@ -36,7 +36,7 @@ final class Samples {
         return millis.get((int) Math.round((millis.size() - 1) * part));
     }
 
-    /** As JSON has it: null for NaN. */
+    /** Rounds a value for JSON, where NaN becomes null. */
     static @Nullable Double rounded(double value) {
         return Double.isNaN(value) ? null : Math.round(value * 10) / 10.0;
     }

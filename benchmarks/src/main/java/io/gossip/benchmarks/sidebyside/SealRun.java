@@ -11,17 +11,23 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What it costs to close a cluster at rest, the seal less the rules that fall away: its members are plain and closed in turns. */
+/**
+ * Measures the CPU cost of encryption in an idle cluster, whose members alternate between plaintext and encrypted
+ * gossip. The result is a net cost, because an encrypted cluster skips the checks for unverified senders.
+ */
 final class SealRun {
     private static final int PHASES = 8;
 
-    /** Until the JVM has compiled both ways; only its last compiler uses the processor's instructions for AES. */
+    /** Enough for the JVM to compile both paths. Only the C2 compiler uses the CPU's AES instructions. */
     private static final int WARM_UP_PHASES = 3;
 
-    /** Of each kind in a phase. The speed of a machine drifts by more than the seal costs, so they are short and alternate. */
+    /**
+     * The turns per mode in a phase. They are short and alternate, because a machine's speed drifts by more than
+     * encryption costs.
+     */
     private static final int TURNS = 3;
 
-    /** Each member tells all of its change, and the next collections still copy what that left. */
+    /** The time for each member to announce its new mode, and for the garbage collector to clean up after that. */
     private static final int SETTLING_MILLIS = 1_000;
 
     private SealRun() {}
@@ -35,13 +41,13 @@ final class SealRun {
                 BenchNodes.vertx(options),
                 options.count("n", 100),
                 base,
-                i -> BenchNodes.untouched(i, base + i)
+                i -> BenchNodes.defaultOptions(i, base + i)
                         .setGossipIntervalMillis(options.count("interval", 100))
                         .setSecretFile(secrets.toString())
                         .setPlain(PlainDatagrams.SEND),
                 new CountingTransport(true));
         if (Double.isNaN(cluster.converged(60))) {
-            throw new IllegalStateException("the members did not find each other");
+            throw new IllegalStateException("The members did not form a cluster within 60 s");
         }
         System.out.println(measure(cluster, options.count("seconds", 2)).encode());
     }
@@ -52,14 +58,14 @@ final class SealRun {
         int warmUpLosses = 0;
         for (int phase = -WARM_UP_PHASES; phase < PHASES; phase++) {
             double plain = 0;
-            double sealed = 0;
+            double encrypted = 0;
             for (int turn = 0; turn < TURNS; turn++) {
                 plain += percentOfACore(cluster, PlainDatagrams.SEND, seconds) / TURNS;
-                sealed += percentOfACore(cluster, PlainDatagrams.REFUSE, seconds) / TURNS;
+                encrypted += percentOfACore(cluster, PlainDatagrams.REFUSE, seconds) / TURNS;
             }
             if (phase >= 0) {
-                ratios[phase] = sealed / plain;
-                phases.add(JsonArray.of(Samples.rounded(plain), Samples.rounded(sealed)));
+                ratios[phase] = encrypted / plain;
+                phases.add(JsonArray.of(Samples.rounded(plain), Samples.rounded(encrypted)));
             } else {
                 warmUpLosses = cluster.losses();
             }

@@ -26,8 +26,8 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One node that knows members which do not run, and only answers: an hour lies between its own rounds. What it is told of
- * other members counts when it comes from {@code --client}, as the word of any live member would.
+ * A node that only responds: its gossip interval is one hour, and the members that it knows do not run. It accepts
+ * heartbeats from {@code --client} as it would from a live member.
  */
 final class ServeRun {
     private static final int INTERVAL_MILLIS = 3_600_000;
@@ -44,8 +44,8 @@ final class ServeRun {
         try (DatagramSocket loader = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             GossipNode node = start(options, port, loader.getLocalPort(), random);
             List<NodeIdentity> others = others(nodes, random);
-            showHeartbeats(loader, port, others, options.version(), random);
-            hold(node, others, options, random);
+            sendHeartbeats(loader, port, others, options.version(), random);
+            loadKeys(node, others, options, random);
             int known = await(node.snapshot()).members().size();
             if (known != nodes) {
                 throw new IllegalStateException(known + " members are known instead of " + nodes);
@@ -76,7 +76,7 @@ final class ServeRun {
         return others;
     }
 
-    private static void showHeartbeats(
+    private static void sendHeartbeats(
             DatagramSocket loader, int port, List<NodeIdentity> others, ProtocolVersion version, Random random)
             throws Exception {
         MessageCodec codec = new MessageCodec(1 << 20, new IdentityTable());
@@ -88,12 +88,12 @@ final class ServeRun {
             }
             byte[] syn = codec.encode(new Envelope(version, new Message.Syn(Digest.of(shown), BenchNodes.CLUSTER_ID)));
             loader.send(new DatagramPacket(syn, syn.length, InetAddress.getLoopbackAddress(), port));
-            byte[] answer = new byte[65_536];
-            loader.receive(new DatagramPacket(answer, answer.length));
+            byte[] response = new byte[65_536];
+            loader.receive(new DatagramPacket(response, response.length));
         }
     }
 
-    private static void hold(GossipNode node, List<NodeIdentity> others, Options options, Random random)
+    private static void loadKeys(GossipNode node, List<NodeIdentity> others, Options options, Random random)
             throws Exception {
         int keysPerNode = options.number("keys-per-node", 5);
         int valueLength = options.number("value-len", 20);

@@ -9,7 +9,10 @@ import io.vertx.core.json.JsonObject;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** The floor under a cluster: its sockets without any engine, silent or with as many datagrams as rounds make. */
+/**
+ * Measures the baseline cost of a cluster's sockets without engines, either silent or with the traffic of gossip
+ * rounds.
+ */
 final class SocketsRun {
     private static final int FANOUT = 3;
 
@@ -20,19 +23,19 @@ final class SocketsRun {
         int size = options.count("n", 100);
         int base = options.number("base", 20_000);
         int interval = options.number("interval", 0);
-        byte[] answer = new byte[options.count("bytes", 200)];
-        byte[] question = new byte[answer.length + 1];
+        byte[] response = new byte[options.count("bytes", 200)];
+        byte[] request = new byte[response.length + 1];
         CountingTransport transport = new CountingTransport(false);
         for (int i = 0; i < size; i++) {
             GossipAddress address = BenchNodes.address(base + i);
             Deployable member = context -> transport.open(vertx, address).onSuccess(socket -> {
                 socket.datagramHandler(datagram -> {
-                    if (datagram.bytes().length == question.length) {
-                        socket.send(answer, datagram.source());
+                    if (datagram.bytes().length == request.length) {
+                        socket.send(response, datagram.source());
                     }
                 });
                 if (interval > 0) {
-                    vertx.setPeriodic(interval, timer -> ask(socket, question, base, size));
+                    vertx.setPeriodic(interval, timer -> ask(socket, request, base, size));
                 }
             });
             BenchNodes.await(vertx.deployVerticle(member));
@@ -42,10 +45,10 @@ final class SocketsRun {
         System.out.println(rest.put("bench", "sockets").encode());
     }
 
-    private static void ask(GossipSocket socket, byte[] question, int base, int size) {
+    private static void ask(GossipSocket socket, byte[] request, int base, int size) {
         for (int i = 0; i < FANOUT; i++) {
             socket.send(
-                    question,
+                    request,
                     BenchNodes.address(base + ThreadLocalRandom.current().nextInt(size)));
         }
     }

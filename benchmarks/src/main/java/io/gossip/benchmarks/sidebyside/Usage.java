@@ -7,14 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What this process and machine used so far. */
+/** The resource usage of this process and machine so far. */
 final class Usage {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final long PAGE_BYTES = 4_096;
 
     private Usage() {}
 
-    /** Processor time of all threads of this process, the JVM's own included. */
+    /** Returns the CPU time of all threads of this process, including the JVM's own. */
     static double cpuSeconds() {
         var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         return system.getProcessCpuTime() / NANOS_PER_SECOND;
@@ -25,7 +25,9 @@ final class Usage {
         return (Long.parseLong(fields[1]) * PAGE_BYTES) >> 20;
     }
 
-    /** Datagrams that the kernel dropped because a receive buffer was full, on the whole machine. */
+    /**
+     * Returns the number of datagrams that the kernel dropped on the whole machine because a receive buffer was full.
+     */
     static long receiveBufferErrors() throws IOException {
         List<String> lines = Files.readAllLines(Path.of("/proc/net/snmp")).stream()
                 .filter(line -> line.startsWith("Udp:"))

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 
-/** A member in a process of its own, which is there to be killed. */
+/** A member in its own process, which the benchmark kills. */
 record Victim(NodeIdentity identity, Process process) {
     static Victim start(int number, int base, boolean hasLifeLine) throws IOException {
         Process process = new ProcessBuilder(
@@ -34,17 +34,17 @@ record Victim(NodeIdentity identity, Process process) {
                 new NodeIdentity(BenchNodes.id(number), BenchNodes.FIRST_GENERATION + number, address), process);
     }
 
-    /** What that process does, until its standard input ends: so it never outlives who started it. */
+    /** Runs the member until standard input ends, so that it never outlives its parent. */
     static void run(Options options) throws Exception {
         int number = options.count("number", 1);
         int base = options.number("base", 20_000);
-        GossipNodeOptions own = BenchNodes.withSeed(BenchNodes.untouched(number, base + number), base)
+        GossipNodeOptions own = BenchNodes.withSeed(BenchNodes.defaultOptions(number, base + number), base)
                 .setLifeLine(options.number("life-line", 1) == 1);
         BenchNodes.await(GossipNode.start(BenchNodes.vertx(options), own, BenchNodes.KEYS, new UdpTransport()));
         System.in.transferTo(OutputStream.nullOutputStream());
     }
 
-    /** Sends SIGKILL; {@return how long it took until all of a cluster knew, ms, or NaN} */
+    /** Sends SIGKILL. Returns the milliseconds until all members have detected it, or NaN on timeout. */
     double kill(BenchCluster cluster) throws InterruptedException {
         long killed = System.nanoTime();
         process.destroyForcibly();

@@ -4,7 +4,7 @@ package io.gossip.benchmarks.sidebyside;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/** Has the JVM compile what is going to be measured: joining, writes, and rest. A path that never ran would be interpreted. */
+/** Makes the JIT compiler compile the measured paths: joining, writes and idle gossip. */
 final class WarmUp {
     private static final int JOINS = 6;
     private static final int WRITES_PER_SECOND = 40;
@@ -13,7 +13,10 @@ final class WarmUp {
 
     private WarmUp() {}
 
-    /** {@code clusters} starts one with faster rounds each time: what takes a minute at rest is compiled in some seconds. */
+    /**
+     * Runs the warm-up. {@code clusters} starts a cluster with a short gossip interval, so that it takes seconds
+     * instead of a minute.
+     */
     static void with(Callable<BenchCluster> clusters) throws Exception {
         for (int i = 0; i < JOINS; i++) {
             BenchCluster cluster = clusters.call();
@@ -28,7 +31,7 @@ final class WarmUp {
             }
             cluster.abort();
         }
-        // The compiler catches up, and the ports of the last cluster are free.
+        // Lets the compiler finish, and the last cluster release its ports.
         TimeUnit.SECONDS.sleep(1);
     }
 }

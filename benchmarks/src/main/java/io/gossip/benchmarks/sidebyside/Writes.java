@@ -15,15 +15,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Has the members of a cluster write, and measures when the last of them knows. Those that come later are not looked at. */
+/**
+ * Writes keys at the members of a cluster, and measures when the last member has each write. Members that join later
+ * are ignored.
+ */
 final class Writes {
     private static final String PREFIX = "spread-";
     private static final int TIMEOUT_SECONDS = 10;
 
-    /** Keys that a member writes in turn. A value that is overwritten on its way counts as one that never came. */
+    /**
+     * The number of keys that a member writes in turn. A value that is overwritten before it arrives counts as a
+     * timeout.
+     */
     private static final int KEYS = 20;
 
-    /** Of writes that waited for all others: their times, confirmations that did not come, and all that the cluster sent. */
+    /**
+     * The result of writes that awaited all members: their latencies, the missing receipts, and the cluster's total
+     * traffic.
+     */
     record Awaited(Samples times, double millis, int missing, long bytes) {
         String json() {
             return "{\"ms\":" + times.json() + ",\"missing\":" + missing + ",\"bytes\":" + bytes + "}";
@@ -58,17 +67,17 @@ final class Writes {
         }
     }
 
-    /** Single writes by members at random, each into a cluster at rest. */
+    /** Measures single writes by random members in an idle cluster. */
     Samples oneByOne(int trials) throws InterruptedException {
         Samples times = new Samples();
         for (int trial = 0; trial < trials; trial++) {
             TimeUnit.MILLISECONDS.sleep(50 + random.nextInt(200));
-            follow(List.of(write(random.nextInt(nodes.size()))), times);
+            awaitArrival(List.of(write(random.nextInt(nodes.size()))), times);
         }
         return times;
     }
 
-    /** Writes by all members in turn, at a pace that does not give way if they fall behind. */
+    /** Measures writes by all members in turn, at a fixed rate that does not drop if they fall behind. */
     Samples paced(int perSecond, int count) throws InterruptedException {
         List<Write> writes = new ArrayList<>();
         long from = System.nanoTime();
@@ -77,7 +86,7 @@ final class Writes {
             writes.add(write(i % nodes.size()));
         }
         Samples times = new Samples();
-        follow(writes, times);
+        awaitArrival(writes, times);
         return times;
     }
 
@@ -90,13 +99,16 @@ final class Writes {
         return write;
     }
 
-    private static void follow(List<Write> writes, Samples times) throws InterruptedException {
+    private static void awaitArrival(List<Write> writes, Samples times) throws InterruptedException {
         BenchNodes.millisUntil(
                 0, TIMEOUT_SECONDS, () -> writes.stream().noneMatch(write -> Double.isNaN(write.millis)));
         writes.forEach(write -> times.add(write.millis));
     }
 
-    /** Writes by some of the first {@code writers} members, each of which waits until all others have confirmed it. */
+    /**
+     * Measures writes by random members among the first {@code writers}. Each waits until all others have acknowledged
+     * it.
+     */
     Awaited awaited(int trials, int writers) throws Exception {
         Samples times = new Samples();
         long bytes = transport.bytes.sum();

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * The same work that {@code chitchat-bench} gives the Rust crate, given to this product: real nodes, real sockets. It
- * lies here and not in the program, for it takes a transport that counts, forged members and other things that no
- * product should carry.
+ * The workloads of {@code chitchat-bench}, run on real nodes and sockets of this library. They are not part of the
+ * program, because they need a counting transport and forged members.
  */
 @NullMarked
 package io.gossip.benchmarks.sidebyside;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The process that {@code benchmarks/startup} times and {@code .ci/discovery} clusters. */
+/** The application that {@code benchmarks/startup} and {@code .ci/discovery} start. */
 @NullMarked
 package io.gossip.benchmarks.startup;
 
