@@ -37,14 +37,14 @@ public class AnswerSynBenchmark {
     @Param({"V0", "V1"})
     public ProtocolVersion version = ProtocolVersion.V0;
 
-    private KnownCluster cluster;
+    private PopulatedEngine cluster;
     private byte[] syn;
     private long beats;
 
     /** Populates the engine with its members. */
     @Setup
     public void setUp() {
-        cluster = new KnownCluster(members, 2_000, version);
+        cluster = new PopulatedEngine(members, 2_000, version);
         syn = cluster.synOfTheSameDigest();
     }
 

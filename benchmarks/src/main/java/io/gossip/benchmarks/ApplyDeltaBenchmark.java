@@ -47,7 +47,7 @@ public class ApplyDeltaBenchmark {
     /** Fills the state. */
     @Setup
     public void setUp() {
-        node = new NodeState(KnownCluster.identity(1));
+        node = new NodeState(PopulatedEngine.identity(1));
         names = new ArrayList<>();
         for (int i = 0; i < keys; i++) {
             names.add("a-key-of-20-b-%06d".formatted(i));

@@ -55,7 +55,7 @@ public class ApplyPublicationBenchmark {
         int keysPerMember = keys / members;
         List<MemberSnapshot> snapshots = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            snapshots.add(member(KnownCluster.identity(i), keysPerMember));
+            snapshots.add(member(PopulatedEngine.identity(i), keysPerMember));
         }
         snapshots.sort((one, other) -> one.identity().compareTo(other.identity()));
         NodeIdentity changed = snapshots.get(members / 2).identity();

@@ -43,16 +43,16 @@ public class BuildDeltaBenchmark {
     @Param({"1", "1000"})
     public int stale;
 
-    private KnownCluster cluster;
+    private PopulatedEngine cluster;
     private byte[] syn;
 
     /** Fills the state. */
     @Setup
     public void setUp() {
-        cluster = new KnownCluster(members, keys, ProtocolVersion.V0);
+        cluster = new PopulatedEngine(members, keys, ProtocolVersion.V0);
         syn = cluster.synOfTheSameDigest();
         int ownEntry = HEADER_BYTES + Short.BYTES; // the engine's own identity comes first
-        int maxVersionAt = ownEntry + KnownCluster.identity(0).wireLength() + 2 * Long.BYTES;
+        int maxVersionAt = ownEntry + PopulatedEngine.identity(0).wireLength() + 2 * Long.BYTES;
         ByteBuffer.wrap(syn).order(ByteOrder.LITTLE_ENDIAN).putLong(maxVersionAt, keys - stale);
     }
 

@@ -56,7 +56,7 @@ public class CodecBenchmark {
         List<NodeIdentity> identities = new ArrayList<>();
         List<NodeDigest> entries = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            identities.add(KnownCluster.identity(i));
+            identities.add(PopulatedEngine.identity(i));
         }
         int named = Math.min(members, version == ProtocolVersion.V0 ? MAX_MEMBERS_V0 : MAX_MEMBERS_V1);
         for (int i = 0; i < named; i++) {
@@ -66,7 +66,7 @@ public class CodecBenchmark {
         IdentityTable known = new IdentityTable();
         known.replaceAll(identities);
         codec = new MessageCodec(1 << 24, known);
-        envelope = new Envelope(version, new Message.Syn(Digest.of(entries), KnownCluster.CLUSTER_ID));
+        envelope = new Envelope(version, new Message.Syn(Digest.of(entries), PopulatedEngine.CLUSTER_ID));
         datagram = codec.encode(envelope);
     }
 

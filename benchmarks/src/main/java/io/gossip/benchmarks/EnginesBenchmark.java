@@ -81,7 +81,7 @@ public class EnginesBenchmark {
     }
 
     private GossipConfig config(NodeIdentity identity) {
-        return GossipConfig.builder(identity, KnownCluster.CLUSTER_ID)
+        return GossipConfig.builder(identity, PopulatedEngine.CLUSTER_ID)
                 .protocolVersion(version)
                 .gossipInterval(Duration.ofNanos(INTERVAL_NANOS))
                 .replyLimitBytes(0)

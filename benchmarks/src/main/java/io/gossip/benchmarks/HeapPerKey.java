@@ -31,7 +31,7 @@ public final class HeapPerKey {
         report("key", KEYS, HeapPerKey::keys);
         report("known member with five keys of 20 bytes", MEMBERS, () -> cluster(MEMBERS, null));
         report("the same after 1,000 heartbeats", MEMBERS, () -> {
-            KnownCluster cluster = cluster(MEMBERS, null);
+            PopulatedEngine cluster = cluster(MEMBERS, null);
             for (int beat = 1; beat <= WINDOW + 1; beat++) {
                 cluster.deliverHeartbeats(beat);
             }
@@ -39,7 +39,7 @@ public final class HeapPerKey {
         });
         report("known member and node, 20 nodes in one JVM that share instances", NODES * MEMBERS / 5, () -> {
             SharedInstances shared = new SharedInstances(1 << 15);
-            List<KnownCluster> nodes = new ArrayList<>();
+            List<PopulatedEngine> nodes = new ArrayList<>();
             for (int node = 0; node < NODES; node++) {
                 nodes.add(cluster(MEMBERS / 5, shared));
             }
@@ -47,8 +47,8 @@ public final class HeapPerKey {
         });
     }
 
-    private static KnownCluster cluster(int members, @Nullable SharedInstances shared) {
-        return new KnownCluster(members, 0, ProtocolVersion.V0, shared);
+    private static PopulatedEngine cluster(int members, @Nullable SharedInstances shared) {
+        return new PopulatedEngine(members, 0, ProtocolVersion.V0, shared);
     }
 
     private static void report(String what, int count, Supplier<Object> maker) {
@@ -62,10 +62,10 @@ public final class HeapPerKey {
     }
 
     private static Object keys() {
-        var node = new NodeState(KnownCluster.identity(1));
+        var node = new NodeState(PopulatedEngine.identity(1));
         Random random = new Random(7);
         for (int i = 0; i < KEYS; i++) {
-            node.set("a-key-of-20-b-%06d".formatted(i), KnownCluster.text(random, 100), 0);
+            node.set("a-key-of-20-b-%06d".formatted(i), PopulatedEngine.text(random, 100), 0);
         }
         return node;
     }

@@ -46,11 +46,11 @@ public class PeerSelectionBenchmark {
         List<GossipAddress> live = new ArrayList<>();
         List<GossipAddress> dead = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            GossipAddress address = KnownCluster.identity(i).gossipAddress();
+            GossipAddress address = PopulatedEngine.identity(i).gossipAddress();
             known.add(address);
             (i % 10 == 0 ? dead : live).add(address);
         }
-        peers = new Peers(known, live, dead, List.of(KnownCluster.SEED_NODE));
+        peers = new Peers(known, live, dead, List.of(PopulatedEngine.SEED_NODE));
     }
 
     /** Selects the peers for one round. */

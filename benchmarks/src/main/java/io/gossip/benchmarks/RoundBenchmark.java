@@ -29,12 +29,12 @@ public class RoundBenchmark {
     @Param({"10", "100", "1000", "10000"})
     public int members;
 
-    private KnownCluster cluster;
+    private PopulatedEngine cluster;
 
     /** Populates the engine with its members. */
     @Setup
     public void setUp() {
-        cluster = new KnownCluster(members, 10, ProtocolVersion.V0);
+        cluster = new PopulatedEngine(members, 10, ProtocolVersion.V0);
     }
 
     /** Runs one round. */

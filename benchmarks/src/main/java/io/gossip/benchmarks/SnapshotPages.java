@@ -87,7 +87,7 @@ public final class SnapshotPages {
         Random random = new Random(7);
         Map<String, String> keys = new LinkedHashMap<>();
         for (int i = 0; i < KEYS; i++) {
-            keys.put("a-key-of-20-b-%06d".formatted(i), KnownCluster.text(random, VALUE_BYTES));
+            keys.put("a-key-of-20-b-%06d".formatted(i), PopulatedEngine.text(random, VALUE_BYTES));
         }
         return keys;
     }

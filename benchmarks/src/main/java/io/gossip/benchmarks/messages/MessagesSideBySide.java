@@ -42,8 +42,8 @@ public final class MessagesSideBySide {
         System.out.printf(
                 "%-24s %-10s %8s %12s %10s %10s %10s%n",
                 "system", "mode", "bytes", "messages/s", "p50 us", "p99 us", "cpu us");
-        try (Contender ours = new MessageNodes(NODES);
-                Contender theirs = new ClusteredBus(NODES)) {
+        try (MessagingSystem ours = new GossipMessaging(NODES);
+                MessagingSystem theirs = new HazelcastEventBus(NODES)) {
             List<Meter> columns = List.of(new Meter(ours), new Meter(theirs));
             List<Meter> meters = new ArrayList<>(columns);
             for (int round = 0; round <= rounds; round++) {
@@ -68,13 +68,13 @@ public final class MessagesSideBySide {
 
     /** Sends messages through one system and measures their arrival. */
     private static final class Meter {
-        private final Contender system;
+        private final MessagingSystem system;
         private final AtomicInteger arrived = new AtomicInteger();
         private final AtomicLong failures = new AtomicLong();
         private final Map<String, List<Double>> samples = new LinkedHashMap<>();
         private volatile long[] latencies = new long[0];
 
-        Meter(Contender system) {
+        Meter(MessagingSystem system) {
             this.system = system;
             system.onReceive(this::receive);
         }

@@ -25,16 +25,16 @@ public final class SessionBenchmark {
      * @throws IOException if the results cannot be written
      */
     public static void main(String[] args) throws IOException {
-        Settings settings;
+        RunSettings settings;
         try {
-            settings = Settings.parse(args);
+            settings = RunSettings.parse(args);
         } catch (IllegalArgumentException e) {
             System.err.println("sessions: " + e.getMessage() + "; see --help");
             System.exit(EXIT_USAGE);
             return;
         }
         // The members use fixed ports, and Infinispan would look for other members on a real network.
-        if (!Machine.hasOnlyLoopback()) {
+        if (!MachineInfo.hasOnlyLoopback()) {
             System.err.println("sessions: this is not an isolated network namespace; use benchmarks/sessions/run");
             System.exit(EXIT_USAGE);
         }
@@ -42,21 +42,22 @@ public final class SessionBenchmark {
                 .addShutdownHook(
                         new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
 
-        List<Result> results = measureAll(settings);
-        new PrintStream(System.out, true, StandardCharsets.UTF_8).println(new Report(settings, results).toMarkdown());
+        List<SideResult> results = measureAll(settings);
+        new PrintStream(System.out, true, StandardCharsets.UTF_8)
+                .println(new SessionReport(settings, results).toMarkdown());
         System.exit(results.stream().allMatch(result -> result.failures().isEmpty()) ? 0 : EXIT_SIDE_FAILED);
     }
 
-    private static List<Result> measureAll(Settings settings) throws IOException {
-        Files.createDirectories(Layout.LOGS);
+    private static List<SideResult> measureAll(RunSettings settings) throws IOException {
+        Files.createDirectories(BenchmarkPaths.LOGS);
         append(settings, ""); // An unwritable file must show before the first side has run.
         JsonObject run = new JsonObject()
                 .put("runStarted", Instant.now().toString())
                 .put("settings", settings.toJson())
-                .put("machine", Machine.describe());
-        List<Result> results = new ArrayList<>();
+                .put("machine", MachineInfo.describe());
+        List<SideResult> results = new ArrayList<>();
         for (Side side : settings.sides()) {
-            Result result = SideRun.measure(side, settings);
+            SideResult result = SideRun.measure(side, settings);
             results.add(result);
             append(settings, result.toJson().mergeIn(run).encode() + "\n");
             result.failures().forEach(failure -> System.err.println(result.title() + " failed: " + failure));
@@ -64,7 +65,7 @@ public final class SessionBenchmark {
         return results;
     }
 
-    private static void append(Settings settings, String text) throws IOException {
+    private static void append(RunSettings settings, String text) throws IOException {
         Files.writeString(settings.raw(), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 }

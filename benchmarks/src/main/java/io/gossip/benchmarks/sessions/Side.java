@@ -68,11 +68,11 @@ enum Side {
     }
 
     String classPath() {
-        return Layout.CLASSES + File.pathSeparator + libraries().resolve("*");
+        return BenchmarkPaths.CLASSES + File.pathSeparator + libraries().resolve("*");
     }
 
     /** Returns the system properties of the member with this index, as arguments of the JVM. */
-    List<String> properties(int index, Settings settings) {
+    List<String> properties(int index, RunSettings settings) {
         return switch (this) {
             case GOSSIP, RELEASE -> gossipProperties(index, settings);
             // JGroups tries only a few ports after its first one.
@@ -80,11 +80,11 @@ enum Side {
                 List.of(
                         "-Djgroups.bind.address=" + SessionServer.HOST,
                         "-Djgroups.bind.port=" + (FIRST_JGROUPS_PORT + index));
-            case HAZELCAST -> List.of("-Dvertx.hazelcast.config=" + Layout.HAZELCAST_CONFIG);
+            case HAZELCAST -> List.of("-Dvertx.hazelcast.config=" + BenchmarkPaths.HAZELCAST_CONFIG);
         };
     }
 
-    private List<String> gossipProperties(int index, Settings settings) {
+    private List<String> gossipProperties(int index, RunSettings settings) {
         List<String> properties = new ArrayList<>();
         properties.add("-Dgossip.gossip-addr=" + SessionServer.HOST + ":" + (FIRST_GOSSIP_PORT + index));
         if (index > 0) {
@@ -99,6 +99,6 @@ enum Side {
     }
 
     private Path libraries() {
-        return Layout.WORK.resolve(id());
+        return BenchmarkPaths.WORK.resolve(id());
     }
 }

@@ -23,30 +23,30 @@ final class SideRun {
         void run() throws IOException;
     }
 
-    private final Settings settings;
+    private final RunSettings settings;
     private final Deadline deadline;
-    private final Cluster cluster;
-    private final Result result;
+    private final SessionCluster cluster;
+    private final SideResult result;
     private final long startNanos = System.nanoTime();
     /** The sessions that the load uses, per member. */
     private final List<List<String>> sessionIds = new ArrayList<>();
 
     private String currentStep = "build";
 
-    private SideRun(Side side, Settings settings) throws IOException {
+    private SideRun(Side side, RunSettings settings) throws IOException {
         this.settings = settings;
         this.deadline = new Deadline(settings.timeLimitSeconds());
-        this.cluster = new Cluster(side, settings, deadline);
-        this.result = new Result(side, side.title());
+        this.cluster = new SessionCluster(side, settings, deadline);
+        this.result = new SideResult(side, side.title());
     }
 
     /** Measures a side. A failure ends its measurement and is recorded in the result. */
-    static Result measure(Side side, Settings settings) throws IOException {
+    static SideResult measure(Side side, RunSettings settings) throws IOException {
         return new SideRun(side, settings).run();
     }
 
-    private Result run() {
-        result.putDetail("loadAverageBefore", Machine.load());
+    private SideResult run() {
+        result.putDetail("loadAverageBefore", MachineInfo.load());
         try (cluster) {
             if (!result.side().isBuilt()) {
                 throw new IllegalStateException("its jars could not be built or downloaded");
@@ -63,7 +63,7 @@ final class SideRun {
         } catch (IOException | RuntimeException e) {
             result.addFailure("step \"" + currentStep + "\": " + e.getMessage());
         }
-        result.putDetail("loadAverageAfter", Machine.load());
+        result.putDetail("loadAverageAfter", MachineInfo.load());
         result.putDetail("totalSeconds", secondsSince(startNanos));
         return result;
     }
@@ -75,7 +75,7 @@ final class SideRun {
     }
 
     private void createSessions() {
-        for (MemberProcess member : cluster.members()) {
+        for (SessionServerProcess member : cluster.members()) {
             List<String> ids = new ArrayList<>();
             while (ids.size() < settings.sessionsPerMember()) {
                 List<CompletableFuture<String>> batch = new ArrayList<>();
@@ -94,19 +94,19 @@ final class SideRun {
         long jitBefore = counter("jitMillis");
         long threadsBefore = counter("threadsStarted");
         long updatedBefore = counter("updated");
-        long cpuBefore = cluster.sum(MemberProcess::cpuNanos);
+        long cpuBefore = cluster.sum(SessionServerProcess::cpuNanos);
         Wrk.Load load = wrk.run(settings.measuredSeconds());
-        long cpuNanos = cluster.sum(MemberProcess::cpuNanos) - cpuBefore;
+        long cpuNanos = cluster.sum(SessionServerProcess::cpuNanos) - cpuBefore;
         awaitNoPendingVisits();
 
-        result.put(Figure.ERRORS, (double) (warmUpErrors + load.errors()));
+        result.put(SessionMetric.ERRORS, (double) (warmUpErrors + load.errors()));
         if (load.successes() == 0) {
             throw new IllegalStateException("no request succeeded");
         }
-        result.put(Figure.REQUEST_RATE, load.perSecond());
-        result.put(Figure.CPU_PER_REQUEST, cpuNanos / 1e3 / load.successes());
-        result.put(Figure.MEDIAN_LATENCY, load.p50Micros() / 1e3);
-        result.put(Figure.P99_LATENCY, load.p99Micros() / 1e3);
+        result.put(SessionMetric.REQUEST_RATE, load.perSecond());
+        result.put(SessionMetric.CPU_PER_REQUEST, cpuNanos / 1e3 / load.successes());
+        result.put(SessionMetric.MEDIAN_LATENCY, load.p50Micros() / 1e3);
+        result.put(SessionMetric.P99_LATENCY, load.p99Micros() / 1e3);
         result.putDetail("maxLatencyMillis", load.maxMicros() / 1e3);
         result.putDetail("measuredRequests", load.successes());
         result.putDetail("measuredUpdates", counter("updated") - updatedBefore);
@@ -131,7 +131,7 @@ final class SideRun {
             awaitNoPendingVisits();
             errors += load.errors();
             rates.add(Math.round(load.perSecond()));
-            result.put(Figure.WARM_UP_RATE, load.perSecond());
+            result.put(SessionMetric.WARM_UP_RATE, load.perSecond());
         }
         result.putDetail("warmUpRates", rates);
         return errors;
@@ -144,7 +144,7 @@ final class SideRun {
 
     /** Compares the visits that each member has confirmed with those that the next member reads from the store. */
     private void checkSessions() {
-        List<MemberProcess> members = cluster.members();
+        List<SessionServerProcess> members = cluster.members();
         long lost = 0;
         for (int i = 0; i < members.size(); i++) {
             long confirmed = settings.sessionsPerMember() + members.get(i).counter("updated");
@@ -154,8 +154,8 @@ final class SideRun {
         }
         // A request that does not find its session creates a new one.
         long notFound = counter("created") - (long) settings.sessionsPerMember() * members.size();
-        result.put(Figure.SESSIONS_NOT_FOUND, (double) notFound);
-        result.put(Figure.UPDATES_LOST, (double) lost);
+        result.put(SessionMetric.SESSIONS_NOT_FOUND, (double) notFound);
+        result.put(SessionMetric.UPDATES_LOST, (double) lost);
         if (notFound > 0 || lost > 0) {
             result.addFailure(notFound + " requests did not find their session, and " + lost + " updates were lost");
         }
@@ -163,7 +163,7 @@ final class SideRun {
 
     /** All members write at once, each an equal share of the entries that are missing. */
     private void fill() {
-        List<MemberProcess> members = cluster.members();
+        List<SessionServerProcess> members = cluster.members();
         int missing = Math.max(0, settings.entries() - members.get(0).entries());
         long fillStart = System.nanoTime();
         List<CompletableFuture<String>> shares = new ArrayList<>();
@@ -171,23 +171,23 @@ final class SideRun {
             shares.add(members.get(i).fill((missing + i) / members.size()));
         }
         shares.forEach(deadline::await);
-        result.put(Figure.FILL_TIME, secondsSince(fillStart));
+        result.put(SessionMetric.FILL_TIME, secondsSince(fillStart));
         cluster.awaitStable();
         putEntries(
-                Figure.ENTRIES,
+                SessionMetric.ENTRIES,
                 "a member",
-                members.stream().map(MemberProcess::entries).toList());
+                members.stream().map(SessionServerProcess::entries).toList());
     }
 
     private void measureMemory() throws IOException {
         List<Double> heaps = new ArrayList<>();
         List<Double> residents = new ArrayList<>();
-        for (MemberProcess member : cluster.members()) {
+        for (SessionServerProcess member : cluster.members()) {
             heaps.add(member.heapBytesAfterGc() / BYTES_PER_MIB);
             residents.add(member.residentBytes() / BYTES_PER_MIB);
         }
-        result.put(Figure.HEAP, mean(heaps));
-        result.put(Figure.RESIDENT, mean(residents));
+        result.put(SessionMetric.HEAP, mean(heaps));
+        result.put(SessionMetric.RESIDENT, mean(residents));
         result.putDetail("heapMibPerMember", heaps);
     }
 
@@ -203,19 +203,19 @@ final class SideRun {
         while (another) {
             cluster.awaitStable();
             long joinStart = System.nanoTime();
-            MemberProcess member = cluster.startMember();
+            SessionServerProcess member = cluster.startMember();
             member.awaitReady();
             ready.add(secondsSince(joinStart));
-            result.put(Figure.JOIN_TIME, median(ready));
-            result.put(Figure.JOINS, ready.size());
+            result.put(SessionMetric.JOIN_TIME, median(ready));
+            result.put(SessionMetric.JOINS, ready.size());
 
             if (member.storedVisits(sessionIds.get(0).subList(0, 1)) == 0) {
                 result.addFailure("a new member did not find an existing session");
             }
             firstRead.add(secondsSince(joinStart));
-            result.put(Figure.FIRST_READ_TIME, median(firstRead));
+            result.put(SessionMetric.FIRST_READ_TIME, median(firstRead));
             entries.add(member.entries());
-            putEntries(Figure.JOIN_ENTRIES, "a new member", entries);
+            putEntries(SessionMetric.JOIN_ENTRIES, "a new member", entries);
 
             another = ready.size() < settings.joins() && mean(ready) * ready.size() < JOIN_BUDGET_SECONDS;
             if (another) {
@@ -224,7 +224,7 @@ final class SideRun {
         }
     }
 
-    private void putEntries(Figure metric, String subject, List<Integer> counts) {
+    private void putEntries(SessionMetric metric, String subject, List<Integer> counts) {
         int fewest = Collections.min(counts);
         result.put(metric, fewest);
         if (fewest < settings.entries()) {

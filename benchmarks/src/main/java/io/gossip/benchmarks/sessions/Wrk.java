@@ -21,29 +21,29 @@ final class Wrk {
         }
     }
 
-    private final Settings settings;
+    private final RunSettings settings;
     private final Deadline deadline;
 
     /** Prepares the load on these sessions, which are listed per member. */
-    Wrk(Settings settings, Deadline deadline, List<List<String>> sessionIds) throws IOException {
+    Wrk(RunSettings settings, Deadline deadline, List<List<String>> sessionIds) throws IOException {
         this.settings = settings;
         this.deadline = deadline;
         for (int member = 0; member < sessionIds.size(); member++) {
-            Files.write(Layout.WORK.resolve("sessions-" + member + ".txt"), sessionIds.get(member));
+            Files.write(BenchmarkPaths.WORK.resolve("sessions-" + member + ".txt"), sessionIds.get(member));
         }
     }
 
     Load run(int seconds) throws IOException {
-        Path log = Layout.LOGS.resolve("wrk.log");
+        Path log = BenchmarkPaths.LOGS.resolve("wrk.log");
         Process wrk = new ProcessBuilder(
                         "wrk",
                         "--threads=" + settings.members(),
                         "--connections=" + settings.connections(),
                         "--duration=" + seconds + "s",
                         "--timeout=10s",
-                        "--script=" + Layout.WRK_SCRIPT,
-                        "http://" + SessionServer.HOST + ":" + MemberProcess.FIRST_HTTP_PORT,
-                        Layout.WORK.toString())
+                        "--script=" + BenchmarkPaths.WRK_SCRIPT,
+                        "http://" + SessionServer.HOST + ":" + SessionServerProcess.FIRST_HTTP_PORT,
+                        BenchmarkPaths.WORK.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

@@ -97,19 +97,19 @@ public final class Bench {
             case "serve" -> ServeRun.run(options(args, SERVE));
             case "cluster" -> ClusterRun.run(options(args, CLUSTER), false);
             case "loss" -> ClusterRun.run(options(args, CLUSTER), true);
-            case "news" -> new NewsRun(options(args, NEWS)).run();
-            case "member" -> Victim.run(options(args, MEMBER));
+            case "news" -> new PropagationRun(options(args, NEWS)).run();
+            case "member" -> VictimProcess.run(options(args, MEMBER));
             case "sockets" -> SocketsRun.run(options(args, SOCKETS));
-            case "seal" -> SealRun.run(options(args, SEAL));
-            case "bulk" -> BulkRun.run(options(args, BULK));
+            case "seal" -> EncryptionRun.run(options(args, SEAL));
+            case "bulk" -> CatchUpRun.run(options(args, BULK));
             case "help", "--help", "-h" -> System.out.print(HELP);
             default -> throw new IllegalArgumentException("unknown command '" + command + "'");
         }
     }
 
-    private static Options options(String[] args, Set<String> ofCommand) {
+    private static BenchOptions options(String[] args, Set<String> ofCommand) {
         Set<String> known = new HashSet<>(COMMON);
         known.addAll(ofCommand);
-        return Options.parse(Arrays.asList(args).subList(1, args.length), known);
+        return BenchOptions.parse(Arrays.asList(args).subList(1, args.length), known);
     }
 }

@@ -52,7 +52,7 @@ final class BenchCluster {
         }
     }
 
-    final CountingTransport transport;
+    final MeteredUdpTransport transport;
     final List<GossipNode> nodes = new ArrayList<>();
     private final List<Observer> observers = new ArrayList<>();
     private final long startedNanos = System.nanoTime();
@@ -63,7 +63,7 @@ final class BenchCluster {
      * Starts the members. {@code options} maps a member's number to its options, and the first listens on port
      * {@code base}.
      */
-    BenchCluster(Vertx vertx, int size, int base, IntFunction<GossipNodeOptions> options, CountingTransport transport)
+    BenchCluster(Vertx vertx, int size, int base, IntFunction<GossipNodeOptions> options, MeteredUdpTransport transport)
             throws Exception {
         this.size = size;
         this.transport = transport;
@@ -118,8 +118,8 @@ final class BenchCluster {
     }
 
     /** Adds members one at a time, and measures how long it takes until every member sees all others. */
-    Samples joinMembers(int trials) throws Exception {
-        Samples times = new Samples();
+    LatencySamples joinMembers(int trials) throws Exception {
+        LatencySamples times = new LatencySamples();
         for (int trial = 0; trial < trials; trial++) {
             long from = System.nanoTime();
             nodes.add(await(start(nodes.size())));
@@ -130,8 +130,8 @@ final class BenchCluster {
     }
 
     String detect(int trials) throws Exception {
-        Samples first = new Samples();
-        Samples all = new Samples();
+        LatencySamples first = new LatencySamples();
+        LatencySamples all = new LatencySamples();
         for (int trial = 0; trial < trials; trial++) {
             int index = size - 1 - trial; // Skips the late joiners, whose heartbeat history differs.
             GossipNode victim = nodes.get(index);

@@ -25,7 +25,7 @@ final class BenchNodes {
 
     private BenchNodes() {}
 
-    static Vertx vertx(Options options) {
+    static Vertx vertx(BenchOptions options) {
         return Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(options.number("native", 1) == 1)
                 .setEventLoopPoolSize(options.number("event-loops", 2)));

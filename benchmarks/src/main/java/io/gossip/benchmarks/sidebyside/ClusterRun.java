@@ -12,20 +12,20 @@ final class ClusterRun {
 
     private ClusterRun() {}
 
-    static void run(Options options, boolean lossy) throws Exception {
+    static void run(BenchOptions options, boolean lossy) throws Exception {
         Vertx vertx = BenchNodes.vertx(options);
         int interval = options.count("interval", 100);
         boolean hasTcp = options.number("life-line", 0) == 1;
         int warmUp = options.number("warm-up", 0);
         int faster = Math.max(10, interval / 5);
         if (warmUp > 0) {
-            WarmUp.with(() -> start(vertx, options, warmUp, faster, faster, new CountingTransport(hasTcp)));
+            WarmUp.with(() -> start(vertx, options, warmUp, faster, faster, new MeteredUdpTransport(hasTcp)));
         }
-        measure(vertx, options, lossy, new CountingTransport(hasTcp));
+        measure(vertx, options, lossy, new MeteredUdpTransport(hasTcp));
     }
 
     private static BenchCluster start(
-            Vertx vertx, Options options, int size, int interval, int initial, CountingTransport transport)
+            Vertx vertx, BenchOptions options, int size, int interval, int initial, MeteredUdpTransport transport)
             throws Exception {
         int base = options.number("base", 20_000);
         return new BenchCluster(
@@ -36,35 +36,35 @@ final class ClusterRun {
                 transport);
     }
 
-    private static void measure(Vertx vertx, Options options, boolean lossy, CountingTransport transport)
+    private static void measure(Vertx vertx, BenchOptions options, boolean lossy, MeteredUdpTransport transport)
             throws Exception {
         int n = options.count("n", 10);
         int interval = options.count("interval", 100);
         int initial = options.number("initial", interval);
-        long errorsBefore = Usage.receiveBufferErrors();
-        double cpuBefore = Usage.cpuSeconds();
+        long errorsBefore = ResourceUsage.receiveBufferErrors();
+        double cpuBefore = ResourceUsage.cpuSeconds();
         BenchCluster cluster = start(vertx, options, n, interval, initial, transport);
         double spawned = cluster.millisSinceStart();
         double joined = cluster.converged(options.number("join-timeout", 60));
-        double joinCpu = Usage.cpuSeconds() - cpuBefore;
+        double joinCpu = ResourceUsage.cpuSeconds() - cpuBefore;
         long joinMessages = transport.messages.sum();
         long joinBytes = transport.bytes.sum();
-        long joinErrors = Usage.receiveBufferErrors() - errorsBefore;
+        long joinErrors = ResourceUsage.receiveBufferErrors() - errorsBefore;
         int pairs = cluster.seenPairs();
         TimeUnit.SECONDS.sleep(options.number("settle", 3));
 
         int drop = options.number("drop", lossy ? 250 : 0);
         transport.dropPermille = drop;
         int losses = cluster.losses();
-        errorsBefore = Usage.receiveBufferErrors();
-        Rest rest = Rest.measure(transport, options.number("seconds", lossy ? 30 : 15));
+        errorsBefore = ResourceUsage.receiveBufferErrors();
+        IdleUsage rest = IdleUsage.measure(transport, options.number("seconds", lossy ? 30 : 15));
         losses = cluster.losses() - losses;
-        long errors = Usage.receiveBufferErrors() - errorsBefore;
-        long resident = Usage.residentMebibytes();
+        long errors = ResourceUsage.receiveBufferErrors() - errorsBefore;
+        long resident = ResourceUsage.residentMebibytes();
 
         boolean hasConverged = !Double.isNaN(joined);
-        Writes writes = new Writes(cluster);
-        Samples written = writes.oneByOne(hasConverged ? options.number("spread", lossy ? 10 : 20) : 0);
+        WriteWorkload writes = new WriteWorkload(cluster);
+        LatencySamples written = writes.oneByOne(hasConverged ? options.number("spread", lossy ? 10 : 20) : 0);
         String spread = "{\"ms\":" + written.json() + ",\"timeouts\":" + written.timeouts() + "}";
         String joinMembers = cluster.joinMembers(options.number("newcomers", 0)).json();
         String awaited = writes.awaited(options.number("awaited", 0), n).json();

@@ -37,7 +37,7 @@ final class ServeRun {
 
     private ServeRun() {}
 
-    static void run(Options options) throws Exception {
+    static void run(BenchOptions options) throws Exception {
         int nodes = options.count("nodes", 10);
         int port = options.number("port", 19_000);
         Random random = new Random(42);
@@ -55,7 +55,7 @@ final class ServeRun {
         TimeUnit.SECONDS.sleep(options.number("seconds", 60));
     }
 
-    private static GossipNode start(Options options, int port, int loaderPort, Random random) throws Exception {
+    private static GossipNode start(BenchOptions options, int port, int loaderPort, Random random) throws Exception {
         List<String> seeds = new ArrayList<>(List.of("127.0.0.1:" + loaderPort));
         options.text("client").ifPresent(seeds::add);
         GossipNodeOptions nodeOptions = BenchNodes.options(0, port, options.version(), INTERVAL_MILLIS, INITIAL_MILLIS)
@@ -93,7 +93,7 @@ final class ServeRun {
         }
     }
 
-    private static void loadKeys(GossipNode node, List<NodeIdentity> others, Options options, Random random)
+    private static void loadKeys(GossipNode node, List<NodeIdentity> others, BenchOptions options, Random random)
             throws Exception {
         int keysPerNode = options.number("keys-per-node", 5);
         int valueLength = options.number("value-len", 20);

@@ -18,14 +18,14 @@ final class SocketsRun {
 
     private SocketsRun() {}
 
-    static void run(Options options) throws Exception {
+    static void run(BenchOptions options) throws Exception {
         Vertx vertx = BenchNodes.vertx(options);
         int size = options.count("n", 100);
         int base = options.number("base", 20_000);
         int interval = options.number("interval", 0);
         byte[] response = new byte[options.count("bytes", 200)];
         byte[] request = new byte[response.length + 1];
-        CountingTransport transport = new CountingTransport(false);
+        MeteredUdpTransport transport = new MeteredUdpTransport(false);
         for (int i = 0; i < size; i++) {
             GossipAddress address = BenchNodes.address(base + i);
             Deployable member = context -> transport.open(vertx, address).onSuccess(socket -> {
@@ -41,7 +41,8 @@ final class SocketsRun {
             BenchNodes.await(vertx.deployVerticle(member));
         }
         TimeUnit.SECONDS.sleep(options.number("settle", 3));
-        JsonObject rest = Rest.measure(transport, options.number("seconds", 15)).json(size);
+        JsonObject rest =
+                IdleUsage.measure(transport, options.number("seconds", 15)).json(size);
         System.out.println(rest.put("bench", "sockets").encode());
     }
 

@@ -22,7 +22,7 @@ final class WarmUp {
             BenchCluster cluster = clusters.call();
             cluster.converged(10);
             if (i == 1) {
-                Writes writes = new Writes(cluster);
+                WriteWorkload writes = new WriteWorkload(cluster);
                 writes.paced(WRITES_PER_SECOND, WRITES);
                 writes.awaited(WRITES / 2, cluster.nodes.size());
             }

@@ -1,8 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/**
- * Comparisons of the cluster manager with Hazelcast's, in processes that are killed, frozen, partitioned and restarted.
- */
-@NullMarked
-package io.gossip.benchmarks.bus;
-
-import org.jspecify.annotations.NullMarked;

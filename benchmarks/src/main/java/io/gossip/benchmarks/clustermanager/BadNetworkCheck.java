@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.clustermanager;
+
+import io.gossip.benchmarks.clustermanager.MemberDriver.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The test behind {@code .ci/bad-network}. Three event bus members run on hosts whose links lose packets, and are
+ * partitioned and healed. Each member sends requests continuously, which must reach exactly the members on its side.
+ */
+public final class BadNetworkCheck {
+    private static final int HOSTS = 3;
+    private static final int LOST_PERCENT = 10;
+    private static final long TIMEOUT_MILLIS = 60_000;
+
+    private final BridgedNetwork network = BridgedNetwork.of(HOSTS);
+    private final List<MemberDriver> members = new ArrayList<>();
+
+    private BadNetworkCheck() {}
+
+    /**
+     * Runs the test, and exits with status 1 if it fails.
+     *
+     * @param args how often each link is disconnected; without arguments, one link is disconnected once
+     */
+    public static void main(String[] args) {
+        int cuts = args.length == 0 ? 1 : HOSTS * Integer.parseInt(args[0]);
+        BadNetworkCheck run = new BadNetworkCheck();
+        if (!run.network.isAvailable()) {
+            System.out.println("--- SKIPPED, network namespaces are not available: the event bus in a bad network");
+            return;
+        }
+        System.exit(run.passes(cuts) ? 0 : 1);
+    }
+
+    private boolean passes(int cuts) {
+        for (int host = 0; host < HOSTS; host++) {
+            members.add(MemberDriver.start(network, ManagerUnderTest.GOSSIP, host, "serve+ask"));
+            members.get(host).awaitDone();
+        }
+        Set<Integer> all = IntStream.range(0, HOSTS).boxed().collect(Collectors.toSet());
+        boolean passed = reach("without packet loss: all members", all);
+        boolean loses = network.lose(LOST_PERCENT);
+        String loss = loses ? "at " + LOST_PERCENT + " % packet loss" : "packet loss is not available on this system";
+        passed = passed && reach(loss + ": all members", all);
+        for (int cut = 0; cut < cuts && passed; cut++) {
+            int alone = cut % HOSTS;
+            Set<Integer> others = all.stream().filter(host -> host != alone).collect(Collectors.toSet());
+            passed = network.partition(alone)
+                    && reach("host " + alone + " is partitioned: the other members", others)
+                    && reach("the members on the isolated side", Set.of(alone))
+                    && network.heal(alone)
+                    && reach("after healing: all members", all);
+        }
+        return passed;
+    }
+
+    /** Waits until the requests of each given host reach exactly the given hosts. */
+    private boolean reach(String what, Set<Integer> hosts) {
+        long begin = System.currentTimeMillis();
+        Set<String> servers = hosts.stream().map(network::host).collect(Collectors.toSet());
+        boolean passed = ClientServerCluster.await(
+                () -> hosts.stream().allMatch(host -> reaches(members.get(host), begin, servers)), TIMEOUT_MILLIS);
+        System.out.printf(
+                "--- %s reach one another%s, after %d ms%n",
+                what, passed ? "" : ": FAILED", System.currentTimeMillis() - begin);
+        return passed;
+    }
+
+    // Examines the last second of requests whose outcome is known. TCP is slow under heavy loss, so a few may fail.
+    private static boolean reaches(MemberDriver member, long begin, Set<String> servers) {
+        long now = System.currentTimeMillis();
+        List<Request> requests = member.requestsSince(Math.max(begin, now - 2_000)).stream()
+                .filter(request -> request.sentMillis() < now - 1_000)
+                .toList();
+        long lost = requests.stream().filter(Request::isLost).count();
+        return requests.size() >= 25
+                && lost <= requests.size() / 10
+                && requests.stream()
+                        .filter(request -> !request.isLost())
+                        .map(Request::outcome)
+                        .collect(Collectors.toSet())
+                        .equals(servers);
+    }
+}

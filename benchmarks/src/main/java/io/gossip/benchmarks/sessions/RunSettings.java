@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sessions;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The options of a run, which {@code benchmarks/sessions/run --help} describes, and the workload that follows from them. */
+record RunSettings(
+        List<Side> sides,
+        int members,
+        int entries,
+        long heapBytes,
+        List<String> extraJvmFlags,
+        int warmUpSeconds,
+        int measuredSeconds,
+        int joins,
+        int timeLimitSeconds,
+        Path raw) {
+    static final int DEFAULT_MEMBERS = 3;
+    static final int DEFAULT_ENTRIES = 102_000;
+
+    private static final int CONNECTIONS = 48;
+    private static final int ACTIVE_SESSIONS = 3_000;
+    private static final int MAX_MEMBERS = 50;
+    private static final int MAX_JOINS = 20;
+    private static final int MAX_SECONDS = 86_400;
+    private static final Pattern HEAP = Pattern.compile("([1-9]\\d{0,5})([mg])");
+
+    /**
+     * Parses pairs of {@code --name value}.
+     *
+     * @throws IllegalArgumentException if an option is unknown or its value is invalid
+     */
+    static RunSettings parse(String... args) {
+        Map<String, String> options = new HashMap<>();
+        for (int i = 0; i < args.length; i += 2) {
+            if (i + 1 == args.length) {
+                throw new IllegalArgumentException("expected --name value, but got only " + args[i]);
+            }
+            options.put(args[i], args[i + 1]);
+        }
+        RunSettings settings = new RunSettings(
+                Arrays.stream(take(options, "--sides", "gossip").split(",", -1))
+                        .map(Side::withId)
+                        .distinct()
+                        .toList(),
+                takeNumber(options, "--members", DEFAULT_MEMBERS, 2, MAX_MEMBERS),
+                takeNumber(options, "--entries", DEFAULT_ENTRIES, ACTIVE_SESSIONS, Integer.MAX_VALUE),
+                parseHeap(take(options, "--heap", "2g")),
+                Arrays.stream(take(options, "--jvm-flags", "").split(" ", -1))
+                        .filter(flag -> !flag.isEmpty())
+                        .toList(),
+                takeNumber(options, "--warm-up", 40, 0, MAX_SECONDS),
+                takeNumber(options, "--seconds", 15, 0, MAX_SECONDS),
+                takeNumber(options, "--joins", 3, 0, MAX_JOINS),
+                takeNumber(options, "--time-limit", 240, 1, MAX_SECONDS),
+                Path.of(take(options, "--raw", BenchmarkPaths.DEFAULT_RAW.toString())));
+        if (!options.isEmpty()) {
+            throw new IllegalArgumentException("unknown options " + options.keySet());
+        }
+        return settings;
+    }
+
+    /** Returns the connections to all members together, rounded up so that each member gets the same number. */
+    int connections() {
+        return (CONNECTIONS + members - 1) / members * members;
+    }
+
+    /** Returns how many of the entries are real sessions. Without load, one is enough for a new member to read. */
+    int sessionsPerMember() {
+        return measuredSeconds == 0 ? 1 : ACTIVE_SESSIONS / members;
+    }
+
+    /** Returns the flags of every member of every side. */
+    List<String> jvmFlags() {
+        int commonPoolThreads = Math.max(2, Runtime.getRuntime().availableProcessors() - 1);
+        List<String> flags = new ArrayList<>(List.of(
+                "-Xmx" + (heapBytes >> 20) + "m",
+                "-XX:+UseSerialGC",
+                // By default a full collection may leave 5 % of garbage, which would count as heap in use.
+                "-XX:MarkSweepDeadRatio=0",
+                "-XX:+ExitOnOutOfMemoryError",
+                // With the default for two cores, Hazelcast starts a new thread for each asynchronous operation.
+                "-Djava.util.concurrent.ForkJoinPool.common.parallelism=" + commonPoolThreads,
+                "-Djava.net.preferIPv4Stack=true"));
+        flags.addAll(extraJvmFlags);
+        return flags;
+    }
+
+    JsonObject toJson() {
+        return new JsonObject()
+                .put("members", members)
+                .put("entries", entries)
+                .put("connections", connections())
+                .put("warmUpSeconds", warmUpSeconds)
+                .put("measuredSeconds", measuredSeconds)
+                .put("timeLimitSeconds", timeLimitSeconds)
+                .put("jvmFlags", new JsonArray(jvmFlags()));
+    }
+
+    private static String take(Map<String, String> options, String name, String otherwise) {
+        return Objects.requireNonNullElse(options.remove(name), otherwise);
+    }
+
+    private static int takeNumber(Map<String, String> options, String name, int otherwise, int min, int max) {
+        String text = take(options, name, Integer.toString(otherwise));
+        if (!text.matches("\\d{1,9}") || Integer.parseInt(text) < min || Integer.parseInt(text) > max) {
+            throw new IllegalArgumentException(
+                    name + " must be a number from " + min + " to " + max + ", but is " + text);
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static long parseHeap(String text) {
+        Matcher size = HEAP.matcher(text);
+        if (!size.matches()) {
+            throw new IllegalArgumentException("--heap must be a size such as 512m or 3g, but is " + text);
+        }
+        return Long.parseLong(size.group(1)) << (size.group(2).equals("g") ? 30 : 20);
+    }
+}

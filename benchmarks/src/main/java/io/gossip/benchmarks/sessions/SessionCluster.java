@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sessions;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** The member processes of one side. Closing it kills them. */
+final class SessionCluster implements AutoCloseable {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final int MAX_IDLE_POLLS = 20;
+    /** The members count as idle when together they use less than this share of one core. */
+    private static final double IDLE_CORES = 0.2;
+
+    private final Side side;
+    private final RunSettings settings;
+    private final Deadline deadline;
+    private final List<SessionServerProcess> started = new ArrayList<>();
+
+    SessionCluster(Side side, RunSettings settings, Deadline deadline) {
+        this.side = side;
+        this.settings = settings;
+        this.deadline = deadline;
+    }
+
+    /**
+     * Starts the first member alone, so that the others find a cluster. They start in groups of one per core, because a member that
+     * gets too little CPU time may time out in its discovery and form a cluster of its own.
+     */
+    void start() throws IOException {
+        startMember().awaitReady();
+        while (started.size() < settings.members()) {
+            int groupEnd = Math.min(
+                    settings.members(), started.size() + Runtime.getRuntime().availableProcessors());
+            while (started.size() < groupEnd) {
+                startMember();
+            }
+            started.forEach(SessionServerProcess::awaitReady);
+        }
+        awaitStable();
+    }
+
+    /** Starts one more process, at ports that no member has used. */
+    SessionServerProcess startMember() throws IOException {
+        SessionServerProcess member = new SessionServerProcess(side, started.size(), settings, deadline);
+        started.add(member);
+        return member;
+    }
+
+    /** Returns the initial members, without those that join later. */
+    List<SessionServerProcess> members() {
+        return List.copyOf(started.subList(0, settings.members()));
+    }
+
+    long sum(ToLongFunction<SessionServerProcess> figure) {
+        return members().stream().mapToLong(figure).sum();
+    }
+
+    /**
+     * Waits until the cluster consists of the initial members, and then for up to five seconds until they are idle. Rebalancing after
+     * one step would otherwise slow down the next one.
+     */
+    void awaitStable() {
+        for (SessionServerProcess member : members()) {
+            deadline.pollUntil(POLL_INTERVAL, () -> member.clusterSize() == settings.members());
+        }
+        for (int i = 0; i < MAX_IDLE_POLLS; i++) {
+            long before = sum(SessionServerProcess::cpuNanos);
+            deadline.sleep(POLL_INTERVAL);
+            if (sum(SessionServerProcess::cpuNanos) - before < IDLE_CORES * POLL_INTERVAL.toNanos()) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        started.forEach(SessionServerProcess::kill);
+    }
+}

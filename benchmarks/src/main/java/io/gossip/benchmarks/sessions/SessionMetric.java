@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sessions;
+
+import java.util.Locale;
+
+/** A measured quantity: a row of the table and a field of the JSON line. */
+enum SessionMetric {
+    REQUEST_RATE("requestsPerSecond", "session requests per second", "%,.0f", Better.HIGHER),
+    WARM_UP_RATE("warmUpRequestsPerSecond", "requests per second at the end of the warm-up", "%,.0f", Better.UNRANKED),
+    CPU_PER_REQUEST("cpuMicrosPerRequest", "CPU time per request, all members", "%,.0f µs", Better.LOWER),
+    MEDIAN_LATENCY("p50Millis", "latency, median", "%,.1f ms", Better.LOWER),
+    P99_LATENCY("p99Millis", "latency, 99th percentile", "%,.1f ms", Better.LOWER),
+    ERRORS("errors", "failed requests, warm-up included", "%,.0f", Better.UNRANKED),
+    SESSIONS_NOT_FOUND("sessionsNotFound", "requests that did not find their session", "%,.0f", Better.UNRANKED),
+    UPDATES_LOST("updatesLost", "confirmed updates that another member lacks", "%,.0f", Better.UNRANKED),
+    FILL_TIME("fillSeconds", "time to write the entries", "%,.1f s", Better.LOWER),
+    ENTRIES("entries", "entries, at the member that sees the fewest", "%,.0f", Better.UNRANKED),
+    HEAP("heapMib", "heap per member after GC, mean", "%,.0f MiB", Better.LOWER),
+    RESIDENT("residentMib", "resident memory per member, mean", "%,.0f MiB", Better.LOWER),
+    JOIN_TIME("joinSeconds", "a new member is ready, JVM start included, median", "%,.1f s", Better.LOWER),
+    FIRST_READ_TIME("firstReadSeconds", "a new member has read a session, median", "%,.1f s", Better.LOWER),
+    JOIN_ENTRIES("joinEntries", "entries that a new member sees, minimum", "%,.0f", Better.UNRANKED),
+    JOINS("joins", "joins measured", "%,.0f", Better.UNRANKED);
+
+    /** The direction in which a figure improves. */
+    enum Better {
+        HIGHER,
+        LOWER,
+        UNRANKED
+    }
+
+    private final String field;
+    private final String label;
+    private final String pattern;
+    private final Better better;
+
+    SessionMetric(String field, String label, String pattern, Better better) {
+        this.field = field;
+        this.label = label;
+        this.pattern = pattern;
+        this.better = better;
+    }
+
+    String field() {
+        return field;
+    }
+
+    String label() {
+        return label;
+    }
+
+    Better better() {
+        return better;
+    }
+
+    String format(double value) {
+        return String.format(Locale.ROOT, pattern, value);
+    }
+}

@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.sessions;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The process of a {@link SessionServer}, and the client of its routes. */
+final class SessionServerProcess {
+    /** The member with index i listens on this port plus i. */
+    static final int FIRST_HTTP_PORT = 8_080;
+
+    private static final Duration READY_POLL_INTERVAL = Duration.ofMillis(20);
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final int index;
+    private final Deadline deadline;
+    private final Path log;
+    private final Process process;
+
+    /** Starts the process and does not wait for it. */
+    SessionServerProcess(Side side, int index, RunSettings settings, Deadline deadline) throws IOException {
+        this.index = index;
+        this.deadline = deadline;
+        this.log = BenchmarkPaths.LOGS.resolve(side.id() + "-" + index + ".log");
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(settings.jvmFlags());
+        command.addAll(side.properties(index, settings));
+        command.addAll(List.of("-cp", side.classPath(), SessionServer.class.getName(), Integer.toString(port())));
+        this.process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+    }
+
+    /** Waits until the member has joined and has answered its first HTTP request. */
+    void awaitReady() {
+        deadline.pollUntil(READY_POLL_INTERVAL, this::isListening);
+        clusterSize();
+    }
+
+    int clusterSize() {
+        return Integer.parseInt(get("/members"));
+    }
+
+    int entries() {
+        return Integer.parseInt(get("/size"));
+    }
+
+    long heapBytesAfterGc() {
+        return Long.parseLong(get("/heap"));
+    }
+
+    /** Returns a counter of {@code /counters}. */
+    long counter(String name) {
+        return new JsonObject(get("/counters")).getLong(name);
+    }
+
+    /** Visits without a cookie, which creates a session, and returns that session's id. */
+    CompletableFuture<String> createSession() {
+        return send(request("/visit"));
+    }
+
+    long storedVisits(List<String> sessionIds) {
+        return Long.parseLong(deadline.await(post("/stored-visits", String.join("\n", sessionIds))));
+    }
+
+    CompletableFuture<String> fill(int count) {
+        return post("/fill", Integer.toString(count));
+    }
+
+    /** Returns the CPU time of all threads so far, in user and kernel mode. */
+    long cpuNanos() {
+        return process.info().totalCpuDuration().orElseThrow(this::exited).toNanos();
+    }
+
+    long residentBytes() throws IOException {
+        return MachineInfo.bytesIn(Path.of("/proc", Long.toString(process.pid()), "status"), "VmRSS");
+    }
+
+    /** Stops the member gracefully and waits for its exit. */
+    void leave() {
+        process.destroy();
+        deadline.await(process.onExit());
+    }
+
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    private boolean isListening() {
+        if (!process.isAlive()) {
+            throw exited();
+        }
+        try {
+            new Socket(InetAddress.getLoopbackAddress(), port()).close();
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private IllegalStateException exited() {
+        return new IllegalStateException("member " + index + " has exited, see " + log);
+    }
+
+    private String get(String path) {
+        return deadline.await(send(request(path)));
+    }
+
+    private CompletableFuture<String> post(String path, String body) {
+        return send(request(path).POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create("http://" + SessionServer.HOST + ":" + port() + path));
+    }
+
+    private CompletableFuture<String> send(HttpRequest.Builder request) {
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .handle((response, failure) -> {
+                    if (failure == null && response.statusCode() == 200) {
+                        return response.body();
+                    }
+                    String reason = failure == null ? "status " + response.statusCode() : "no response";
+                    throw new IllegalStateException(
+                            reason + " from " + request.build().uri() + ", see " + log, failure);
+                });
+    }
+
+    private int port() {
+        return FIRST_HTTP_PORT + index;
+    }
+}
