@@ -12,7 +12,7 @@
 
   <artifactId>gossip-messaging</artifactId>
   <name>gossip messaging</name>
-  <description>Members talk to one another: direct and broadcast messages with acknowledgements, requests, proxies.</description>
+  <description>Reliable messaging between members: direct messages, broadcasts, requests and proxies.</description>
 
   <properties>
     <gossip.reruns>1</gossip.reruns>

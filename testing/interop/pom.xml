@@ -13,7 +13,7 @@
 
   <artifactId>gossip-interop</artifactId>
   <name>gossip interop</name>
-  <description>The published Rust crate as a real peer: tests only.</description>
+  <description>Interoperability tests against the published Rust crate chitchat.</description>
 
   <!-- The tests need a Rust toolchain, so they run only with -Pinterop; without cargo they say so and are skipped. -->
   <properties>

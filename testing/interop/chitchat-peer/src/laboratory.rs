@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//! A node without clock and network: time passes and datagrams arrive when the harness says so.
+//! Runs a node in virtual time: the test harness advances its clock and delivers its datagrams.
 //!
-//! The runtime's clock is stopped, and the node's socket is a pair of queues. What the crate does
-//! not publish is how messages become bytes, but its UDP socket does just that. So a message takes
-//! a hop over the loopback, on a runtime of its own, to be encoded or decoded.
+//! The runtime's clock is paused, and the node's socket is a pair of queues. The crate does not
+//! export its message codec, but its UDP socket uses it. Each message is therefore encoded or
+//! decoded by sending it over the loopback interface, on a separate runtime.
 
 use std::collections::VecDeque;
 use std::future::poll_fn;
@@ -19,18 +19,18 @@ use chitchat::ChitchatEnvelope;
 use chitchat::transport::{RecvOutcome, SendOutcome, Socket, Transport, UdpSocket};
 use tokio::runtime::{Builder, Runtime};
 
-/// More than any step of the node needs.
+/// An upper bound that no single step of the node reaches.
 const MOST_TURNS: usize = 1_000;
 const MOST_DATAGRAM_BYTES: usize = 65_535;
 const PATIENCE: Duration = Duration::from_secs(5);
 
-/// The node's surroundings, as the harness moves them.
+/// The virtual clock and network of the node.
 pub struct Laboratory {
     mailbox: Mailbox,
     codec: Codec,
 }
 
-/// A datagram that the node sent, and to whom.
+/// A datagram that the node sent, with its destination.
 pub type Sent = (SocketAddr, Vec<u8>);
 
 impl Laboratory {
@@ -41,7 +41,7 @@ impl Laboratory {
         })
     }
 
-    /// A runtime whose clock stands still until it is told to move.
+    /// Creates a runtime whose clock is paused until it is advanced explicitly.
     pub fn runtime() -> Result<Runtime> {
         Ok(Builder::new_current_thread()
             .enable_all()
@@ -53,7 +53,7 @@ impl Laboratory {
         self.mailbox.clone()
     }
 
-    /// Lets a datagram arrive; returns what the node sent because of it.
+    /// Delivers a datagram, and returns the datagrams that the node sent in response.
     pub fn receive(
         &self,
         runtime: &Runtime,
@@ -69,7 +69,7 @@ impl Laboratory {
         self.step(runtime, Duration::ZERO)
     }
 
-    /// Lets time pass; returns what the node sent meanwhile.
+    /// Advances the clock, and returns the datagrams that the node sent meanwhile.
     pub fn step(&self, runtime: &Runtime, time: Duration) -> Result<Vec<Sent>> {
         runtime.block_on(async {
             if !time.is_zero() {
@@ -89,7 +89,7 @@ impl Laboratory {
 struct Queues {
     inbox: VecDeque<RecvOutcome>,
     outbox: Vec<(SocketAddr, ChitchatEnvelope)>,
-    /// Wakes the node, which waits for a message or for the next round; present only while it does.
+    /// Wakes the node. Present only while it waits for a message or for the next round.
     waiting: Option<Waker>,
 }
 
@@ -101,12 +101,12 @@ impl Mailbox {
         self.0.lock().unwrap()
     }
 
-    /// Returns when the node has done everything that is due. Everything runs on this thread, and
-    /// never does all of it wait, or the runtime would move the clock by itself.
+    /// Runs the node until it has no more work due. All tasks run on this thread. One of them must
+    /// always be runnable, because an idle runtime would advance the clock automatically.
     async fn settle(&self) -> Result<()> {
         let mut quiet = 0;
         for _ in 0..MOST_TURNS {
-            // Woken twice in vain, it has neither mail nor a round to do.
+            // After two wake-ups without progress, no message or round is pending.
             match self.lock().waiting.take() {
                 Some(waker) => {
                     quiet += 1;

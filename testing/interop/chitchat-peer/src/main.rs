@@ -111,7 +111,7 @@ fn once() -> u64 {
     1
 }
 
-/// The node and what belongs to it.
+/// The running node and its resources.
 struct Peer {
     runtime: Runtime,
     handle: ChitchatHandle,
@@ -214,7 +214,7 @@ impl Peer {
     }
 
     fn with_chitchat<T>(&self, read: impl FnOnce(&mut Chitchat) -> T) -> T {
-        let _clock = self.runtime.enter(); // which writes read
+        let _clock = self.runtime.enter(); // writes read the runtime's clock
         read(&mut self.handle.chitchat().blocking_lock())
     }
 
@@ -226,7 +226,7 @@ impl Peer {
         })
     }
 
-    /// Without a generation the latest one of the node is read.
+    /// Reads the latest generation of the node if none is given.
     fn get(&self, node_id: &str, generation_id: Option<u64>, key: &str) -> Result<Value> {
         self.with_chitchat(|chitchat| {
             let state = chitchat
@@ -356,7 +356,7 @@ impl SplitMix64 {
         z ^ (z >> 31)
     }
 
-    /// One number per character, which is one of the 94 from `!` to `~`.
+    /// Draws one number per character, and maps it to the 94 characters from `!` to `~`.
     fn printable(&mut self, bytes: usize) -> String {
         (0..bytes)
             .map(|_| (b'!' + (self.next() % 94) as u8) as char)
@@ -372,7 +372,7 @@ fn resolve(address: &str) -> Result<SocketAddr> {
         .with_context(|| format!("no address for {address}"))
 }
 
-/// What the arguments ask for.
+/// The parsed command-line arguments.
 struct Start {
     config: ChitchatConfig,
     key_values: Vec<(String, String)>,
@@ -462,7 +462,7 @@ fn parse_arguments(mut arguments: impl Iterator<Item = String>) -> Result<Start>
     })
 }
 
-/// Runs `work` and turns a panic, which the crate is capable of, into an error.
+/// Runs `work` and converts a panic in the crate into an error.
 fn guarded<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
     catch_unwind(AssertUnwindSafe(work)).unwrap_or_else(|panic| {
         let text = panic
@@ -478,7 +478,7 @@ fn print(line: Value) {
     let mut stdout = std::io::stdout().lock();
     let written = writeln!(stdout, "{line}").and_then(|()| stdout.flush());
     if written.is_err() {
-        exit(1); // Nobody listens any more.
+        exit(1); // The harness has closed stdout.
     }
 }
 
@@ -486,7 +486,7 @@ fn error_line(error: &Error) -> Value {
     json!({"error": format!("{error:#}")})
 }
 
-/// Prints the last line of the program and ends it.
+/// Prints a final line and exits.
 fn finish(result: Result<()>) -> ! {
     print(
         result

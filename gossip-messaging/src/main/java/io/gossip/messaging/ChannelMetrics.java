@@ -2,30 +2,36 @@
 package io.gossip.messaging;
 
 /**
- * Hears how many messages enter and leave the channels of a node. What was reported of a channel, summed up, is how many
- * messages are in it.
+ * A listener for the number of messages that enter and leave the channels of a node. The sum of all deltas that were
+ * reported for a channel is its current depth.
  *
- * <p><b>Threads:</b> called on the event loop of the node; must neither block nor throw.
+ * <p><b>Threads:</b> called on the node's event loop. An implementation must not block or throw.
  */
 @FunctionalInterface
 public interface ChannelMetrics {
-    /** Own messages to one member, from the send until it is confirmed or given up; requests and replies too. */
+    /**
+     * The channel of outgoing point-to-point messages, including requests and replies. A message stays in it until it
+     * is acknowledged or fails.
+     */
     String DIRECT = "direct";
 
-    /** Own messages to all, each counted once, from the send until nobody is waited for any longer. */
+    /**
+     * The channel of outgoing broadcasts. A broadcast counts once, and stays until it is acknowledged or has failed for
+     * every receiver.
+     */
     String BROADCAST = "broadcast";
 
-    /** Messages that wait for the reader. */
+    /** The channel of received messages that wait for the application. */
     String INCOMING = "incoming";
 
-    /** Hears nothing. */
+    /** A listener that ignores all reports. */
     ChannelMetrics NONE = (channel, delta) -> {};
 
     /**
-     * Messages entered or left a channel.
+     * Reports that messages entered or left a channel.
      *
      * @param channel {@link #DIRECT}, {@link #BROADCAST} or {@link #INCOMING}
-     * @param delta how many more are in it now; negative if some left, never 0
+     * @param delta the change in the number of messages; negative if messages left, and never 0
      */
     void report(String channel, long delta);
 }

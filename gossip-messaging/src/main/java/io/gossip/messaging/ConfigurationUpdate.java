@@ -4,11 +4,11 @@ package io.gossip.messaging;
 import java.util.List;
 
 /**
- * What became of a new configuration. Options are named by their path in the JSON of {@link MessageNodeOptions}, such as
- * {@code messaging.proxies}.
+ * The result of a configuration update. Each option is named by its path in the JSON form of
+ * {@link MessageNodeOptions}, such as {@code messaging.proxies}.
  *
- * @param applied options that changed and are in force now, sorted
- * @param needRestart options that changed but are in force only after a restart, sorted; they were left as they are
+ * @param applied the changed options that are now in effect, sorted
+ * @param needRestart the changed options that require a restart, sorted; they keep their previous values
  */
 public record ConfigurationUpdate(List<String> applied, List<String> needRestart) {
     public ConfigurationUpdate {

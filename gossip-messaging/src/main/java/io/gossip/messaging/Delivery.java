@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What became of a broadcast: of everybody it was meant for, each is in exactly one of the two.
+ * The result of a broadcast. Each intended receiver is in exactly one of the two collections.
  *
- * @param confirmed who acknowledged it
- * @param failed who did not, and why; nobody is waited for any longer
+ * @param confirmed the receivers that acknowledged the message
+ * @param failed the other receivers, each with the cause; the message is no longer retransmitted to them
  */
 public record Delivery(Set<PeerId> confirmed, Map<PeerId, DeliveryException> failed) {
     public Delivery {
@@ -17,7 +17,7 @@ public record Delivery(Set<PeerId> confirmed, Map<PeerId, DeliveryException> fai
         failed = Map.copyOf(failed);
     }
 
-    /** {@return whether everybody acknowledged it} */
+    /** {@return whether all receivers acknowledged the message} */
     public boolean isComplete() {
         return failed.isEmpty();
     }

@@ -1,37 +1,45 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-/** A message, or its reply, did not get through. */
+/** Signals that a message was not acknowledged, or that a request got no reply. It has no stack trace. */
 public final class DeliveryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Why a message was given up. */
+    /** The cause of a failed delivery. */
     public enum Reason {
-        /** No live member of that name takes messages. Nothing was sent. */
+        /** No live member with that node id accepts messages. Nothing was sent. */
         NO_SUCH_PEER,
-        /** Too many messages to that peer are unconfirmed. Nothing was sent; try again later. */
+        /**
+         * The queue of unacknowledged messages for the peer is full. Nothing was sent, so it is safe to retry later.
+         */
         QUEUE_FULL,
-        /** A newer message took its place in a full queue. It may have arrived. */
+        /** A newer message replaced this one in a full queue. The message may have been delivered. */
         DROPPED,
-        /** The payload is larger than the limit. Nothing was sent. */
+        /**
+         * The payload exceeds the limit of the sender, the receiver or a proxy. Nothing was sent, unless the limit was
+         * lowered while the message was unacknowledged.
+         */
         TOO_LARGE,
-        /** The peer left, died for good or was started anew before it confirmed. It may have arrived. */
+        /**
+         * The peer left, restarted or stayed dead for too long before it acknowledged the message. The message may have
+         * been delivered.
+         */
         PEER_GONE,
-        /** No reply came in time. The request may have arrived. */
+        /** No reply arrived before the timeout. The request may have been delivered. */
         NO_REPLY,
-        /** The node was closed before the peer confirmed. It may have arrived. */
+        /** The node was closed before the peer acknowledged or replied. The message may have been delivered. */
         CLOSED
     }
 
-    /** Why it did not. */
+    /** The cause of the failure. */
     private final Reason reason;
 
     DeliveryException(Reason reason, String message) {
-        super(message, null, false, false); // an outcome, not a fault in the program: the stack would tell nothing
+        super(message, null, false, false); // an expected outcome, so a stack trace would not help
         this.reason = reason;
     }
 
-    /** {@return why} */
+    /** {@return the cause of the failure} */
     public Reason reason() {
         return reason;
     }

@@ -19,10 +19,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node or a proxy that runs, with the gossip that it started itself, if it did. Whoever holds the node holds this; nothing
- * that runs may, or nobody would be told that it was dropped.
+ * A running node or proxy, together with its gossip verticle if it deployed one.
  *
- * @param <E> which of the two
+ * <p>Only the public handle may reference this object. If a running component did, it would never become unreachable,
+ * and a handle that was not closed would go unreported.
+ *
+ * @param <E> the type of the endpoint
  */
 final class Deployment<E extends Endpoint> {
     private static final Cleaner CLEANER = Cleaner.create();
@@ -30,7 +32,7 @@ final class Deployment<E extends Endpoint> {
     private final Vertx vertx;
     private final E endpoint;
     private final String id;
-    private final @Nullable OwnGossip gossip; // null if another one runs it
+    private final @Nullable OwnGossip gossip; // null if the application deployed the gossip verticle
     private Future<?> lastUpdate = Future.succeededFuture(); // confined to the event loop
 
     private record OwnGossip(GossipVerticle verticle, String deploymentId) {}
@@ -40,18 +42,18 @@ final class Deployment<E extends Endpoint> {
         this.endpoint = endpoint;
         this.id = id;
         this.gossip = gossip;
-        CLEANER.register(this, new Dropped(vertx, id, endpoint.toString()));
+        CLEANER.register(this, new LeakWarning(vertx, id, endpoint.toString()));
     }
 
-    /** The verticle of an endpoint. */
-    private static final class Host<E extends Endpoint> extends VerticleBase {
+    /** The verticle that hosts an endpoint. */
+    private static final class EndpointVerticle<E extends Endpoint> extends VerticleBase {
         private final String addressPrefix;
-        private final Function<Endpoint.Place, E> maker;
+        private final Function<Endpoint.Environment, E> factory;
         private @Nullable E endpoint;
 
-        Host(String addressPrefix, Function<Endpoint.Place, E> maker) {
+        EndpointVerticle(String addressPrefix, Function<Endpoint.Environment, E> factory) {
             this.addressPrefix = addressPrefix;
-            this.maker = maker;
+            this.factory = factory;
         }
 
         @Override
@@ -59,10 +61,10 @@ final class Deployment<E extends Endpoint> {
             return ClusterView.follow(vertx, addressPrefix).compose(view -> {
                 GossipAddresses addresses = new GossipAddresses(addressPrefix);
                 ConnectionSecurity security = LocalMember.security(vertx, addresses);
-                E fresh = maker.apply(new Endpoint.Place(
+                E created = factory.apply(new Endpoint.Environment(
                         vertx, context, addressPrefix, view, security, LocalMember.streams(vertx, addresses)));
-                endpoint = fresh;
-                return fresh.open();
+                endpoint = created;
+                return created.open();
             });
         }
 
@@ -76,23 +78,23 @@ final class Deployment<E extends Endpoint> {
         }
     }
 
-    /** Starts the gossip, then what talks beside it; if that fails, the gossip is ended again. */
+    /** Deploys the gossip verticle and then the endpoint. If the endpoint fails, undeploys the verticle again. */
     static <E extends Endpoint> Future<Deployment<E>> start(
-            Vertx vertx, GossipVerticle verticle, String addressPrefix, Function<Endpoint.Place, E> maker) {
+            Vertx vertx, GossipVerticle verticle, String addressPrefix, Function<Endpoint.Environment, E> factory) {
         return vertx.deployVerticle(verticle)
-                .compose(gossipId -> deploy(vertx, addressPrefix, maker, new OwnGossip(verticle, gossipId))
+                .compose(gossipId -> deploy(vertx, addressPrefix, factory, new OwnGossip(verticle, gossipId))
                         .recover(failure -> vertx.undeploy(gossipId).transform(done -> Future.failedFuture(failure))));
     }
 
-    /** Starts what talks beside a member that gossips already. */
+    /** Deploys an endpoint for a member whose gossip verticle is already running. */
     static <E extends Endpoint> Future<Deployment<E>> join(
-            Vertx vertx, String addressPrefix, Function<Endpoint.Place, E> maker) {
-        return deploy(vertx, addressPrefix, maker, null);
+            Vertx vertx, String addressPrefix, Function<Endpoint.Environment, E> factory) {
+        return deploy(vertx, addressPrefix, factory, null);
     }
 
     private static <E extends Endpoint> Future<Deployment<E>> deploy(
-            Vertx vertx, String addressPrefix, Function<Endpoint.Place, E> maker, @Nullable OwnGossip gossip) {
-        Host<E> host = new Host<>(addressPrefix, maker);
+            Vertx vertx, String addressPrefix, Function<Endpoint.Environment, E> factory, @Nullable OwnGossip gossip) {
+        EndpointVerticle<E> host = new EndpointVerticle<>(addressPrefix, factory);
         return vertx.deployVerticle(host).map(id -> new Deployment<>(vertx, host.running(), id, gossip));
     }
 
@@ -104,9 +106,9 @@ final class Deployment<E extends Endpoint> {
         return id;
     }
 
-    /** Takes over another configuration: both halves of it, or neither. Changes follow one another. */
-    Future<ConfigurationUpdate> update(MessageNodeOptions wanted) {
-        MessageNodeOptions copy = new MessageNodeOptions(wanted.gossip(), wanted.messaging());
+    /** Applies a new configuration to both gossip and messaging, or to neither. Updates run one at a time. */
+    Future<ConfigurationUpdate> update(MessageNodeOptions newOptions) {
+        MessageNodeOptions copy = new MessageNodeOptions(newOptions.gossip(), newOptions.messaging());
         return endpoint.loop.call(() -> {
             Future<Reconfiguration> update = lastUpdate.transform(done -> updateNow(copy));
             lastUpdate = update;
@@ -114,35 +116,34 @@ final class Deployment<E extends Endpoint> {
         });
     }
 
-    // What the gossip would refuse is known before anything is done. It changes last, for all the cluster would see it
-    // change back.
-    private Future<Reconfiguration> updateNow(MessageNodeOptions wanted) {
+    // The gossip options are validated first but applied last, because the whole cluster would see a rollback.
+    private Future<Reconfiguration> updateNow(MessageNodeOptions newOptions) {
         if (gossip == null) {
-            return updateTalk(wanted.messaging());
+            return updateMessaging(newOptions.messaging());
         }
         GossipVerticle own = gossip.verticle;
-        own.preview(wanted.gossip());
-        MessagingOptions former = new MessagingOptions(endpoint.options);
-        return updateTalk(wanted.messaging())
-                .compose(talk -> own.reconfigure(wanted.gossip())
-                        .map(change -> talk.and(change.under("gossip")))
-                        .recover(failure -> takeBack(former, failure)));
+        own.preview(newOptions.gossip());
+        MessagingOptions previous = new MessagingOptions(endpoint.options);
+        return updateMessaging(newOptions.messaging())
+                .compose(messaging -> own.reconfigure(newOptions.gossip())
+                        .map(change -> messaging.and(change.under("gossip")))
+                        .recover(failure -> rollBack(previous, failure)));
     }
 
-    private Future<Reconfiguration> updateTalk(MessagingOptions wanted) {
-        return endpoint.update(wanted).map(change -> change.under("messaging"));
+    private Future<Reconfiguration> updateMessaging(MessagingOptions newOptions) {
+        return endpoint.update(newOptions).map(change -> change.under("messaging"));
     }
 
-    private Future<Reconfiguration> takeBack(MessagingOptions former, Throwable failure) {
-        return endpoint.update(former).transform(undone -> {
-            if (undone.failed() && undone.cause() != failure) {
-                failure.addSuppressed(undone.cause());
+    private Future<Reconfiguration> rollBack(MessagingOptions previous, Throwable failure) {
+        return endpoint.update(previous).transform(rollback -> {
+            if (rollback.failed() && rollback.cause() != failure) {
+                failure.addSuppressed(rollback.cause());
             }
             return Future.failedFuture(failure);
         });
     }
 
-    /** Ends both, as far as they still run. */
+    /** Undeploys the endpoint and its own gossip verticle, if they are still running. */
     Future<Void> close() {
         return undeploy(id).eventually(() -> gossip == null ? Future.succeededFuture() : undeploy(gossip.deploymentId));
     }
@@ -152,10 +153,11 @@ final class Deployment<E extends Endpoint> {
     }
 
     /**
-     * Tells the log that a node or a proxy was dropped and not closed. It is not closed then: its stream may be in use still,
-     * and a close from the thread of a cleaner would surprise whoever reads it.
+     * Logs a warning if a node or proxy was garbage-collected without being closed. It does not close the endpoint,
+     * because the application may still be reading the incoming stream and would not expect the cleaner thread to end
+     * it.
      */
-    record Dropped(Vertx vertx, String deploymentId, String who) implements Runnable {
+    record LeakWarning(Vertx vertx, String deploymentId, String name) implements Runnable {
         private static final Logger LOG = Loggers.of(Deployment.class);
 
         @Override
@@ -163,8 +165,8 @@ final class Deployment<E extends Endpoint> {
             if (vertx.deploymentIDs().contains(deploymentId)) {
                 LOG.log(
                         Level.WARNING,
-                        () -> "the " + who + " was dropped without close() and goes on running: keep a reference to it,"
-                                + " and close it");
+                        () -> "The " + name
+                                + " was garbage-collected without close() and is still running. Keep a reference to it, and close it.");
             }
         }
     }

@@ -44,18 +44,18 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member that talks and a proxy have in common: they follow the cluster, take connections, make some, and say where
- * they are.
+ * The common base of a message node and a proxy. An endpoint tracks cluster membership, accepts and opens connections,
+ * and advertises its address.
  *
- * <p>Confined to one event loop, but for {@link #directory}, {@link #picture} and {@link #address}.
+ * <p>Confined to one event loop, except for {@link #directory}, {@link #snapshot} and {@link #address}.
  */
-abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
+abstract class Endpoint implements Link.Listener, ConnectionServer.Listener {
     private static final Logger LOG = Loggers.of(Endpoint.class);
 
     final Vertx vertx;
     final EventLoop loop;
     final PeerId self;
-    final MessagingOptions options; // what is in force: may change
+    final MessagingOptions options; // the options in effect; updates modify this object
     final AddressBook addresses = new AddressBook();
     final Counters counters = new Counters();
     final ConnectionServer server;
@@ -76,8 +76,8 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
     private @Nullable TlsKeyPair certificate;
     private @Nullable Meters meters;
 
-    /** Where an endpoint runs: on the event loop of a verticle, beside a member that gossips. */
-    record Place(
+    /** The event loop on which an endpoint runs, and the services of the local member that it uses. */
+    record Environment(
             Vertx vertx,
             Context context,
             String addressPrefix,
@@ -85,54 +85,54 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
             ConnectionSecurity security,
             @Nullable StreamTransport streams) {}
 
-    /** Not seen by anybody yet. */
-    Endpoint(Place place, MessagingOptions options, Metering metering, boolean isProxy) {
-        this.vertx = place.vertx();
-        this.loop = new EventLoop(place.context());
-        this.view = place.view();
+    /** Creates an endpoint that neither listens nor is advertised until {@link #open} is called. */
+    Endpoint(Environment environment, MessagingOptions options, Metering metering, boolean isProxy) {
+        this.vertx = environment.vertx();
+        this.loop = new EventLoop(environment.context());
+        this.view = environment.view();
         this.options = options;
         this.metering = metering;
         this.isProxy = isProxy;
         SplittableRandom random = new SplittableRandom();
-        // A run is not larger than what every JSON parser keeps.
+        // The run id stays below 2^53, so that every JSON parser reads it exactly.
         self = PeerId.of(view.current().self(), isProxy ? 0 : random.nextLong(1, 1L << 53));
         clusterId = view.current().clusterId();
-        service = GossipService.create(vertx, place.addressPrefix());
+        service = GossipService.create(vertx, environment.addressPrefix());
         address = HostPort.parse("listenAddress", options.getListenAddress());
         limits = options.limits();
         MessagingTls tls = options.getTls();
         Sockets.Keys keys = tls == null ? null : tls.keys();
-        StreamTransport streams = place.streams();
+        StreamTransport streams = environment.streams();
         sockets = streams == null
-                ? new TcpSockets(vertx, keys, place.security())
+                ? new TcpSockets(vertx, keys, environment.security())
                 : new TransportSockets(
                         vertx, keys, streams, view.current().self().gossipAddress());
         server = new ConnectionServer(vertx, sockets, this::limits, this::hello, this);
         backoffs = new Backoffs(this::limits, random);
     }
 
-    /** Connections are taken, and the cluster was told where; what it does is heard next. */
+    /** Called once the endpoint listens and is advertised, before the first membership update. */
     abstract void opened(@Nullable Meters meters);
 
-    /** Other peers are there, or other addresses answer. */
+    /** Recomputes the routes after the peers or the reachable addresses have changed. */
     abstract void route();
 
-    /** Other options are in force. */
+    /** Called after new options have taken effect. */
     abstract void reconfigured(List<Option<?>> changed, boolean isTrustChanged);
 
-    /** A message came from somebody who may send it. */
+    /** Handles a message whose source has been verified. */
     abstract void received(Connection connection, Frame.Data data);
 
-    /** A confirmation came from somebody who may send it. */
+    /** Handles an acknowledgement whose source has been verified. */
     abstract void received(Connection connection, Frame.Ack ack);
 
-    /** Nothing is to be sent any longer. */
-    abstract void ended(String reason);
+    /** Called when the endpoint closes. Nothing may be sent afterwards. */
+    abstract void onClose(String reason);
 
-    /** Takes connections, tells the cluster where, and follows it. If that fails, all is closed again. */
+    /** Starts listening, advertises the address and begins to track membership. Closes everything on failure. */
     final Future<Void> open() {
         MessagingTls files = options.getTls();
-        // What is wrong with the files is said when they are used.
+        // Problems with the TLS files are reported when the server loads them.
         return (files == null ? Future.<TlsKeyPair>succeededFuture() : certificate(files))
                 .transform(read -> {
                     claim = PortClaim.of(vertx, address, "messages of '" + self.nodeId() + "'");
@@ -144,7 +144,7 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
                     address = advertisement.address();
                     return advertise(advertisement);
                 })
-                .compose(told -> {
+                .compose(published -> {
                     meters = metering.meters(
                             clusterId, self.nodeId(), counters, isProxy ? Count.OF_PROXY : Count.OF_NODE);
                     opened(meters);
@@ -156,7 +156,7 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
                         close("the " + role() + " did not start").transform(done -> Future.failedFuture(failure)));
     }
 
-    /** Takes back what was told, and closes everything. What is unconfirmed is given up. */
+    /** Withdraws the advertisement and closes all connections. Unacknowledged messages fail. */
     final Future<Void> close() {
         return close("the " + role() + " was closed");
     }
@@ -167,11 +167,11 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
         if (meters != null) {
             meters.close();
         }
-        ended(reason);
+        onClose(reason);
         server.close(reason);
-        Future<Void> takenBack = // or the gossip is gone already
+        Future<Void> withdrawn = // fails if the gossip verticle has already stopped
                 advertised ? service.serveMessages(null).otherwiseEmpty() : Future.succeededFuture();
-        return Future.join(takenBack, sockets.close(), view.close())
+        return Future.join(withdrawn, sockets.close(), view.close())
                 .<Void>mapEmpty()
                 .onComplete(done -> {
                     if (claim != null) {
@@ -184,28 +184,28 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
         return isProxy ? "proxy" : "member";
     }
 
-    private String closedText() {
+    private String closedReason() {
         return isProxy ? "the proxy is closed" : "the node is closed";
     }
 
     final void requireOpen() {
         if (closed) {
-            throw new DeliveryException(Reason.CLOSED, closedText());
+            throw new DeliveryException(Reason.CLOSED, closedReason());
         }
     }
 
-    /** Where others reach it. */
+    /** Returns the advertised address. */
     final HostPort address() {
         return address;
     }
 
-    /** Who is there. */
+    /** Returns the current peers. */
     final PeerDirectory directory() {
         return directory;
     }
 
-    /** The cluster; from any thread. */
-    final ClusterPicture picture() {
+    /** Returns the latest snapshot of the cluster. May be called from any thread. */
+    final ClusterPicture snapshot() {
         return view.current();
     }
 
@@ -213,7 +213,7 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
         return limits;
     }
 
-    /** A link to an address, closed as yet. */
+    /** Creates a link to an address, without connecting. */
     final Link link(HostPort to) {
         return new Link(vertx, to, () -> sockets.connect(to), this::hello, this::limits, backoffs, this);
     }
@@ -223,16 +223,16 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
         return new Frame.Hello(isProxy ? Role.PROXY : subscribes ? Role.SUBSCRIBER : Role.MEMBER, clusterId, self);
     }
 
-    /** What would be told with those options. Throws if nobody could connect there. */
-    private Advertisement advertisement(MessagingOptions wanted) {
-        MessagingOptions here = new MessagingOptions(wanted).setListenAddress(options.getListenAddress());
-        HostPort told = HostPort.parse("advertiseAddress", here.getAdvertiseAddress());
+    /** Builds the advertisement for the given options. Throws if its address would be a wildcard. */
+    private Advertisement advertisement(MessagingOptions newOptions) {
+        MessagingOptions effective = new MessagingOptions(newOptions).setListenAddress(options.getListenAddress());
+        HostPort advertisedAddress = HostPort.parse("advertiseAddress", effective.getAdvertiseAddress());
         return new Advertisement(
-                Advertisement.address(told, port),
+                Advertisement.address(advertisedAddress, port),
                 self.run(),
                 isProxy,
-                parsed(here.getProxies()),
-                here.getMaxPayloadBytes());
+                parsed(effective.getProxies()),
+                effective.getMaxPayloadBytes());
     }
 
     static List<HostPort> parsed(List<String> proxies) {
@@ -246,49 +246,50 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
     }
 
     /**
-     * Takes over new options as far as that is possible while it runs: all of them, or none if that fails.
+     * Applies the options that can change at run time: all of them, or none on failure.
      *
-     * @return what changed, by the names in JSON; fails if nobody could connect with them
+     * @return the changed options, by their JSON names; fails if the address or the TLS files are unusable
      */
-    Future<Reconfiguration> update(MessagingOptions wanted) {
+    Future<Reconfiguration> update(MessagingOptions newOptions) {
         requireOpen();
-        MessagingTls former = options.getTls();
-        MessagingTls files = wanted.getTls();
-        boolean switchesTls = (former == null) != (files == null);
-        boolean trustsOthers =
-                former != null && files != null && !former.trustedKeys().equals(files.trustedKeys());
-        List<Option<?>> now = new ArrayList<>();
-        List<Option<?>> later = new ArrayList<>();
-        for (Option<?> option : options.values().differences(wanted.values())) {
-            boolean waits = !option.isLive() || (option.equals(MessagingOptionTable.TLS) && switchesTls);
-            (waits ? later : now).add(option);
+        MessagingTls previous = options.getTls();
+        MessagingTls files = newOptions.getTls();
+        boolean switchesTls = (previous == null) != (files == null);
+        boolean trustChanged =
+                previous != null && files != null && !previous.trustedKeys().equals(files.trustedKeys());
+        List<Option<?>> applied = new ArrayList<>();
+        List<Option<?>> deferred = new ArrayList<>();
+        for (Option<?> option : options.values().differences(newOptions.values())) {
+            boolean needsRestart = !option.isLive() || (option.equals(MessagingOptionTable.TLS) && switchesTls);
+            (needsRestart ? deferred : applied).add(option);
         }
-        Advertisement advertisement = advertisement(wanted);
-        return renew(switchesTls ? former : files)
+        Advertisement advertisement = advertisement(newOptions);
+        return reloadTls(switchesTls ? previous : files)
                 .compose(renewed -> advertise(advertisement))
-                .recover(failure -> renew(former).transform(done -> Future.failedFuture(failure)))
-                .map(told -> {
-                    now.forEach(option -> options.values().copy(option, wanted.values()));
+                .recover(failure -> reloadTls(previous).transform(done -> Future.failedFuture(failure)))
+                .map(published -> {
+                    applied.forEach(option -> options.values().copy(option, newOptions.values()));
                     limits = options.limits();
                     requireOpen();
-                    if (trustsOthers) {
-                        server.reconsider();
+                    if (trustChanged) {
+                        server.revalidate();
                     }
-                    reconfigured(now, trustsOthers);
-                    return new Reconfiguration(names(now), names(later));
+                    reconfigured(applied, trustChanged);
+                    return new Reconfiguration(names(applied), names(deferred));
                 });
     }
 
-    // Reads keys and certificates again.
-    private Future<?> renew(@Nullable MessagingTls files) {
+    // Reloads the key and the certificates.
+    private Future<?> reloadTls(@Nullable MessagingTls files) {
         return files == null
                 ? Future.succeededFuture()
-                : certificate(files).compose(pair -> sockets.renew(new Sockets.Keys(pair.keyCert(), files.trust())));
+                : certificate(files)
+                        .compose(pair -> sockets.reloadTls(new Sockets.Keys(pair.keyCert(), files.trust())));
     }
 
     private Future<TlsKeyPair> certificate(MessagingTls files) {
-        TlsKeyPair former = certificate;
-        return vertx.executeBlocking(() -> TlsKeyPair.read(vertx, files.certificatePath(), files.keyPath(), former))
+        TlsKeyPair previous = certificate;
+        return vertx.executeBlocking(() -> TlsKeyPair.read(vertx, files.certificatePath(), files.keyPath(), previous))
                 .onSuccess(read -> certificate = read);
     }
 
@@ -296,19 +297,19 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
         return options.stream().<String>map(Option::name).toList();
     }
 
-    private void follow(ClusterPicture picture) {
+    private void follow(ClusterPicture snapshot) {
         if (!closed) {
-            PeerDirectory former = directory;
-            directory = PeerDirectory.of(picture);
+            PeerDirectory previous = directory;
+            directory = PeerDirectory.of(snapshot);
             server.retain(directory::isLive, "not known here any longer as a live member that takes messages");
-            follow(!directory.live().equals(former.live()));
+            follow(!directory.live().equals(previous.live()));
         }
     }
 
-    /** The cluster is another one, and perhaps others take messages. */
-    abstract void follow(boolean othersAreThere);
+    /** Called after each change of the cluster snapshot, whether or not the set of live peers changed. */
+    abstract void follow(boolean peersChanged);
 
-    /** Finds other ways, unless nothing is sent any longer. */
+    /** Recomputes the routes unless the endpoint is closed. */
     final void reroute() {
         if (!closed) {
             route();
@@ -324,18 +325,20 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
 
     @Override
     public void failed(Link link, String reason) {
-        LOG.log(Level.DEBUG, () -> "connection of " + self + " with " + link.address() + ": " + reason);
+        LOG.log(
+                Level.DEBUG,
+                () -> "Connection from " + self + " to " + link.address() + " failed or closed: " + reason);
         if (addresses.failed(link.address())) {
             reroute();
         }
     }
 
     @Override
-    public final @Nullable String objection(Connection connection) {
+    public final @Nullable String rejectionReason(Connection connection) {
         Frame.Hello hello = connection.hello();
         PeerId peer = hello.peer();
         if (closed) {
-            return closedText();
+            return closedReason();
         }
         if (!hello.clusterId().equals(clusterId)) {
             return "cluster '" + clusterId + "' here, not '" + hello.clusterId() + "'";
@@ -349,17 +352,17 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
         MessagingTls files = options.getTls();
         return files == null
                 ? null
-                : PeerCertificate.objection(connection.socket(), peer.nodeId(), files.trustedKeys());
+                : PeerCertificate.rejectionReason(connection.socket(), peer.nodeId(), files.trustedKeys());
     }
 
     @Override
     public final void received(Connection connection, Frame frame) {
         if (frame instanceof Frame.Data data) {
-            if (mayName(connection, data.source())) {
+            if (verifySource(connection, data.source())) {
                 received(connection, data);
             }
         } else if (frame instanceof Frame.Ack ack) {
-            if (mayName(connection, ack.receiver())) {
+            if (verifySource(connection, ack.receiver())) {
                 received(connection, ack);
             }
         } else {
@@ -367,30 +370,30 @@ abstract class Endpoint implements Link.Owner, ConnectionServer.Owner {
         }
     }
 
-    /** Whether messages of others come over a connection. */
+    /** Returns whether a connection leads to a proxy, and so carries the messages of several members. */
     final boolean isShared(Connection connection) {
         Contact peer = directory.live().get(connection.peer());
-        return peer != null && peer.says().isProxy();
+        return peer != null && peer.advertisement().isProxy();
     }
 
-    // Only proxies speak for others. Closes the connection of a liar.
-    private boolean mayName(Connection connection, PeerId speaker) {
+    // Only a proxy may send frames on behalf of others. Any other peer that does so is disconnected.
+    private boolean verifySource(Connection connection, PeerId source) {
         PeerId peer = connection.peer();
-        if (!directory.isLive(peer)) { // what it says now would be lost, and it would not know
+        if (!directory.isLive(peer)) { // otherwise its frames would be dropped without its knowledge
             connection.close(peer + " is no longer known here as a live member that takes messages");
             return false;
         }
-        if (speaker.equals(peer)) {
+        if (source.equals(peer)) {
             return true;
         }
         if (!isShared(connection)) {
-            connection.close(peer + " speaks for " + speaker);
+            connection.close(peer + " speaks for " + source);
             return false;
         }
-        return directory.isLive(speaker);
+        return directory.isLive(source);
     }
 
-    /** What the log calls it. */
+    /** Returns the name of this endpoint for log messages. */
     @Override
     public String toString() {
         return (isProxy ? "message proxy " : "message node ") + self.nodeId();

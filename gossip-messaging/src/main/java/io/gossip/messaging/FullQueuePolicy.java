@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-/** What happens to a message for a peer that has too many unconfirmed ones already. */
+/** The policy for a new message when the queue of unacknowledged messages for its receiver is full. */
 public enum FullQueuePolicy {
-    /** The new message is refused for that peer ({@link DeliveryException.Reason#QUEUE_FULL}). */
+    /** The new message fails for that peer with {@link DeliveryException.Reason#QUEUE_FULL}. */
     FAIL_FAST,
-    /** The oldest message for that peer is given up ({@link DeliveryException.Reason#DROPPED}). */
+    /** The oldest message for that peer fails with {@link DeliveryException.Reason#DROPPED}. */
     DROP_OLDEST
 }

@@ -8,7 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.function.BiFunction;
 
 /**
- * A message from another member.
+ * A message received from another member.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -21,40 +21,43 @@ public final class IncomingMessage {
         this.replier = replier;
     }
 
-    /** {@return who sent it} */
+    /** {@return the member that sent the message} */
     public PeerId sender() {
         return data.source();
     }
 
-    /** {@return its number among all that its sender sends, unsigned, from 1} */
+    /** {@return the sequence number among all messages of the sender, unsigned and starting at 1} */
     public long sequence() {
         return data.sequence();
     }
 
-    /** {@return what was said; must not be changed} */
+    /** {@return the payload, which must not be modified} */
     public Buffer payload() {
         return data.payload();
     }
 
-    /** {@return whether it was meant for all members} */
+    /** {@return whether the message was sent to all members} */
     public boolean isBroadcast() {
         return data.isBroadcast();
     }
 
-    /** {@return whether its sender waits for a reply} */
+    /** {@return whether the sender expects a reply} */
     public boolean isRequest() {
         return data.kind() == Frame.Kind.REQUEST;
     }
 
     /**
-     * Answers a request. Only the first reply of each member counts.
+     * Replies to a request. The requester uses only the first reply from each member.
      *
-     * @return completes when the sender of the request acknowledged the reply; fails with a {@link DeliveryException}
-     * @throws IllegalStateException if the message is no request
+     * @param payload the reply; it is not copied and must not be modified afterwards
+     * @return a future that completes when the requester has acknowledged the reply, or fails with a
+     *     {@link DeliveryException}
+     * @throws IllegalStateException if this message is not a request
      */
     public Future<Void> reply(Buffer payload) {
         if (!isRequest()) {
-            throw new IllegalStateException("nobody waits for a reply to " + this);
+            throw new IllegalStateException(
+                    "Cannot reply to " + this + ": it is not a request. Check isRequest() first.");
         }
         return replier.apply(data, payload);
     }

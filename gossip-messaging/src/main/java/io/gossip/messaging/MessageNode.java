@@ -16,14 +16,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that talks to others: to one, to all, and with replies.
+ * A cluster member that exchanges point-to-point messages, broadcasts and requests with other members.
  *
- * <p>A message to a live member arrives there once, and in the order in which this member sent its messages to it,
- * however often connections break in between. Whether it did tells the future of each send: it completes when the receiver's
- * application got the message. When the receiver dies, leaves or is started anew before it confirms, the future fails;
- * the message may then have arrived or not.
+ * <p>A message to a live member is delivered exactly once, and in the order in which this member sent its messages to
+ * that receiver, even if connections break in between. The future of a send completes when the receiver's application
+ * has been given the message. It fails if the receiver dies, leaves or restarts before it acknowledges the message. In
+ * that case the message may or may not have been delivered.
  *
- * <p><b>Threads:</b> any. Futures complete and handlers are called on the event loop of the node.
+ * <p><b>Threads:</b> all methods may be called from any thread. Futures complete and handlers run on the node's event
+ * loop.
  */
 public final class MessageNode {
     private static final Logger LOG = Loggers.of(MessageNode.class);
@@ -36,23 +37,29 @@ public final class MessageNode {
         this.messenger = deployment.endpoint().messenger();
     }
 
-    /** Starts a member that gossips and talks, as {@link #start(Vertx, MessageNodeOptions, MeterRegistry, ChannelMetrics)}. */
+    /**
+     * Starts a member with gossip and messaging, without metrics. See {@link #start(Vertx, MessageNodeOptions,
+     * MeterRegistry, ChannelMetrics)}.
+     */
     public static Future<MessageNode> start(Vertx vertx, MessageNodeOptions options) {
         return start(vertx, options, null);
     }
 
-    /** Starts one with meters, as {@link #start(Vertx, MessageNodeOptions, MeterRegistry, ChannelMetrics)}. */
+    /**
+     * Starts a member with gossip, messaging and Micrometer meters. See {@link #start(Vertx, MessageNodeOptions,
+     * MeterRegistry, ChannelMetrics)}.
+     */
     public static Future<MessageNode> start(Vertx vertx, MessageNodeOptions options, @Nullable MeterRegistry registry) {
         return start(vertx, options, registry, ChannelMetrics.NONE);
     }
 
     /**
-     * Starts a member that gossips and talks, is measured, and tells what is in its channels.
+     * Deploys a {@link GossipVerticle} and starts messaging for that member.
      *
-     * @param options how it is set up; copied
-     * @param registry gets the meters of the gossip and of the talk, until the node is closed; null for none
-     * @param channels hears what enters and leaves the channels
-     * @return the node; fails with one line that says what to change, and leaves nothing behind
+     * @param options the configuration, which is copied
+     * @param registry the registry for the gossip and messaging meters, which are removed on close; null for none
+     * @param channels the listener for the depths of the channels
+     * @return the node; on failure, the message says what to change and nothing is left running
      */
     public static Future<MessageNode> start(
             Vertx vertx, MessageNodeOptions options, @Nullable MeterRegistry registry, ChannelMetrics channels) {
@@ -61,9 +68,10 @@ public final class MessageNode {
     }
 
     /**
-     * Starts one that gossips over another transport than UDP; messages use its {@link Transport#streams() streams}, or TCP if it has none.
+     * Starts a member that gossips over a custom transport instead of UDP. Messages use the transport's
+     * {@link Transport#streams() streams}, or TCP if it has none.
      *
-     * @param transport carries the datagrams of the gossip
+     * @param transport the transport for gossip datagrams
      */
     public static Future<MessageNode> start(
             Vertx vertx,
@@ -75,7 +83,7 @@ public final class MessageNode {
         return start(vertx, options, metering, metering.gossip(options.gossip(), transport));
     }
 
-    /** With a verticle that is not deployed as yet and has the gossip half of the options. */
+    /** Starts a member with a verticle that was created from the gossip options and is not yet deployed. */
     static Future<MessageNode> start(
             Vertx vertx, MessageNodeOptions options, Metering metering, GossipVerticle verticle) {
         String prefix = options.gossip().getAddressPrefix();
@@ -89,33 +97,37 @@ public final class MessageNode {
                 .map(MessageNode::new);
     }
 
-    private static Function<Endpoint.Place, NodeEndpoint> endpoint(MessagingOptions options, Metering metering) {
+    private static Function<Endpoint.Environment, NodeEndpoint> endpoint(MessagingOptions options, Metering metering) {
         MessagingOptions copy = new MessagingOptions(options);
-        return place -> new NodeEndpoint(place, copy, metering);
+        return environment -> new NodeEndpoint(environment, copy, metering);
     }
 
     /**
-     * Lets a member that gossips already talk as well, as {@link #join(Vertx, String, MessagingOptions, MeterRegistry, ChannelMetrics)}.
+     * Adds messaging to a running member, without metrics. See {@link #join(Vertx, String, MessagingOptions,
+     * MeterRegistry, ChannelMetrics)}.
      */
     public static Future<MessageNode> join(Vertx vertx, String addressPrefix, MessagingOptions options) {
         return join(vertx, addressPrefix, options, Metering.NONE);
     }
 
-    /** Lets it talk with meters, as {@link #join(Vertx, String, MessagingOptions, MeterRegistry, ChannelMetrics)}. */
+    /**
+     * Adds messaging with Micrometer meters to a running member. See {@link #join(Vertx, String, MessagingOptions,
+     * MeterRegistry, ChannelMetrics)}.
+     */
     public static Future<MessageNode> join(
             Vertx vertx, String addressPrefix, MessagingOptions options, @Nullable MeterRegistry registry) {
         return join(vertx, addressPrefix, options, new Metering(registry));
     }
 
     /**
-     * Lets a member that gossips already talk as well, be measured, and tell what is in its channels.
+     * Adds messaging to a member whose {@link GossipVerticle} is already deployed.
      *
-     * @param vertx where its {@link GossipVerticle} is deployed
-     * @param addressPrefix the verticle's prefix
-     * @param options how it talks; copied
-     * @param registry gets the meters of the talk, until the node is closed; null for none
-     * @param channels hears what enters and leaves the channels
-     * @return the node; fails with one line that says what to change, and leaves nothing behind
+     * @param vertx the instance in which the verticle is deployed
+     * @param addressPrefix the event bus address prefix of the verticle
+     * @param options the configuration, which is copied
+     * @param registry the registry for the messaging meters, which are removed on close; null for none
+     * @param channels the listener for the depths of the channels
+     * @return the node; on failure, the message says what to change and no part of messaging is left running
      */
     public static Future<MessageNode> join(
             Vertx vertx,
@@ -129,82 +141,92 @@ public final class MessageNode {
     /**
      * Sends a message to one member.
      *
-     * @param payload what to say; not copied, must not change any more
-     * @return completes when the receiver's application got it; fails with a {@link DeliveryException}
+     * @param nodeId the node id of the receiver
+     * @param payload the message; it is not copied and must not be modified afterwards
+     * @return a future that completes when the receiver's application has been given the message, or fails with a
+     *     {@link DeliveryException}
      */
     public Future<Void> direct(String nodeId, Buffer payload) {
         return messenger.direct(nodeId, payload);
     }
 
     /**
-     * Sends a message to every live member that takes messages, except this one.
+     * Sends a message to all other live members that accept messages.
      *
-     * @param payload what to say; not copied, must not change any more
-     * @return completes when nobody is waited for any longer, with who got it; with nobody at all if nobody is there. Fails with
-     *     a {@link DeliveryException} if it is too large or the node is closed
+     * @param payload the message; it is not copied and must not be modified afterwards
+     * @return a future that completes when the message is acknowledged or has failed for every receiver. The result is
+     *     empty if there are no receivers. The future fails with a {@link DeliveryException} if the payload exceeds
+     *     this node's limit or the node is closed
      */
     public Future<Delivery> broadcast(Buffer payload) {
         return messenger.broadcast(payload);
     }
 
     /**
-     * Asks one member.
+     * Sends a request to one member and waits for its reply.
      *
-     * @param payload what to ask; not copied, must not change any more
-     * @param timeout how long to wait for the reply, at most a day
+     * @param nodeId the node id of the receiver
+     * @param payload the request; it is not copied and must not be modified afterwards
+     * @param timeout how long to wait for the reply
      * @return the reply; fails with a {@link DeliveryException}
+     * @throws IllegalArgumentException if the timeout is not positive, or is longer than one day
      */
     public Future<Buffer> request(String nodeId, Buffer payload, Duration timeout) {
         return messenger.request(nodeId, payload, timeout);
     }
 
     /**
-     * Asks every live member that takes messages, except this one.
+     * Sends a request to all other live members that accept messages, and collects their replies.
      *
-     * @param payload what to ask; not copied, must not change any more
-     * @param timeout how long to wait for replies, at most a day
-     * @return completes when all have replied or cannot any longer, and at the latest after the timeout
+     * @param payload the request; it is not copied and must not be modified afterwards
+     * @param timeout how long to wait for replies
+     * @return a future that completes when each member has replied or failed, or when the timeout expires
+     * @throws IllegalArgumentException if the timeout is not positive, or is longer than one day
      */
     public Future<Replies> ask(Buffer payload, Duration timeout) {
-        return messenger.askAll(payload, timeout);
+        return messenger.requestAll(payload, timeout);
     }
 
     /**
-     * Asks every live member that offers a service, except this one.
+     * Sends a request to all other live members that offer a service, and collects their replies.
      *
-     * @param payload what to ask; not copied, must not change any more
-     * @param timeout how long to wait for replies, at most a day
-     * @return completes when all have replied or cannot any longer, and at the latest after the timeout
+     * @param serviceType the type of the service
+     * @param payload the request; it is not copied and must not be modified afterwards
+     * @param timeout how long to wait for replies
+     * @return a future that completes when each member has replied or failed, or when the timeout expires
+     * @throws IllegalArgumentException if the timeout is not positive, or is longer than one day
      */
     public Future<Replies> ask(String serviceType, Buffer payload, Duration timeout) {
         return messenger.ask(peer -> deployment.endpoint().offers(peer, serviceType), payload, timeout);
     }
 
     /**
-     * Messages of others, in the order in which each of them sent them. Without a handler they pile up to the limits of
-     * {@link MessagingOptions}; then their senders are held back.
+     * Returns the stream of received messages. The messages of each sender are in the order in which they were sent.
+     * While the stream is paused or has no handler, messages are buffered up to the limits in {@link MessagingOptions},
+     * and then backpressure is applied to the senders.
      *
-     * @return always the same stream; it ends when the node is closed
+     * @return the same stream on every call; it ends when the node is closed
      */
     public ReadStream<IncomingMessage> incoming() {
         return deployment.endpoint().incoming();
     }
 
-    /** {@return the live members that take messages} */
+    /** {@return a view of the other live members that accept messages} */
     public PeerWatch peers() {
         return deployment.endpoint();
     }
 
-    /** {@return what was counted so far} */
+    /** {@return the current values of the counters} */
     public Future<MessageStatistics> statistics() {
         return deployment.endpoint().statistics();
     }
 
     /**
-     * Writes the statistics to the log, at level info, if more than some acknowledgements are missing.
+     * Logs the statistics at level INFO if too many acknowledgements are outstanding.
      *
-     * @param nodeCount how many may be missing without a word; with the number of members, a broadcast on its way is none
-     * @return completes when it was looked at
+     * @param nodeCount the number of outstanding acknowledgements up to which nothing is logged. Pass the number of
+     *     members to tolerate one broadcast in flight
+     * @return a future that completes after the check
      */
     public Future<Void> printStatistics(int nodeCount) {
         return statistics()
@@ -213,36 +235,39 @@ public final class MessageNode {
     }
 
     /**
-     * Takes over a new configuration without a restart, as far as that is possible: proxies, subscriptions, limits, times,
-     * keys and certificates (which are read again even if their paths are the same); of the gossip half, if {@link #start}
-     * started it, what {@link GossipVerticle#reconfigure} takes over. Messages on their way are not lost. May be called from
-     * any thread; updates follow one another.
+     * Applies a new configuration without a restart, as far as possible. Proxies, subscriptions, limits, timeouts, keys
+     * and certificates can change at run time. The TLS files are reloaded even if their paths are unchanged. If
+     * {@link #start} deployed the gossip verticle, the gossip options are applied as by
+     * {@link GossipVerticle#reconfigure}. Messages in flight are not lost, and updates run one at a time.
      *
-     * @param wanted the whole new configuration; copied
-     * @return completes with what is in force now and what needs a restart; fails if the new configuration cannot
-     *     be used: then the former one is in force. Nearly all that can fail is found before anything is changed; what is not
-     *     is taken back, and connections may then have been made anew. If even that fails, the failure names it as suppressed
+     * <p>If the update fails, the previous configuration stays in effect. Most problems are detected before anything
+     * changes. Otherwise the change is rolled back, which may reopen connections. If the rollback also fails, its
+     * failure is attached as a suppressed exception.
+     *
+     * @param newOptions the complete new configuration, which is copied
+     * @return the options that were applied and those that need a restart; fails if the configuration is unusable
      */
-    public Future<ConfigurationUpdate> update(MessageNodeOptions wanted) {
-        return deployment.update(wanted);
+    public Future<ConfigurationUpdate> update(MessageNodeOptions newOptions) {
+        return deployment.update(newOptions);
     }
 
     /**
-     * Stops: takes no more messages at once, waits for what is unconfirmed up to
-     * {@link MessagingOptions#getCloseTimeout()}, then closes all connections. What is unconfirmed then fails with
-     * {@link DeliveryException.Reason#CLOSED}. A gossip verticle that {@link #start} deployed is undeployed as well. May be called
-     * more than once.
+     * Closes the node gracefully. It rejects new sends immediately, waits up to
+     * {@link MessagingOptions#getCloseTimeout()} for outstanding acknowledgements, and then closes all connections.
+     * Messages that are still unacknowledged fail with {@link DeliveryException.Reason#CLOSED}. If {@link #start}
+     * deployed the gossip verticle, it is undeployed. This method may be called more than once.
      *
-     * @return completes when everything is closed
+     * @return a future that completes when everything is closed
      */
     public Future<Void> close() {
         return messenger
-                .farewell()
+                .drain()
                 .onSuccess(left -> {
                     if (left > 0) {
                         LOG.log(
                                 Level.WARNING,
-                                () -> left + " messages were not acknowledged before the node was closed");
+                                () -> left
+                                        + " messages were still unacknowledged when the node closed, and may be lost. Raise closeTimeout to wait longer.");
                     }
                 })
                 .eventually(deployment::close)

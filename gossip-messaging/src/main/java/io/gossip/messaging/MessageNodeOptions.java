@@ -11,46 +11,48 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * A member that gossips and talks: both halves of its configuration. As JSON: {@code {"gossip":{…},"messaging":{…}}}, each
- * optional, as {@link GossipOptions} and {@link MessagingOptions} read them.
+ * The configuration of a member with both gossip and messaging. Its JSON form is
+ * {@code {"gossip":{…},"messaging":{…}}}. Both fields are optional, and are read by {@link GossipOptions} and
+ * {@link MessagingOptions}.
  *
- * @param gossip how it takes part in the cluster
- * @param messaging how it talks to others
+ * @param gossip the options for cluster membership, which are copied
+ * @param messaging the options for messaging, which are copied
  */
 public record MessageNodeOptions(GossipOptions gossip, MessagingOptions messaging) {
-    private static final OptionTable HALVES = new OptionTable();
-    private static final Option<GossipOptions> GOSSIP = HALVES.live(
+    private static final OptionTable SECTIONS = new OptionTable();
+    private static final Option<GossipOptions> GOSSIP = SECTIONS.live(
             "gossip",
             Form.object(GossipOptions::new, GossipOptions::toJson),
             new GossipOptions(),
-            "how it takes part in the cluster");
-    private static final Option<MessagingOptions> MESSAGING = HALVES.live(
+            "The options for cluster membership.");
+    private static final Option<MessagingOptions> MESSAGING = SECTIONS.live(
             "messaging",
             Form.object(MessagingOptions::new, MessagingOptions::toJson),
             new MessagingOptions(),
-            "how it talks to others");
+            "The options for messaging.");
 
     private static final int FIRST_PORT = 11_000;
-    private static final int ADDRESSES_OF_A_GROUP = 10;
-    private static final int LAST_GROUP = (65_535 - FIRST_PORT) / ADDRESSES_OF_A_GROUP - 1;
+    private static final int ADDRESSES_PER_GROUP = 10;
+    private static final int LAST_GROUP = (65_535 - FIRST_PORT) / ADDRESSES_PER_GROUP - 1;
 
     public MessageNodeOptions {
         gossip = new GossipOptions(gossip);
         messaging = new MessagingOptions(messaging);
     }
 
-    /** The defaults of both. */
+    /** Creates the default configuration. */
     public MessageNodeOptions() {
         this(new GossipOptions(), new MessagingOptions());
     }
 
     /**
-     * A member with the usual security files: {@link MessagingTls#DEFAULT}.
+     * Creates a configuration that uses the default TLS files, {@link MessagingTls#DEFAULT}.
      *
-     * @param nodeAddress where it takes messages, {@code host:port}
-     * @param gossipAddress where it gossips, {@code host:port}
-     * @param seedNodes whom to contact first, {@code host:port} each
-     * @throws IllegalArgumentException naming the value that cannot be used
+     * @param nodeAddress the listening address for messages, as {@code host:port}
+     * @param gossipAddress the listening address for gossip, as {@code host:port}
+     * @param nodeId the name of the member
+     * @param seedNodes the members to contact in order to join, each as {@code host:port}
+     * @throws IllegalArgumentException if a value is invalid; the message names it
      */
     public MessageNodeOptions(String nodeAddress, String gossipAddress, String nodeId, List<String> seedNodes) {
         this(
@@ -63,20 +65,21 @@ public record MessageNodeOptions(GossipOptions gossip, MessagingOptions messagin
     }
 
     /**
-     * An address of its own for each member of each group on one machine: {@code 127.0.0.1}, and as port 11,000 + 10 ·
-     * {@code group} + {@code index}. By custom a member takes messages at index 0 and gossips at index 1.
+     * Returns a distinct loopback address, for running several members on one machine. The host is {@code 127.0.0.1}
+     * and the port is 11,000 + 10 · {@code group} + {@code index}. By convention, a member accepts messages at index 0
+     * and gossips at index 1.
      *
      * @param group 0 to 5,452
      * @param index 0 to 9
-     * @return {@code host:port}
-     * @throws IllegalArgumentException if one of them is out of bounds
+     * @return the address as {@code host:port}
+     * @throws IllegalArgumentException if an argument is out of range
      */
     public static String makeAddress(int group, int index) {
-        if (group < 0 || group > LAST_GROUP || index < 0 || index >= ADDRESSES_OF_A_GROUP) {
+        if (group < 0 || group > LAST_GROUP || index < 0 || index >= ADDRESSES_PER_GROUP) {
             throw new IllegalArgumentException("group must be 0 to " + LAST_GROUP + " and index 0 to "
-                    + (ADDRESSES_OF_A_GROUP - 1) + ", were " + group + " and " + index);
+                    + (ADDRESSES_PER_GROUP - 1) + ", but were " + group + " and " + index);
         }
-        return "127.0.0.1:" + (FIRST_PORT + group * ADDRESSES_OF_A_GROUP + index);
+        return "127.0.0.1:" + (FIRST_PORT + group * ADDRESSES_PER_GROUP + index);
     }
 
     /**
@@ -98,18 +101,18 @@ public record MessageNodeOptions(GossipOptions gossip, MessagingOptions messagin
     }
 
     /**
-     * Reads what {@link #toJson()} wrote; what is missing or null keeps its defaults.
+     * Reads the format of {@link #toJson()}. Fields that are missing or null keep their defaults.
      *
-     * @return both halves
-     * @throws IllegalArgumentException naming the field, for an unknown one or a bad value
+     * @return the configuration
+     * @throws IllegalArgumentException if a field is unknown or has an invalid value; the message names it
      */
     public static MessageNodeOptions fromJson(JsonObject json) {
-        OptionValues halves = new OptionValues(HALVES);
-        halves.read(json);
-        return new MessageNodeOptions(halves.get(GOSSIP), halves.get(MESSAGING));
+        OptionValues sections = new OptionValues(SECTIONS);
+        sections.read(json);
+        return new MessageNodeOptions(sections.get(GOSSIP), sections.get(MESSAGING));
     }
 
-    /** {@return both halves as JSON} */
+    /** {@return the gossip and messaging options as JSON} */
     public JsonObject toJson() {
         return new JsonObject().put("gossip", gossip.toJson()).put("messaging", messaging.toJson());
     }

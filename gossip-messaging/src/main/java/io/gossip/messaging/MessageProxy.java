@@ -13,11 +13,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that passes messages of others on, for members that cannot or shall not be reached directly: those name it in
- * {@link MessagingOptions#setProxies}. Several proxies find each other by themselves. A proxy keeps no message; what is lost
- * with it is sent again by its sender.
+ * A cluster member that forwards messages for members that cannot or should not be reached directly. Those members list
+ * it in {@link MessagingOptions#setProxies}. Proxies discover each other automatically. A proxy stores no messages, so
+ * senders retransmit whatever is lost when it fails.
  *
- * <p><b>Threads:</b> any.
+ * <p><b>Threads:</b> all methods may be called from any thread.
  */
 public final class MessageProxy {
     private static final Logger LOG = Loggers.of(MessageProxy.class);
@@ -28,17 +28,20 @@ public final class MessageProxy {
         this.deployment = deployment;
     }
 
-    /** Starts a proxy that gossips itself, as {@link #start(Vertx, MessageNodeOptions, MeterRegistry)}. */
+    /**
+     * Starts a proxy with its own gossip verticle, without metrics. See {@link #start(Vertx, MessageNodeOptions,
+     * MeterRegistry)}.
+     */
     public static Future<MessageProxy> start(Vertx vertx, MessageNodeOptions options) {
         return start(vertx, options, null, Metering.NONE);
     }
 
     /**
-     * Starts a proxy that gossips itself, and is measured.
+     * Deploys a {@link GossipVerticle} and starts a proxy for that member.
      *
-     * @param options how it is set up; copied. Its own proxies and subscriptions are not used
-     * @param registry gets the meters of the gossip and of the proxy, until the proxy is closed; null for none
-     * @return the proxy; fails with one line that says what to change, and leaves nothing behind
+     * @param options the configuration, which is copied; {@code proxies} and {@code subscribe} are ignored
+     * @param registry the registry for the gossip and proxy meters, which are removed on close; null for none
+     * @return the proxy; on failure, the message says what to change and nothing is left running
      */
     public static Future<MessageProxy> start(
             Vertx vertx, MessageNodeOptions options, @Nullable MeterRegistry registry) {
@@ -46,9 +49,10 @@ public final class MessageProxy {
     }
 
     /**
-     * Starts one that gossips over another transport than UDP; messages use its {@link Transport#streams() streams}, or TCP if it has none.
+     * Starts a member that gossips over a custom transport instead of UDP. Messages use the transport's
+     * {@link Transport#streams() streams}, or TCP if it has none.
      *
-     * @param transport carries the datagrams of the gossip
+     * @param transport the transport for gossip datagrams
      */
     public static Future<MessageProxy> start(
             Vertx vertx, MessageNodeOptions options, Transport transport, @Nullable MeterRegistry registry) {
@@ -63,24 +67,24 @@ public final class MessageProxy {
                 .map(MessageProxy::new);
     }
 
-    private static Function<Endpoint.Place, ProxyEndpoint> endpoint(MessagingOptions options, Metering metering) {
+    private static Function<Endpoint.Environment, ProxyEndpoint> endpoint(MessagingOptions options, Metering metering) {
         MessagingOptions copy = new MessagingOptions(options);
-        return place -> new ProxyEndpoint(place, copy, metering);
+        return environment -> new ProxyEndpoint(environment, copy, metering);
     }
 
-    /** Makes a member that gossips already a proxy, without meters. */
+    /** Turns a running member into a proxy, without metrics. */
     public static Future<MessageProxy> join(Vertx vertx, String addressPrefix, MessagingOptions options) {
         return join(vertx, addressPrefix, options, null);
     }
 
     /**
-     * Makes a member that gossips already a proxy, and has it measured.
+     * Turns a member whose {@link GossipVerticle} is already deployed into a proxy.
      *
-     * @param vertx where its {@link GossipVerticle} is deployed
-     * @param addressPrefix the verticle's prefix
-     * @param options how it talks; copied
-     * @param registry gets the meters of the proxy, until the proxy is closed; null for none
-     * @return the proxy; fails with one line that says what to change, and leaves nothing behind
+     * @param vertx the instance in which the verticle is deployed
+     * @param addressPrefix the event bus address prefix of the verticle
+     * @param options the configuration, which is copied
+     * @param registry the registry for the proxy meters, which are removed on close; null for none
+     * @return the proxy; on failure, the message says what to change and no part of the proxy is left running
      */
     public static Future<MessageProxy> join(
             Vertx vertx, String addressPrefix, MessagingOptions options, @Nullable MeterRegistry registry) {
@@ -88,38 +92,41 @@ public final class MessageProxy {
                 .map(MessageProxy::new);
     }
 
-    /** {@return where others reach it, {@code host:port}} */
+    /** {@return the advertised address, as {@code host:port}} */
     public String address() {
         return deployment.endpoint().address().toString();
     }
 
-    /** {@return what was counted so far} */
+    /** {@return the current values of the counters} */
     public ProxyStatistics statistics() {
         return deployment.endpoint().statistics();
     }
 
-    /** Writes {@code LiveNodes: n} to the log, at level info. */
+    /** Logs {@code LiveNodes: n} at level INFO. */
     public void printStatistics() {
         LOG.log(Level.INFO, () -> statistics().toString());
     }
 
     /**
-     * Takes over a new configuration without a restart, as {@link MessageNode#update} does: limits, times, trusted keys and
-     * certificates; of the gossip half, if {@link #start} started it, what {@link GossipVerticle#reconfigure} takes over.
-     * Connections stay, but for those of members that are no longer trusted.
+     * Applies a new configuration without a restart, like {@link MessageNode#update}. Limits, timeouts, trusted keys
+     * and certificates can change at run time. If {@link #start} deployed the gossip verticle, the gossip options are
+     * applied as by {@link GossipVerticle#reconfigure}. Connections stay open, except those of members that are no
+     * longer trusted.
      *
-     * @param wanted the whole new configuration; copied. Its own proxies and subscriptions are not used
-     * @return completes with what is in force now and what needs a restart; fails if the new configuration cannot be used:
-     *     then the former one is in force
+     * @param newOptions the complete new configuration, which is copied; {@code proxies} and {@code subscribe} are
+     *     ignored
+     * @return the options that were applied and those that need a restart; fails if the configuration is unusable, in
+     *     which case the previous one stays in effect
      */
-    public Future<ConfigurationUpdate> update(MessageNodeOptions wanted) {
-        return deployment.update(wanted);
+    public Future<ConfigurationUpdate> update(MessageNodeOptions newOptions) {
+        return deployment.update(newOptions);
     }
 
     /**
-     * Closes all connections, and undeploys the gossip verticle if {@link #start} deployed it. May be called more than once.
+     * Closes all connections, and undeploys the gossip verticle if {@link #start} deployed it. This method may be
+     * called more than once.
      *
-     * @return completes when everything is closed
+     * @return a future that completes when everything is closed
      */
     public Future<Void> close() {
         return deployment.close();

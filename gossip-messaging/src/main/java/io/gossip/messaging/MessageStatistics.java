@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a member's talk goes. A broadcast counts once for each member that it is meant for.
+ * The messaging counters of a node. A broadcast counts once for each receiver.
  *
- * @param members live members of the cluster, this one included
- * @param livePeers live members that take messages, this one included, proxies not
- * @param dataSent messages taken for sending
- * @param dataReceived messages that came, repetitions not counted
- * @param acksSent messages that were handed to the application, and so acknowledged
- * @param acksReceived own messages that were acknowledged
- * @param repeated messages that came once more
- * @param resent messages that were sent through a proxy once more
- * @param refused messages that a full queue did not take
- * @param givenUp own messages that nobody waits for any longer, although they were not acknowledged
- * @param unconfirmed own messages by the peer that has still to acknowledge them; peers with none are left out
- * @param incoming messages that wait for the reader
+ * @param members the live members of the cluster, including this one
+ * @param livePeers the live members that accept messages, including this one and excluding proxies
+ * @param dataSent the messages accepted for sending
+ * @param dataReceived the messages received, excluding duplicates
+ * @param acksSent the messages that were delivered to the application and therefore acknowledged
+ * @param acksReceived the sent messages that were acknowledged
+ * @param repeated the duplicates received
+ * @param resent the messages retransmitted through a proxy
+ * @param refused the messages rejected because the queue was full or they were too large for the receiver
+ * @param givenUp the sent messages that failed without an acknowledgement
+ * @param unconfirmed the number of unacknowledged messages for each peer that has any
+ * @param incoming the received messages that wait for the application
  */
 public record MessageStatistics(
         int members,
@@ -38,16 +38,16 @@ public record MessageStatistics(
         unconfirmed = Map.copyOf(unconfirmed);
     }
 
-    /** {@return acknowledgements still missing, summed over all peers} */
+    /** {@return the number of outstanding acknowledgements from all peers} */
     public long totalUnconfirmed() {
         return unconfirmed.values().stream().mapToLong(Integer::longValue).sum();
     }
 
     /**
-     * What to print, if there is anything to see.
+     * Formats the statistics if too many acknowledgements are outstanding.
      *
-     * @param nodeCount how many acknowledgements may be missing without a word
-     * @return these statistics as text; empty if no more than that are missing
+     * @param nodeCount the number of outstanding acknowledgements that is tolerated
+     * @return the statistics as one line, or empty if at most {@code nodeCount} are outstanding
      */
     public Optional<String> lineIfMoreThan(int nodeCount) {
         return totalUnconfirmed() > nodeCount ? Optional.of(toString()) : Optional.empty();

@@ -13,65 +13,75 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a member talks to others. As JSON: one field for each property, durations in whole milliseconds with {@code Millis}
- * behind the name, {@code tls} as {@link MessagingTls} reads it; every field optional. Setters refuse what is not as they say
- * with an {@link IllegalArgumentException} that names option, bounds and value.
+ * The options for messaging between members. A setter throws {@link IllegalArgumentException} for an invalid value,
+ * with a message that names the option, its range and the value.
  *
- * <p><b>Threads:</b> confined.
+ * <p>The JSON form has one optional field for each property. Durations are whole milliseconds, and their names end in
+ * {@code Millis}. The field {@code tls} is read by {@link MessagingTls}.
+ *
+ * <p><b>Threads:</b> not thread-safe.
  */
 public class MessagingOptions {
-    /** Where connections are taken unless set otherwise: loopback, any free port. */
+    /** The default listening address: any free port on the loopback interface. */
     public static final String DEFAULT_LISTEN_ADDRESS = "127.0.0.1:0";
 
-    /** Largest payload unless set otherwise, bytes. */
+    /** The default maximum payload size, in bytes. */
     public static final int DEFAULT_MAX_PAYLOAD_BYTES = 1 << 20;
 
-    /** Most unconfirmed messages to one peer unless set otherwise. */
+    /** The default maximum number of unacknowledged messages per peer. */
     public static final int DEFAULT_MAX_UNCONFIRMED_MESSAGES = 10_000;
 
-    /** Most bytes of unconfirmed messages to one peer unless set otherwise. */
+    /** The default maximum size of the unacknowledged messages per peer, in bytes. */
     public static final long DEFAULT_MAX_UNCONFIRMED_BYTES = 16L << 20;
 
-    /** Most messages that wait for their reader unless set otherwise. */
+    /** The default maximum number of received messages that wait for the application. */
     public static final int DEFAULT_MAX_INCOMING_MESSAGES = 1_000;
 
-    /** Most bytes of messages that wait for their reader unless set otherwise. */
+    /** The default maximum size of the received messages that wait for the application, in bytes. */
     public static final long DEFAULT_MAX_INCOMING_BYTES = 16L << 20;
 
-    /** Most connections taken at a time unless set otherwise. */
+    /** The default maximum number of concurrent incoming connections. */
     public static final int DEFAULT_MAX_CONNECTIONS = 4_096;
 
-    /** Longest wait between two attempts to connect unless set otherwise. */
+    /** The default maximum backoff between connection attempts. */
     public static final Duration DEFAULT_MAX_RECONNECT_DELAY = Duration.ofSeconds(5);
 
-    /** Silence after which a connection counts as broken unless set otherwise. */
+    /** The default time without traffic after which a connection is considered broken. */
     public static final Duration DEFAULT_SILENCE_TIMEOUT = Duration.ofSeconds(15);
 
-    /** Time after which a message is sent through a proxy once more unless set otherwise. */
+    /** The default time after which an unacknowledged message is retransmitted through a proxy. */
     public static final Duration DEFAULT_RESEND_DELAY = Duration.ofSeconds(5);
 
-    /** Time that messages to a dead peer are kept unless set otherwise. */
-    public static final Duration DEFAULT_DEAD_PEER_PATIENCE = Duration.ofMinutes(1);
+    /** The default time for which messages to a dead peer are kept. */
+    public static final Duration DEFAULT_DEAD_PEER_TIMEOUT = Duration.ofMinutes(1);
 
-    /** Time that closing waits for confirmations unless set otherwise. */
+    /**
+     * The default time for which messages to a dead peer are kept.
+     *
+     * @deprecated renamed to {@link #DEFAULT_DEAD_PEER_TIMEOUT}
+     */
+    @Deprecated(since = "0.3.0")
+    public static final Duration DEFAULT_DEAD_PEER_PATIENCE = DEFAULT_DEAD_PEER_TIMEOUT;
+
+    /** The default time that closing a node waits for acknowledgements. */
     public static final Duration DEFAULT_CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final OptionValues values;
 
-    /** The defaults. */
+    /** Creates the default options. */
     public MessagingOptions() {
         values = new OptionValues(OPTIONS);
     }
 
-    /** A copy. */
+    /** Creates a copy of other options. */
     public MessagingOptions(MessagingOptions other) {
         values = new OptionValues(other.values);
     }
 
     /**
-     * Reads what {@link #toJson()} wrote; what is missing or null keeps its default.
+     * Reads the format of {@link #toJson()}. Fields that are missing or null keep their defaults.
      *
-     * @throws IllegalArgumentException naming the field, for an unknown one or a bad value
+     * @throws IllegalArgumentException if a field is unknown or has an invalid value; the message names it
      */
     public MessagingOptions(JsonObject json) {
         this();
@@ -88,206 +98,249 @@ public class MessagingOptions {
         return this;
     }
 
-    /** The values themselves, for those who compare options one by one. */
+    /** Returns the underlying values, so that updates can compare and copy individual options. */
     OptionValues values() {
         return values;
     }
 
-    /** {@return where connections are taken, {@code host:port}} */
+    /** {@return the TCP listening address, as {@code host:port}} */
     public String getListenAddress() {
         return values.get(LISTEN_ADDRESS);
     }
 
-    /** Sets where connections are taken ({@code host:port} or {@code [IPv6]:port}; port 0 takes any free one). */
+    /**
+     * Sets the TCP listening address, as {@code host:port} or {@code [IPv6]:port}. Port 0 picks any free port. The
+     * default is {@value #DEFAULT_LISTEN_ADDRESS}, which other machines cannot reach.
+     */
     public MessagingOptions setListenAddress(String value) {
         return set(LISTEN_ADDRESS, value);
     }
 
-    /** {@return the address that others are told: unless set, the one listened at} */
+    /** {@return the advertised address, which is the listening address unless it was set} */
     public String getAdvertiseAddress() {
         return Objects.requireNonNullElseGet(values.find(ADVERTISE_ADDRESS), this::getListenAddress);
     }
 
     /**
-     * Sets the address that others are told, for one behind a translation of addresses or with a wildcard to listen at
-     * ({@code host:port}; port 0 stands for the one listened at; null: the address listened at).
+     * Sets the address that other members connect to, as {@code host:port}. Set it behind NAT, or if the listening
+     * address is a wildcard. Port 0 stands for the listening port. The default, null, advertises the listening address.
      */
     public MessagingOptions setAdvertiseAddress(@Nullable String value) {
         return set(ADVERTISE_ADDRESS, value);
     }
 
-    /** {@return the proxies that this member talks through, in order of preference} */
+    /** {@return the proxies that this member uses, in order of preference} */
     public List<String> getProxies() {
         return values.get(PROXIES);
     }
 
     /**
-     * Sets the proxies that this member talks through, and that others reach it through (addresses {@code host:port},
-     * the preferred one first; empty: talk directly).
+     * Sets the proxies through which this member sends and is reached, each as {@code host:port}, in order of
+     * preference. The default is an empty list, which means direct connections.
      */
     public MessagingOptions setProxies(List<String> value) {
         return set(PROXIES, value);
     }
 
-    /** {@return the only addresses this member connects to; null: those that follow from the cluster} */
+    /** {@return the only addresses that this member connects to, or null if they follow from the cluster state} */
     public @Nullable List<String> getSubscribe() {
         return values.find(SUBSCRIBE);
     }
 
     /**
-     * Sets the only addresses that this member connects to, whatever the cluster says (addresses {@code host:port}, the
-     * preferred one first; null: what follows from the cluster). Others are not told.
+     * Sets the only addresses that this member connects to, each as {@code host:port}, in order of preference. The list
+     * overrides the routes that follow from the cluster state, and is not advertised. The default is null, which
+     * overrides nothing.
      */
     public MessagingOptions setSubscribe(@Nullable List<String> value) {
         return set(SUBSCRIBE, value);
     }
 
-    /** {@return the largest payload, bytes} */
+    /** {@return the maximum payload size, in bytes} */
     public int getMaxPayloadBytes() {
         return values.get(MAX_PAYLOAD_BYTES);
     }
 
     /**
-     * Sets the largest payload (bytes, 1 to 2^30). A larger one is refused when sent, and ends the connection when
-     * received.
+     * Sets the maximum payload size, from 1 to 2^30 bytes. The default is 1 MiB. Sending a larger payload fails, and
+     * receiving an oversized frame closes the connection. A higher limit lets each connection buffer more.
      */
     public MessagingOptions setMaxPayloadBytes(int value) {
         return set(MAX_PAYLOAD_BYTES, value);
     }
 
-    /** {@return the most unconfirmed messages to one peer} */
+    /** {@return the maximum number of unacknowledged messages per peer} */
     public int getMaxUnconfirmedMessages() {
         return values.get(MAX_UNCONFIRMED_MESSAGES);
     }
 
-    /** Sets how many unconfirmed messages are kept for one peer (1 to 65,536). */
+    /**
+     * Sets the maximum number of unacknowledged messages per peer, from 1 to 65,536. The default is 10,000. A higher
+     * limit absorbs longer bursts and outages, and uses more memory.
+     */
     public MessagingOptions setMaxUnconfirmedMessages(int value) {
         return set(MAX_UNCONFIRMED_MESSAGES, value);
     }
 
-    /** {@return the most bytes of unconfirmed messages to one peer} */
+    /** {@return the maximum size of the unacknowledged messages per peer, in bytes} */
     public long getMaxUnconfirmedBytes() {
         return values.get(MAX_UNCONFIRMED_BYTES);
     }
 
     /**
-     * Sets how many bytes of unconfirmed messages are kept for one peer; a single message may be longer. At least 1.
+     * Sets the maximum size of the unacknowledged messages per peer, in bytes and at least 1. The default is 16 MiB. An
+     * empty queue accepts a single larger message. In a proxy, this limits the bytes queued for one connection.
      */
     public MessagingOptions setMaxUnconfirmedBytes(long value) {
         return set(MAX_UNCONFIRMED_BYTES, value);
     }
 
-    /** {@return what happens to a message for a peer with a full queue} */
+    /** {@return the policy for a message to a peer whose queue is full} */
     public FullQueuePolicy getFullQueuePolicy() {
         return values.get(FULL_QUEUE_POLICY);
     }
 
-    /** Sets what happens to a message for a peer with a full queue. */
+    /** Sets the policy for a message to a peer whose queue is full. The default is {@code FAIL_FAST}. */
     public MessagingOptions setFullQueuePolicy(FullQueuePolicy value) {
         return set(FULL_QUEUE_POLICY, value);
     }
 
-    /** {@return the most messages that wait for their reader} */
+    /** {@return the maximum number of received messages that wait for the application} */
     public int getMaxIncomingMessages() {
         return values.get(MAX_INCOMING_MESSAGES);
     }
 
     /**
-     * Sets how many messages may wait for the reader of {@link MessageNode#incoming()}; then nothing more is read from
-     * any connection until it has caught up. At least 1.
+     * Sets the maximum number of messages buffered in {@link MessageNode#incoming()}, at least 1. The default is 1,000.
+     * When the buffer is full, the node accepts no more messages until it is half empty.
      */
     public MessagingOptions setMaxIncomingMessages(int value) {
         return set(MAX_INCOMING_MESSAGES, value);
     }
 
-    /** {@return the most bytes of messages that wait for their reader} */
+    /** {@return the maximum size of the received messages that wait for the application, in bytes} */
     public long getMaxIncomingBytes() {
         return values.get(MAX_INCOMING_BYTES);
     }
 
-    /** Sets how many bytes of messages may wait for their reader (bytes, at least 1). */
+    /**
+     * Sets the maximum size of the messages buffered in {@link MessageNode#incoming()}, in bytes and at least 1. The
+     * default is 16 MiB.
+     */
     public MessagingOptions setMaxIncomingBytes(long value) {
         return set(MAX_INCOMING_BYTES, value);
     }
 
-    /** {@return the most connections taken at a time} */
+    /** {@return the maximum number of concurrent incoming connections} */
     public int getMaxConnections() {
         return values.get(MAX_CONNECTIONS);
     }
 
-    /** Sets how many connections are taken at a time; one more is closed at once. At least 1. */
+    /**
+     * Sets the maximum number of concurrent incoming connections, at least 1. The default is 4,096. Further connections
+     * are closed immediately.
+     */
     public MessagingOptions setMaxConnections(int value) {
         return set(MAX_CONNECTIONS, value);
     }
 
-    /** {@return the longest wait between two attempts to connect} */
+    /** {@return the maximum backoff between connection attempts} */
     public Duration getMaxReconnectDelay() {
         return values.get(MAX_RECONNECT_DELAY);
     }
 
     /**
-     * Sets the longest wait between two attempts to connect (1 ms to 1 h). The first wait is short, each later one
-     * twice as long, and each is shortened at random by up to a half.
+     * Sets the maximum backoff between connection attempts, from 1 ms to 1 h. The default is 5 s. The backoff starts at
+     * 50 ms and doubles after each failure. Random jitter shortens it by up to half.
      */
     public MessagingOptions setMaxReconnectDelay(Duration value) {
         return set(MAX_RECONNECT_DELAY, value);
     }
 
-    /** {@return the silence after which a connection counts as broken} */
+    /** {@return the time without traffic after which a connection is considered broken} */
     public Duration getSilenceTimeout() {
         return values.get(SILENCE_TIMEOUT);
     }
 
     /**
-     * Sets the silence after which a connection counts as broken (1 ms to 1 h). Each side says that it is alive three
-     * times as often, also while it reads nothing. All members should have the same value.
+     * Sets the time without traffic after which a connection is considered broken, from 1 ms to 1 h. The default is 15
+     * s. Each side checks three times per timeout whether it must send a keep-alive frame, even while it has paused
+     * reading. A shorter timeout detects half-open connections sooner, but tolerates shorter pauses. Use the same value
+     * on all members.
      */
     public MessagingOptions setSilenceTimeout(Duration value) {
         return set(SILENCE_TIMEOUT, value);
     }
 
-    /** {@return the time after which a message is sent through a proxy once more} */
+    /** {@return the time after which an unacknowledged message is retransmitted through a proxy} */
     public Duration getResendDelay() {
         return values.get(RESEND_DELAY);
     }
 
     /**
-     * Sets the time after which a message that nobody confirmed is sent through a proxy once more: what a proxy loses,
-     * its sender cannot see. 1 ms to 1 h.
+     * Sets the time after which an unacknowledged message is retransmitted through a proxy, from 1 ms to 1 h. The
+     * default is 5 s. The timer is needed because a sender cannot see a loss behind a proxy. A shorter delay recovers
+     * sooner, but sends more duplicates.
      */
     public MessagingOptions setResendDelay(Duration value) {
         return set(RESEND_DELAY, value);
     }
 
-    /** {@return the time that messages to a dead peer are kept} */
-    public Duration getDeadPeerPatience() {
-        return values.get(DEAD_PEER_PATIENCE);
+    /** {@return the time for which messages to a dead peer are kept} */
+    public Duration getDeadPeerTimeout() {
+        return values.get(DEAD_PEER_TIMEOUT);
     }
 
     /**
-     * Sets how long messages to a dead peer are kept in case it comes back (1 ms to 1 h). For one that left, was
-     * removed or was started anew they are given up at once.
+     * Sets how long messages to a dead peer are kept in case it recovers, from 1 ms to 1 h. The default is 1 min.
+     * Messages to a peer that left, was removed or restarted fail immediately. The JSON field is
+     * {@code deadPeerPatienceMillis}.
      */
-    public MessagingOptions setDeadPeerPatience(Duration value) {
-        return set(DEAD_PEER_PATIENCE, value);
+    public MessagingOptions setDeadPeerTimeout(Duration value) {
+        return set(DEAD_PEER_TIMEOUT, value);
     }
 
-    /** {@return the time that closing waits for confirmations} */
+    /**
+     * Returns the time for which messages to a dead peer are kept.
+     *
+     * @deprecated renamed to {@link #getDeadPeerTimeout()}
+     */
+    @Deprecated(since = "0.3.0")
+    @SuppressWarnings("InlineMeSuggester")
+    public Duration getDeadPeerPatience() {
+        return getDeadPeerTimeout();
+    }
+
+    /**
+     * Sets how long messages to a dead peer are kept.
+     *
+     * @deprecated renamed to {@link #setDeadPeerTimeout(Duration)}
+     */
+    @Deprecated(since = "0.3.0")
+    @SuppressWarnings("InlineMeSuggester")
+    public MessagingOptions setDeadPeerPatience(Duration value) {
+        return setDeadPeerTimeout(value);
+    }
+
+    /** {@return the time that closing a node waits for acknowledgements} */
     public Duration getCloseTimeout() {
         return values.get(CLOSE_TIMEOUT);
     }
 
-    /** Sets how long closing waits for confirmations (1 ms to 1 h). */
+    /** Sets how long {@link MessageNode#close()} waits for acknowledgements, from 1 ms to 1 h. The default is 5 s. */
     public MessagingOptions setCloseTimeout(Duration value) {
         return set(CLOSE_TIMEOUT, value);
     }
 
-    /** {@return keys and certificates; null: clear text} */
+    /** {@return the files for mutual TLS, or null if none are set} */
     public @Nullable MessagingTls getTls() {
         return values.find(TLS);
     }
 
-    /** Sets keys and certificates for mutual TLS (the files; null: clear text). */
+    /**
+     * Sets the files for mutual TLS. The default is null: connections then use TLS if the member has a shared secret,
+     * and plaintext otherwise.
+     */
     public MessagingOptions setTls(@Nullable MessagingTls value) {
         return set(TLS, value);
     }
@@ -306,9 +359,9 @@ public class MessagingOptions {
     }
 
     /**
-     * {@return whether all options are the same now: not for a key of a map while they may change}
+     * {@return whether all options are currently equal} Options are mutable, so do not use them as map keys.
      *
-     * @param other what to compare with
+     * @param other the object to compare with
      */
     @Override
     public boolean equals(@Nullable Object other) {

@@ -19,36 +19,35 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Files for mutual TLS, all PEM. Every member shows a certificate that names its node id, as the common name of its
- * subject or as a subject alternative name (DNS or URI), and accepts those that the trusted authorities have signed.
- * The certificate of a member that was taken off the network stays good until it expires, unless {@code trustedKeys}
- * names only the keys of the others.
+ * The PEM files for mutual TLS. Each member presents a certificate that contains its node id, either as the common name
+ * of the subject or as a subject alternative name (DNS or URI). It accepts certificates that are signed by a trusted
+ * certificate authority. The certificate of a decommissioned member stays valid until it expires, unless
+ * {@code trustedKeys} lists only the keys of the other members.
  *
- * @param certificatePath this member's certificate, with the chain that others need to check it
- * @param keyPath its private key, PKCS #8
- * @param trustPath certificates of the authorities that other members' certificates are checked against
- * @param trustedKeys the public keys that other members may show, each as the SHA-256 of its SubjectPublicKeyInfo (DER) in 64 hex
- *     digits; none: any key with a certificate as above
+ * @param certificatePath the certificate of this member, with the chain that is needed to verify it
+ * @param keyPath the private key of this member, in PKCS #8 format
+ * @param trustPath the certificates of the trusted certificate authorities
+ * @param trustedKeys the public keys that other members may present, each as the SHA-256 hash of its
+ *     SubjectPublicKeyInfo (DER) in 64 hex digits; if empty, any key with a valid certificate is accepted
  */
 public record MessagingTls(String certificatePath, String keyPath, String trustPath, Set<String> trustedKeys) {
     /**
-     * The files that a member has unless others are set, in the folder in which it runs: {@code certificate.pem}, {@code key.pem} and
-     * {@code trust.pem}.
+     * The conventional files in the working directory: {@code certificate.pem}, {@code key.pem} and {@code trust.pem}.
      */
     public static final MessagingTls DEFAULT = new MessagingTls("certificate.pem", "key.pem", "trust.pem");
 
     private static final OptionTable FIELDS = new OptionTable("tls.", Map.of());
-    private static final Option<String> CERTIFICATE_PATH = path("certificatePath", "this member's certificate");
-    private static final Option<String> KEY_PATH = path("keyPath", "its private key");
-    private static final Option<String> TRUST_PATH = path("trustPath", "certificates of the authorities");
-    private static final Option<List<String>> TRUSTED_KEYS =
-            FIELDS.live("trustedKeys", Form.texts((name, key) -> {}), List.of(), "the public keys that may be shown");
+    private static final Option<String> CERTIFICATE_PATH = path("certificatePath", "The certificate of this member.");
+    private static final Option<String> KEY_PATH = path("keyPath", "The private key of this member.");
+    private static final Option<String> TRUST_PATH = path("trustPath", "The trusted CA certificates.");
+    private static final Option<List<String>> TRUSTED_KEYS = FIELDS.live(
+            "trustedKeys", Form.texts((name, key) -> {}), List.of(), "The public keys that peers may present.");
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
 
     /**
-     * Copies the set, in lower case.
+     * Copies the trusted keys and converts them to lower case.
      *
-     * @throws IllegalArgumentException if one of the trusted keys is no such digest
+     * @throws IllegalArgumentException if a trusted key does not consist of 64 hex digits
      */
     public MessagingTls {
         trustedKeys =
@@ -62,20 +61,20 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
     }
 
     /**
-     * Files alone: any key is trusted that has a certificate.
+     * Creates a configuration that accepts any key with a valid certificate.
      *
-     * @param certificatePath this member's certificate, with the chain that others need to check it
-     * @param keyPath its private key, PKCS #8
-     * @param trustPath certificates of the authorities that other members' certificates are checked against
+     * @param certificatePath the certificate of this member, with the chain that is needed to verify it
+     * @param keyPath the private key of this member, in PKCS #8 format
+     * @param trustPath the certificates of the trusted certificate authorities
      */
     public MessagingTls(String certificatePath, String keyPath, String trustPath) {
         this(certificatePath, keyPath, trustPath, Set.of());
     }
 
     /**
-     * Reads what {@link #toJson()} wrote; every field but {@code trustedKeys} is needed.
+     * Reads the format of {@link #toJson()}. All fields except {@code trustedKeys} are required.
      *
-     * @throws IllegalArgumentException naming the field that is unknown, missing or no text
+     * @throws IllegalArgumentException if a field is unknown, missing or not a string; the message names it
      */
     public MessagingTls(JsonObject json) {
         this(read(json));
@@ -83,9 +82,9 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
 
     private MessagingTls(OptionValues fields) {
         this(
-                needed(fields, CERTIFICATE_PATH),
-                needed(fields, KEY_PATH),
-                needed(fields, TRUST_PATH),
+                required(fields, CERTIFICATE_PATH),
+                required(fields, KEY_PATH),
+                required(fields, TRUST_PATH),
                 Set.copyOf(fields.get(TRUSTED_KEYS)));
     }
 
@@ -95,11 +94,11 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
         return fields;
     }
 
-    private static Option<String> path(String name, String says) {
-        return FIELDS.live(name, Form.text((path, value) -> {}), null, says);
+    private static Option<String> path(String name, String description) {
+        return FIELDS.live(name, Form.text((path, value) -> {}), null, description);
     }
 
-    private static String needed(OptionValues fields, Option<String> path) {
+    private static String required(OptionValues fields, Option<String> path) {
         String value = fields.find(path);
         if (value == null) {
             throw new IllegalArgumentException("tls needs '" + path.name() + "', the path of a PEM file");
@@ -107,7 +106,7 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
         return value;
     }
 
-    /** {@return the files and keys as JSON} */
+    /** {@return the paths and the trusted keys as JSON} */
     public JsonObject toJson() {
         JsonObject json = new JsonObject()
                 .put("certificatePath", certificatePath)

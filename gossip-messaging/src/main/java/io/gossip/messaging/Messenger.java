@@ -22,9 +22,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What an application says: to one, to all, with replies. Its methods may be called from any thread. */
+/**
+ * The send operations of {@link MessageNode}: direct messages, broadcasts, requests and replies. Each validates its
+ * arguments, switches to the event loop and turns the outcome into a future. They may be called from any thread.
+ */
 final class Messenger {
-    private static final Duration LONGEST_WAIT = Duration.ofDays(1);
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
     private final Endpoint endpoint;
     private final Sender sender;
@@ -37,20 +40,20 @@ final class Messenger {
         this.replies = replies;
     }
 
-    /** Takes no more messages; on the event loop. */
+    /** Rejects all further sends. Must be called on the event loop. */
     void close() {
         closing = true;
     }
 
-    /** Takes no more messages, and waits a while for what is unconfirmed. Returns how much is left. */
-    Future<Integer> farewell() {
+    /** Rejects further sends and waits up to the close timeout for acknowledgements. Returns how many are missing. */
+    Future<Integer> drain() {
         return endpoint.loop.call(() -> {
             closing = true;
-            Promise<Void> enough = Promise.promise();
+            Promise<Void> finished = Promise.promise();
             TimerHandle timer = VertxTimers.setTimer(
-                    endpoint.vertx, endpoint.options.getCloseTimeout().toMillis(), () -> enough.tryComplete());
-            sender.flushed().onComplete(done -> enough.tryComplete());
-            return enough.future().map(nothing -> {
+                    endpoint.vertx, endpoint.options.getCloseTimeout().toMillis(), () -> finished.tryComplete());
+            sender.flushed().onComplete(done -> finished.tryComplete());
+            return finished.future().map(nothing -> {
                 timer.cancel();
                 return sender.unconfirmed().values().stream()
                         .mapToInt(Integer::intValue)
@@ -62,30 +65,30 @@ final class Messenger {
     Future<Void> direct(String nodeId, Buffer payload) {
         Objects.requireNonNull(nodeId, "nodeId");
         Objects.requireNonNull(payload, "payload");
-        return endpoint.loop.promised(sent -> {
-            PeerId peer = talkative(nodeId);
-            tell(post(peer, Set.of(peer), Frame.Kind.PLAIN, 0, payload), peer, sent);
+        return endpoint.loop.callWithPromise(sent -> {
+            PeerId peer = requireReceiver(nodeId);
+            completeOnOutcome(enqueue(peer, Set.of(peer), Frame.Kind.PLAIN, 0, payload), peer, sent);
         });
     }
 
     Future<Delivery> broadcast(Buffer payload) {
         Objects.requireNonNull(payload, "payload");
-        return endpoint.loop.call(() -> post(null, endpoint.directory().talking(), Frame.Kind.PLAIN, 0, payload)
+        return endpoint.loop.call(() -> enqueue(null, endpoint.directory().receivers(), Frame.Kind.PLAIN, 0, payload)
                 .outcome()
                 .map(message -> new Delivery(message.confirmed(), failures(message))));
     }
 
     private static Map<PeerId, DeliveryException> failures(OutgoingMessage message) {
         Map<PeerId, DeliveryException> failures = new HashMap<>();
-        message.failed().forEach((peer, why) -> failures.put(peer, (DeliveryException) why));
+        message.failed().forEach((peer, cause) -> failures.put(peer, (DeliveryException) cause));
         return failures;
     }
 
-    Future<Replies> askAll(Buffer payload, Duration timeout) {
+    Future<Replies> requestAll(Buffer payload, Duration timeout) {
         check(payload, timeout);
         return endpoint.loop.call(() -> {
-            Set<PeerId> asked = endpoint.directory().talking();
-            return replies.await(post(null, asked, Frame.Kind.REQUEST, 0, payload), asked, timeout)
+            Set<PeerId> asked = endpoint.directory().receivers();
+            return replies.await(enqueue(null, asked, Frame.Kind.REQUEST, 0, payload), asked, timeout)
                     .map(received -> replies(asked, received));
         });
     }
@@ -100,8 +103,8 @@ final class Messenger {
         Objects.requireNonNull(nodeId, "nodeId");
         check(payload, timeout);
         return endpoint.loop.call(() -> {
-            PeerId peer = talkative(nodeId);
-            OutgoingMessage request = post(peer, Set.of(peer), Frame.Kind.REQUEST, 0, payload);
+            PeerId peer = requireReceiver(nodeId);
+            OutgoingMessage request = enqueue(peer, Set.of(peer), Frame.Kind.REQUEST, 0, payload);
             return replies.await(request, Set.of(peer), timeout).compose(received -> {
                 Buffer reply = received.get(peer);
                 return reply != null
@@ -115,63 +118,71 @@ final class Messenger {
         RuntimeException notDelivered = request.failed().get(peer);
         return notDelivered != null
                 ? notDelivered
-                : new DeliveryException(
-                        closing ? Reason.CLOSED : Reason.NO_REPLY,
-                        peer + " did not reply within " + timeout.toMillis() + " ms");
+                : closing
+                        ? new DeliveryException(Reason.CLOSED, "The node was closed before " + peer + " replied")
+                        : new DeliveryException(
+                                Reason.NO_REPLY,
+                                peer + " did not reply within " + timeout.toMillis()
+                                        + " ms. Check that it replies to requests, or raise the timeout.");
     }
 
-    /** Asks each live peer that the predicate holds for. */
-    Future<Replies> ask(Predicate<PeerId> whom, Buffer payload, Duration timeout) {
+    /** Sends a request to each live peer that matches the filter. */
+    Future<Replies> ask(Predicate<PeerId> filter, Buffer payload, Duration timeout) {
         check(payload, timeout);
         return endpoint.loop.call(() -> {
             List<PeerId> asked =
-                    endpoint.directory().talking().stream().filter(whom).toList();
+                    endpoint.directory().receivers().stream().filter(filter).toList();
             Map<PeerId, Buffer> received = new HashMap<>();
             List<Future<Map<PeerId, Buffer>>> each = asked.stream()
                     .map(peer -> replies.await(
-                            post(peer, Set.of(peer), Frame.Kind.REQUEST, 0, payload), Set.of(peer), timeout))
+                            enqueue(peer, Set.of(peer), Frame.Kind.REQUEST, 0, payload), Set.of(peer), timeout))
                     .toList();
             each.forEach(one -> one.onSuccess(received::putAll));
             return Future.join(each).map(done -> replies(asked, received));
         });
     }
 
-    private OutgoingMessage post(
+    private OutgoingMessage enqueue(
             @Nullable PeerId target, Set<PeerId> receivers, Frame.Kind kind, long replyTo, Buffer payload) {
         if (closing) {
-            throw new DeliveryException(Reason.CLOSED, "the node is closed");
+            throw new DeliveryException(Reason.CLOSED, "Cannot send: the node is closed");
         }
-        int most = endpoint.limits().maxPayloadBytes();
-        if (payload.length() > most) {
+        int limit = endpoint.limits().maxPayloadBytes();
+        if (payload.length() > limit) {
             throw new DeliveryException(
                     Reason.TOO_LARGE,
-                    "the payload has " + payload.length() + " bytes, at most " + most
-                            + " are allowed (maxPayloadBytes)");
+                    "The payload has " + payload.length() + " bytes, at most " + limit
+                            + " are allowed. Split it, or raise maxPayloadBytes.");
         }
         return sender.send(target, receivers, kind, replyTo, payload);
     }
 
     private static void check(Buffer payload, Duration timeout) {
         Objects.requireNonNull(payload, "payload");
-        if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(LONGEST_WAIT) > 0) {
+        if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(MAX_TIMEOUT) > 0) {
             throw new IllegalArgumentException(
-                    "timeout must be more than 0 and at most " + LONGEST_WAIT + ", was " + timeout);
+                    "timeout must be more than 0 and at most " + MAX_TIMEOUT + ", was " + timeout);
         }
     }
 
-    /** Answers a request of another member. */
+    /** Replies to a request from another member. */
     Future<Void> reply(Frame.Data request, Buffer payload) {
         Objects.requireNonNull(payload, "payload");
-        return endpoint.loop.promised(sent -> {
-            PeerId asker = request.source();
-            if (!endpoint.directory().isLive(asker)) {
-                throw new DeliveryException(Reason.NO_SUCH_PEER, asker + " is not live or takes no messages");
+        return endpoint.loop.callWithPromise(sent -> {
+            PeerId requester = request.source();
+            if (!endpoint.directory().isLive(requester)) {
+                throw new DeliveryException(
+                        Reason.NO_SUCH_PEER,
+                        "Cannot reply to " + requester + ": it is no longer a live member that accepts messages");
             }
-            tell(post(asker, Set.of(asker), Frame.Kind.REPLY, request.sequence(), payload), asker, sent);
+            completeOnOutcome(
+                    enqueue(requester, Set.of(requester), Frame.Kind.REPLY, request.sequence(), payload),
+                    requester,
+                    sent);
         });
     }
 
-    private static void tell(OutgoingMessage message, PeerId receiver, Promise<Void> sent) {
+    private static void completeOnOutcome(OutgoingMessage message, PeerId receiver, Promise<Void> sent) {
         message.outcome().onSuccess(settled -> {
             RuntimeException failure = settled.failed().get(receiver);
             if (failure == null) {
@@ -182,10 +193,13 @@ final class Messenger {
         });
     }
 
-    private PeerId talkative(String nodeId) {
+    private PeerId requireReceiver(String nodeId) {
         PeerId peer = endpoint.directory().liveByNodeId(nodeId);
-        if (peer == null || !endpoint.directory().talking().contains(peer)) {
-            throw new DeliveryException(Reason.NO_SUCH_PEER, "no live member '" + nodeId + "' takes messages");
+        if (peer == null || !endpoint.directory().receivers().contains(peer)) {
+            throw new DeliveryException(
+                    Reason.NO_SUCH_PEER,
+                    "Cannot send to '" + nodeId
+                            + "': no other live member with that node id accepts messages. Check the node id, or wait until it appears in peers().");
         }
         return peer;
     }

@@ -12,8 +12,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where meters go, if anywhere. Lambdas hold this and not the registry: one that holds a registry cannot be made without
- * Micrometer on the class path, which nobody needs who measures nothing.
+ * The optional meter registry and channel listener of an endpoint.
+ *
+ * <p>Micrometer is an optional dependency. Lambdas capture this class instead of the registry, because a lambda that
+ * captures a registry cannot be linked without Micrometer on the class path.
  */
 final class Metering {
     static final Metering NONE = new Metering(null);
@@ -34,14 +36,14 @@ final class Metering {
         return channels;
     }
 
-    /** A verticle that gossips, measured or not; over UDP unless there is a transport. */
+    /** Creates the gossip verticle, with meters if there is a registry. It uses UDP unless a transport is given. */
     GossipVerticle gossip(GossipOptions options, @Nullable Transport transport) {
         GossipVerticle verticle =
                 transport == null ? new GossipVerticle(options) : new GossipVerticle(options, transport);
         return registry == null ? verticle : verticle.meterRegistry(registry);
     }
 
-    /** What shows the counts; null if nothing is measured. */
+    /** Registers meters for the counters. Returns null if there is no registry. */
     @Nullable
     Meters meters(String clusterId, String nodeId, Counters counters, Set<Count> counts) {
         return registry == null ? null : new Meters(registry, clusterId, nodeId, counters, counts);

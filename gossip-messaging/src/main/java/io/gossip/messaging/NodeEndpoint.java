@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One member's talk: ties the cluster to what is sent and received. {@link MessageNode} is what users see of it. */
+/** The endpoint behind a {@link MessageNode}. It connects cluster membership to the sender and the receiver. */
 final class NodeEndpoint extends Endpoint implements PeerWatch {
     private final PendingReplies replies;
     private final Sender sender;
@@ -39,39 +39,39 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
     private volatile @Nullable Handler<Map<PeerId, Peer>> peersHandler;
     private TimerHandle resendTimer = TimerHandle.NONE;
 
-    NodeEndpoint(Place place, MessagingOptions options, Metering metering) {
-        super(place, options, metering, false);
+    NodeEndpoint(Environment environment, MessagingOptions options, Metering metering) {
+        super(environment, options, metering, false);
         ChannelMetrics channels = metering.channels();
         replies = new PendingReplies(vertx);
         sender = new Sender(this, channels);
         messenger = new Messenger(this, sender, replies);
         receiver = new Receiver<>(
                 self,
-                place.context(),
+                environment.context(),
                 this::limits,
                 counters,
                 data -> new IncomingMessage(data, messenger::reply),
-                more -> channels.report(ChannelMetrics.INCOMING, more),
+                delta -> channels.report(ChannelMetrics.INCOMING, delta),
                 reply -> replies.received(reply.source(), reply.replyTo(), reply.payload()));
     }
 
     @Override
     void opened(@Nullable Meters meters) {
         if (meters != null) {
-            meters.queue("outgoing", "Messages not acknowledged yet", counters::unconfirmed);
-            meters.queue("incoming", "Messages that wait for their reader", receiver::depth);
+            meters.queue("outgoing", "Messages that are not yet acknowledged", counters::unconfirmed);
+            meters.queue("incoming", "Received messages that wait for the application", receiver::depth);
         }
-        watchStalled();
+        scheduleResends();
     }
 
-    private void watchStalled() {
+    private void scheduleResends() {
         resendTimer.cancel();
         long ticks = Math.max(1, options.getResendDelay().toMillis() / Sender.RESEND_TICKS);
         resendTimer = VertxTimers.setPeriodic(vertx, ticks, timer -> sender.resendStalled());
     }
 
     @Override
-    void ended(String reason) {
+    void onClose(String reason) {
         resendTimer.cancel();
         deadTimers.values().forEach(TimerHandle::cancel);
         deadTimers.clear();
@@ -89,24 +89,24 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
         return receiver.stream();
     }
 
-    /** Whether a live peer offers a service. */
+    /** Returns whether a live peer offers a service of the given type. */
     boolean offers(PeerId peer, String serviceType) {
         Contact known = directory().live().get(peer);
         return known != null
-                && picture()
+                && snapshot()
                         .member(known.identity())
                         .flatMap(MemberPicture::service)
                         .filter(service -> service.type().equals(serviceType))
                         .isPresent();
     }
 
-    /** What was counted so far; from any thread. */
+    /** Returns the current values of the counters. May be called from any thread. */
     Future<MessageStatistics> statistics() {
         return loop.call(() -> {
             requireOpen();
             return Future.succeededFuture(new MessageStatistics(
-                    picture().liveMembers().size(),
-                    directory().talking().size() + 1,
+                    snapshot().liveMembers().size(),
+                    directory().receivers().size() + 1,
                     counters.sum(Count.DATA_SENT),
                     counters.sum(Count.DATA_RECEIVED),
                     counters.sum(Count.ACKS_SENT),
@@ -133,39 +133,43 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
 
     @Override
     void reconfigured(List<Option<?>> changed, boolean isTrustChanged) {
-        watchStalled();
+        scheduleResends();
         if (changed.contains(MessagingOptionTable.PROXIES) || changed.contains(MessagingOptionTable.SUBSCRIBE)) {
             route();
             sender.reconnect("configured anew");
         }
         if (isTrustChanged) {
-            sender.reconsider();
+            sender.revalidate();
         }
     }
 
     @Override
-    void follow(boolean othersAreThere) {
+    void follow(boolean peersChanged) {
         PeerDirectory directory = directory();
-        if (othersAreThere) {
+        if (peersChanged) {
             peers = directory.live().values().stream().collect(Collectors.toUnmodifiableMap(Contact::id, Peer::of));
             route();
         }
-        sender.receivers().forEach(this::judge);
+        sender.receivers().forEach(this::checkLiveness);
         receiver.retain(peer -> directory.isLive(peer) || directory.mayReturn(peer));
         Handler<Map<PeerId, Peer>> handler = peersHandler;
-        if (handler != null && othersAreThere) {
-            handler.handle(peers); // last: it may throw
+        if (handler != null && peersChanged) {
+            handler.handle(peers); // called last, because it may throw
         }
     }
 
-    private void judge(PeerId peer) {
+    private void checkLiveness(PeerId peer) {
         if (directory().mayReturn(peer)) {
             deadTimers.computeIfAbsent(
                     peer,
                     dead -> VertxTimers.setTimer(
-                            vertx, options.getDeadPeerPatience().toMillis(), () -> {
+                            vertx, options.getDeadPeerTimeout().toMillis(), () -> {
                                 deadTimers.remove(dead);
-                                sender.giveUp(dead, Reason.PEER_GONE, dead + " died before it confirmed");
+                                sender.giveUp(
+                                        dead,
+                                        Reason.PEER_GONE,
+                                        dead
+                                                + " did not acknowledge the message and stayed dead for longer than deadPeerTimeout; the message may have been delivered");
                             }));
             return;
         }
@@ -174,33 +178,37 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
             timer.cancel();
         }
         if (!directory().isLive(peer)) {
-            sender.giveUp(peer, Reason.PEER_GONE, peer + " left the cluster before it confirmed");
+            sender.giveUp(
+                    peer,
+                    Reason.PEER_GONE,
+                    peer
+                            + " left or restarted before it acknowledged the message; the message may have been delivered");
         }
     }
 
     @Override
     void route() {
-        // Those it was told to subscribe to, else those it names.
+        // The subscribe option takes precedence over the proxies option.
         List<HostPort> own = parsed(Objects.requireNonNullElseGet(options.getSubscribe(), options::getProxies));
-        addresses.retain(address -> own.contains(address) || directory().isNamed(address));
+        addresses.retain(address -> own.contains(address) || directory().isAdvertised(address));
         sender.follow(Routes.ofMember(own, directory().live().values(), addresses));
     }
 
     @Override
-    public @Nullable String objection(Link link, Connection connection) {
-        String objection = objection(connection);
+    public @Nullable String rejectionReason(Link link, Connection connection) {
+        String rejectionReason = rejectionReason(connection);
         Contact peer = directory().live().get(connection.peer());
-        return objection == null
+        return rejectionReason == null
                         && peer != null
-                        && !peer.says().isProxy()
-                        && !peer.says().address().equals(link.address())
+                        && !peer.advertisement().isProxy()
+                        && !peer.advertisement().address().equals(link.address())
                 ? connection.peer() + " answers at an address where it does not say it does"
-                : objection;
+                : rejectionReason;
     }
 
     @Override
     public void opened(Link link, Connection connection) {
-        sender.opened(link); // first: finding the ways anew sends what waits, and starting over would send it again
+        sender.opened(link); // first, because rerouting sends queued messages and a later restart would repeat them
         super.opened(link, connection);
     }
 
@@ -216,12 +224,12 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
     }
 
     @Override
-    public void entered(Connection connection) {
-        receiver.entered(connection, isShared(connection));
+    public void accepted(Connection connection) {
+        receiver.accepted(connection, isShared(connection));
     }
 
     @Override
-    public void left(Connection connection) {
+    public void disconnected(Connection connection) {
         receiver.closed(connection);
     }
 
@@ -235,7 +243,7 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
     @Override
     void received(Connection connection, Frame.Ack ack) {
         if (ack.sender().equals(self)) {
-            sender.confirmed(ack.receiver(), ack.sequences());
+            sender.acknowledged(ack.receiver(), ack.sequences());
         }
     }
 }

@@ -11,15 +11,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another member that takes messages, as its own advertisement tells.
+ * Another member that accepts messages, as described by its advertisement.
  *
- * @param identity who it is
- * @param run which of its talks, one after the other, this is; 0 for a proxy
- * @param isProxy whether it passes on messages of others instead of taking part in the talk
- * @param address where it answers, TCP
- * @param proxies through which it wants to be reached, in its order of preference; empty: directly
- * @param maxPayloadBytes the largest payload that it takes or passes on; {@link #NOT_SAID} if it does not say
- * @param http where it answers HTTP; null if it does not say
+ * @param identity the identity of the member
+ * @param run the random id of its messaging session, which lasts from start or join to close; 0 for a proxy
+ * @param isProxy whether it only forwards the messages of other members
+ * @param address its TCP address for messages
+ * @param proxies the proxies through which it is reached, in its order of preference; empty for direct connections
+ * @param maxPayloadBytes the largest payload that it accepts or forwards; {@link #NOT_SAID} if it advertises none
+ * @param http its HTTP address; null if it advertises none
  */
 public record Peer(
         NodeIdentity identity,
@@ -29,27 +29,27 @@ public record Peer(
         List<HostPort> proxies,
         int maxPayloadBytes,
         @Nullable HttpAddress http) {
-    /** Stands for the largest payload of a member that does not tell. */
-    public static final int NOT_SAID = Advertisement.NOT_SAID;
+    /** The maximum payload size of a member that advertises no limit. */
+    public static final int NOT_SAID = Advertisement.UNLIMITED;
 
     public Peer {
         proxies = List.copyOf(proxies);
     }
 
-    /** {@return how messages name it} */
+    /** {@return the id of this peer in messages} */
     public PeerId id() {
         return PeerId.of(identity, run);
     }
 
     static Peer of(Contact contact) {
-        Advertisement says = contact.says();
+        Advertisement advertisement = contact.advertisement();
         return new Peer(
                 contact.identity(),
-                says.run(),
-                says.isProxy(),
-                says.address(),
-                says.proxies(),
-                says.maxPayloadBytes(),
+                advertisement.run(),
+                advertisement.isProxy(),
+                advertisement.address(),
+                advertisement.proxies(),
+                advertisement.maxPayloadBytes(),
                 contact.http());
     }
 }

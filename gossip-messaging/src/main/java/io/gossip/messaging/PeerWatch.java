@@ -7,14 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live members that take messages, as they are now and as they change. Proxies are among them, this member is not.
+ * A view of the live members that accept messages. It includes proxies and excludes this member.
  *
- * <p><b>Threads:</b> any; the handler is called on the event loop of the node.
+ * <p><b>Threads:</b> all methods may be called from any thread. The handler runs on the node's event loop.
  */
 public interface PeerWatch {
-    /** {@return who takes messages now; unmodifiable} */
+    /** {@return an unmodifiable snapshot of the current peers} */
     Map<PeerId, Peer> current();
 
-    /** Calls a handler whenever the peers have changed (replaces the former one; null for none). */
+    /** Sets the handler that is called whenever the peers change, or removes it if {@code null}. */
     PeerWatch onChange(@Nullable Handler<Map<PeerId, Peer>> handler);
 }

@@ -27,30 +27,33 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A proxy at work: passes frames on between those connected here. It keeps nothing: who sent a message sends it again. */
+/**
+ * The endpoint behind a {@link MessageProxy}. It forwards frames between its connections and stores none of them,
+ * because senders retransmit what is lost.
+ */
 final class ProxyEndpoint extends Endpoint {
     private static final Logger LOG = Loggers.of(ProxyEndpoint.class);
 
     private final Map<HostPort, Link> links = new HashMap<>();
-    private @Nullable Map<PeerId, Connection> connected; // put together when first asked for; null after each change
-    private volatile long mostWaitingBytes;
+    private @Nullable Map<PeerId, Connection> connected; // built on demand; reset to null after each change
+    private volatile long peakQueuedBytes;
 
-    ProxyEndpoint(Place place, MessagingOptions options, Metering metering) {
-        super(place, withoutProxies(options), metering, true);
+    ProxyEndpoint(Environment environment, MessagingOptions options, Metering metering) {
+        super(environment, withoutProxies(options), metering, true);
     }
 
-    // Who passes on for others uses no proxy itself.
+    // A proxy does not use proxies itself.
     private static MessagingOptions withoutProxies(MessagingOptions options) {
         return new MessagingOptions(options).setProxies(List.of()).setSubscribe(null);
     }
 
     @Override
     void opened(@Nullable Meters meters) {
-        addresses.opened(address(), self); // other names of this proxy lead here as well
+        addresses.opened(address(), self); // so that aliases of this proxy resolve to its own address
     }
 
     @Override
-    void ended(String reason) {
+    void onClose(String reason) {
         links.values().forEach(link -> link.close(reason));
         links.clear();
     }
@@ -63,31 +66,31 @@ final class ProxyEndpoint extends Endpoint {
     @Override
     void reconfigured(List<Option<?>> changed, boolean isTrustChanged) {
         if (isTrustChanged) {
-            List.copyOf(links.values()).forEach(Link::reconsider);
+            List.copyOf(links.values()).forEach(Link::revalidate);
         }
     }
 
-    /** What was counted so far; from any thread. */
+    /** Returns the current values of the counters. May be called from any thread. */
     ProxyStatistics statistics() {
         return new ProxyStatistics(
-                picture().liveMembers().size(),
+                snapshot().liveMembers().size(),
                 counters.sum(Count.FORWARDED),
                 counters.sum(Count.DROPPED),
                 counters.sum(Count.CONNECTIONS_CUT),
-                mostWaitingBytes);
+                peakQueuedBytes);
     }
 
     @Override
-    void follow(boolean othersAreThere) {
+    void follow(boolean peersChanged) {
         route();
     }
 
     @Override
     void route() {
         connected = null;
-        addresses.retain(directory()::isNamed);
+        addresses.retain(directory()::isAdvertised);
         Set<HostPort> wanted = Routes.ofProxy(address(), directory().live().values(), addresses)
-                .standing();
+                .persistentAddresses();
         links.entrySet().removeIf(entry -> {
             boolean unwanted = !wanted.contains(entry.getKey());
             if (unwanted) {
@@ -95,20 +98,20 @@ final class ProxyEndpoint extends Endpoint {
             }
             return unwanted;
         });
-        wanted.forEach(to -> links.computeIfAbsent(to, this::link).want());
+        wanted.forEach(to -> links.computeIfAbsent(to, this::link).enable());
     }
 
     @Override
     void received(Connection connection, Frame.Data data) {
-        passOn(connection, data, data.passedOn(), data.payload().length());
+        forward(connection, data, data.passedOn(), data.payload().length());
     }
 
     @Override
     void received(Connection connection, Frame.Ack ack) {
-        passOn(connection, ack, ack.passedOn(), 0);
+        forward(connection, ack, ack.passedOn(), 0);
     }
 
-    private void passOn(Connection from, Frame frame, Frame passedOn, int payloadBytes) {
+    private void forward(Connection from, Frame frame, Frame passedOn, int payloadBytes) {
         Map<PeerId, Connection> others = connections();
         List<PeerId> next = ProxySwitch.next(
                 frame, from.peer(), role(from.peer(), from), others.keySet(), peer -> role(peer, others.get(peer)));
@@ -117,18 +120,18 @@ final class ProxyEndpoint extends Endpoint {
         }
         Buffer bytes = FrameCodec.encode(passedOn);
         for (PeerId peer : next) {
-            // What is too large for one would end the connection with it, and take with it what is for others.
+            // An oversized frame would close the receiver's connection, and other frames would be lost with it.
             if (payloadBytes <= directory().maxPayloadBytes(peer)) {
-                LOG.log(Level.DEBUG, () -> frame + " of " + from.peer() + " goes on to " + peer);
-                passOn(bytes, Objects.requireNonNull(others.get(peer)));
+                LOG.log(Level.DEBUG, () -> "Forwarding " + frame + " from " + from.peer() + " to " + peer);
+                forward(bytes, Objects.requireNonNull(others.get(peer)));
             } else {
                 counters.increment(Count.DROPPED);
             }
         }
     }
 
-    // Its sender keeps a message until it is confirmed, and a slow reader must not make the proxy keep it as well.
-    private void passOn(Buffer bytes, Connection to) {
+    // The sender keeps each message until it is acknowledged, so the proxy need not buffer it for a slow reader.
+    private void forward(Buffer bytes, Connection to) {
         long waiting = to.waitingBytes() + bytes.length();
         if (waiting > bytes.length() && waiting > limits().maxUnconfirmedBytes()) {
             counters.increment(Count.DROPPED);
@@ -137,14 +140,14 @@ final class ProxyEndpoint extends Endpoint {
             to.close("too much waits here to be read");
         } else {
             counters.increment(Count.FORWARDED);
-            if (waiting > mostWaitingBytes) {
-                mostWaitingBytes = waiting;
+            if (waiting > peakQueuedBytes) {
+                peakQueuedBytes = waiting;
             }
             to.send(bytes);
         }
     }
 
-    // Of two connections with another proxy, the one that this proxy made.
+    // If there are two connections with another proxy, the outgoing one is used.
     private Map<PeerId, Connection> connections() {
         Map<PeerId, Connection> known = connected;
         if (known == null) {
@@ -161,22 +164,22 @@ final class ProxyEndpoint extends Endpoint {
         return known;
     }
 
-    // What it is follows from the cluster, not from what it says; only whether it subscribes is its own to say.
+    // The cluster state decides whether a peer is a proxy. Its hello is trusted only on whether it subscribes.
     private Role role(PeerId peer, @Nullable Connection connection) {
         Contact known = directory().live().get(peer);
-        if (known != null && known.says().isProxy()) {
+        if (known != null && known.advertisement().isProxy()) {
             return Role.PROXY;
         }
         return connection != null && connection.hello().role() == Role.SUBSCRIBER ? Role.SUBSCRIBER : Role.MEMBER;
     }
 
     @Override
-    public @Nullable String objection(Link link, Connection connection) {
+    public @Nullable String rejectionReason(Link link, Connection connection) {
         if (connection.peer().equals(self)) {
             addresses.answered(link.address(), self);
             reroute();
         }
-        return objection(connection);
+        return rejectionReason(connection);
     }
 
     @Override
@@ -192,12 +195,12 @@ final class ProxyEndpoint extends Endpoint {
     }
 
     @Override
-    public void entered(Connection connection) {
+    public void accepted(Connection connection) {
         connected = null;
     }
 
     @Override
-    public void left(Connection connection) {
+    public void disconnected(Connection connection) {
         connected = null;
     }
 

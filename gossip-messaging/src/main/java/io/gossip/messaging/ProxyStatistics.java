@@ -2,14 +2,14 @@
 package io.gossip.messaging;
 
 /**
- * How a proxy fares.
+ * The counters of a proxy.
  *
- * @param livePeers live members of the cluster, this one and other proxies included
- * @param forwarded frames passed on, each once for each connection it went to
- * @param dropped frames not passed on because too much waited for their receiver, or because they are larger than it takes
- * @param connectionsCut connections closed because too much waited for their receiver
- * @param mostWaitingBytes the most that ever waited for one receiver, in bytes: never more than
- *     {@link MessagingOptions#getMaxUnconfirmedBytes()}, or one frame that is larger than that
+ * @param livePeers the live members of the cluster, including this proxy and other proxies
+ * @param forwarded the frames forwarded, counted once for each connection
+ * @param dropped the frames dropped because too much was queued for the receiver or they were too large for it
+ * @param connectionsCut the connections closed because too much was queued for the receiver
+ * @param mostWaitingBytes the peak number of bytes queued for one receiver. It exceeds
+ *     {@link MessagingOptions#getMaxUnconfirmedBytes()} only if a single frame is larger than that limit
  */
 public record ProxyStatistics(int livePeers, long forwarded, long dropped, long connectionsCut, long mostWaitingBytes) {
     @Override

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What came back when several members were asked; each of them is in exactly one of the two.
+ * The result of a request to several members. Each member is in exactly one of the two collections.
  *
  * @param received the replies
- * @param missing who did not reply in time, or could not be asked
+ * @param missing the members that did not reply in time, or that the request did not reach
  */
 public record Replies(Map<PeerId, Buffer> received, Set<PeerId> missing) {
     public Replies {
@@ -18,7 +18,7 @@ public record Replies(Map<PeerId, Buffer> received, Set<PeerId> missing) {
         missing = Set.copyOf(missing);
     }
 
-    /** {@return whether everybody replied} */
+    /** {@return whether all members replied} */
     public boolean isComplete() {
         return missing.isEmpty();
     }

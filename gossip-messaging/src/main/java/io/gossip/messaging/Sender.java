@@ -26,27 +26,27 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outgoing half of a member: numbers messages, keeps them until they are confirmed, and sends them along the paths that
- * lead to their receivers.
+ * The sending side of a node. It assigns sequence numbers, keeps each message until it is acknowledged, and transmits
+ * it on the path to each receiver.
  *
  * <p>Confined to one event loop.
  */
-final class Sender implements Path.Owner {
-    /** Ticks of the resend timer without any confirmation after which messages go through a proxy once more. */
+final class Sender implements Path.MessageSource {
+    /** The number of resend timer ticks without progress after which messages through a proxy are retransmitted. */
     static final int RESEND_TICKS = 2;
 
     private final Endpoint endpoint;
     private final Counters counters;
     private final ChannelMetrics channels;
-    private final Map<PeerId, PeerLedger> ledgers = new HashMap<>();
+    private final Map<PeerId, PeerLedger> queues = new HashMap<>();
     private final Map<HostPort, Path> paths = new LinkedHashMap<>();
     private final Map<PeerId, Path> pathOf = new HashMap<>();
-    private Set<HostPort> standing = Set.of();
+    private Set<HostPort> persistentAddresses = Set.of();
     private long lastSequence;
-    private @Nullable FrameForAll lastForAll;
+    private @Nullable BroadcastFrame lastBroadcast;
 
-    /** Most receivers of a broadcast get the same frame, one right after the other. */
-    private record FrameForAll(long sequence, long previous, Buffer bytes) {}
+    /** The last encoded broadcast frame. It is cached because most receivers get the same frame in succession. */
+    private record BroadcastFrame(long sequence, long previous, Buffer bytes) {}
 
     Sender(Endpoint endpoint, ChannelMetrics channels) {
         this.endpoint = endpoint;
@@ -57,9 +57,9 @@ final class Sender implements Path.Owner {
     /**
      * Sends a message.
      *
-     * @param target whom it is for; null for all receivers
-     * @param receivers who must confirm it; an immutable set
-     * @return the message; its outcome completes when nobody is waited for any longer
+     * @param target the receiver, or null for a broadcast
+     * @param receivers the immutable set of peers that must acknowledge it
+     * @return the message, whose outcome completes when it is acknowledged or has failed for every receiver
      */
     OutgoingMessage send(
             @Nullable PeerId target, Set<PeerId> receivers, Frame.Kind kind, long replyTo, Buffer payload) {
@@ -69,26 +69,26 @@ final class Sender implements Path.Owner {
                 endpoint.self, target, target == null, ++lastSequence, 0, kind, replyTo, 0, subscribersOnly, payload);
         OutgoingMessage message = new OutgoingMessage(data, receivers);
         for (PeerId receiver : receivers) {
-            Path path = enter(message, receiver) ? pathOf.get(receiver) : null;
+            Path path = enqueue(message, receiver) ? pathOf.get(receiver) : null;
             if (path != null) {
                 path.add(receiver);
             }
         }
         report(message);
         message.settle();
-        proceed(receivers);
+        transmit(receivers);
         return message;
     }
 
-    private void proceed(Set<PeerId> receivers) {
+    private void transmit(Set<PeerId> receivers) {
         if (receivers.size() > 1) {
-            List.copyOf(paths.values()).forEach(Path::proceed);
+            List.copyOf(paths.values()).forEach(Path::transmit);
             return;
         }
         for (PeerId receiver : receivers) {
             Path path = pathOf.get(receiver);
             if (path != null) {
-                path.proceed();
+                path.transmit();
             }
         }
     }
@@ -101,96 +101,101 @@ final class Sender implements Path.Owner {
         }
     }
 
-    private boolean enter(OutgoingMessage message, PeerId receiver) {
-        PeerLedger ledger = ledgers.computeIfAbsent(receiver, this::newLedger);
+    private boolean enqueue(OutgoingMessage message, PeerId receiver) {
+        PeerLedger queue = queues.computeIfAbsent(receiver, this::newQueue);
         int bytes = message.bytes();
-        if (!ledger.takes(message)) {
+        if (!queue.accepts(message)) {
             counters.increment(Count.REFUSED);
-            message.giveUp(receiver, tooLarge(message, ledger));
+            message.giveUp(receiver, tooLarge(message, queue));
             return false;
         }
         if (endpoint.limits().dropsOldest()) {
             giveUp(
                     receiver,
-                    ledger.makeRoomFor(bytes),
+                    queue.evictFor(bytes),
                     dropped -> new DeliveryException(
-                            Reason.DROPPED, "a newer message took its place in the full queue to " + receiver));
-        } else if (!ledger.hasRoomFor(bytes)) {
+                            Reason.DROPPED,
+                            "The message was dropped from the full queue for " + receiver
+                                    + " (policy DROP_OLDEST). Send more slowly, or raise maxUnconfirmedMessages or maxUnconfirmedBytes."));
+        } else if (!queue.hasCapacityFor(bytes)) {
             counters.increment(Count.REFUSED);
             message.giveUp(
                     receiver,
                     new DeliveryException(
                             Reason.QUEUE_FULL,
-                            ledger.size() + " messages to " + receiver + " are unconfirmed, no more are taken"));
+                            "The queue for " + receiver + " is full with " + queue.size()
+                                    + " unacknowledged messages. Retry later, or raise maxUnconfirmedMessages or maxUnconfirmedBytes."));
             return false;
         }
-        ledger.add(message);
+        queue.add(message);
         counters.increment(Count.DATA_SENT);
         return true;
     }
 
-    private static DeliveryException tooLarge(OutgoingMessage message, PeerLedger ledger) {
+    private static DeliveryException tooLarge(OutgoingMessage message, PeerLedger queue) {
         return new DeliveryException(
                 Reason.TOO_LARGE,
-                "the payload has " + message.payloadBytes() + " bytes, at most " + ledger.maxPayloadBytes() + " get to "
-                        + ledger.peer() + " (maxPayloadBytes there or of a proxy)");
+                "The payload has " + message.payloadBytes() + " bytes, at most " + queue.maxPayloadBytes()
+                        + " can reach " + queue.peer()
+                        + ". Split it, or raise maxPayloadBytes on the receiver and on all proxies.");
     }
 
-    private PeerLedger newLedger(PeerId peer) {
-        PeerLedger ledger = new PeerLedger(peer, endpoint::limits);
-        ledger.setMaxPayloadBytes(maxPayloadBytes(peer));
-        return ledger;
+    private PeerLedger newQueue(PeerId peer) {
+        PeerLedger queue = new PeerLedger(peer, endpoint::limits);
+        queue.setMaxPayloadBytes(maxPayloadBytes(peer));
+        return queue;
     }
 
     private int maxPayloadBytes(PeerId peer) {
         PeerDirectory now = endpoint.directory();
-        int most = now.maxPayloadBytes(peer);
-        return goesDirectly(peer) ? most : Math.min(most, now.maxPayloadBytesOfProxies());
+        int limit = now.maxPayloadBytes(peer);
+        return isDirect(peer) ? limit : Math.min(limit, now.maxPayloadBytesOfProxies());
     }
 
-    private boolean goesDirectly(PeerId peer) {
+    private boolean isDirect(PeerId peer) {
         Path path = pathOf.get(peer);
-        return path != null && !standing.contains(path.link().address());
+        return path != null && !persistentAddresses.contains(path.link().address());
     }
 
-    /** A peer confirmed messages. */
-    void confirmed(PeerId receiver, long[] sequences) {
-        PeerLedger ledger = ledgers.get(receiver);
-        if (ledger == null) {
+    /** Handles an acknowledgement. An empty one requests retransmission. */
+    void acknowledged(PeerId receiver, long[] sequences) {
+        PeerLedger queue = queues.get(receiver);
+        if (queue == null) {
             return;
         }
-        int confirmed = 0;
+        int acknowledged = 0;
         for (long sequence : sequences) {
-            if (ledger.confirm(sequence)) {
-                confirmed++;
+            if (queue.acknowledge(sequence)) {
+                acknowledged++;
             }
         }
-        counters.add(Count.ACKS_RECEIVED, confirmed);
+        counters.add(Count.ACKS_RECEIVED, acknowledged);
         Path path = pathOf.get(receiver);
         if (path != null && sequences.length == 0) {
-            sendAgain(path, ledger);
-        } else if (path != null && ledger.next() != null) {
+            retransmit(path, queue);
+        } else if (path != null && queue.next() != null) {
             path.add(receiver);
-            path.proceed();
+            path.transmit();
         }
     }
 
-    private void sendAgain(Path path, PeerLedger ledger) {
-        counters.add(Count.RESENT, ledger.slowDown());
-        path.startOver(ledger.peer());
+    private void retransmit(Path path, PeerLedger queue) {
+        counters.add(Count.RESENT, queue.shrinkWindow());
+        path.retransmitAll(queue.peer());
     }
 
-    // One frame reaches everybody behind all proxies. That must not make anybody believe that it missed nothing.
+    // A frame without a target reaches every member behind every proxy, so its predecessor must be right for all of
+    // them. Otherwise a receiver could overlook a gap.
     @Override
-    public boolean mayGoToAll(OutgoingMessage message, long previous) {
+    public boolean canShareFrame(OutgoingMessage message, long previous) {
         if (!message.isBroadcast()) {
             return false;
         }
-        for (PeerLedger ledger : ledgers.values()) {
-            boolean same = ledger.holds(message)
-                    ? ledger.before(message.sequence()) == previous
-                    : ledger.size() == 0 && ledger.takes(message);
-            if (!same && !goesDirectly(ledger.peer())) {
+        for (PeerLedger queue : queues.values()) {
+            boolean same = queue.holds(message)
+                    ? queue.predecessorOf(message.sequence()) == previous
+                    : queue.size() == 0 && queue.accepts(message);
+            if (!same && !isDirect(queue.peer())) {
                 return false;
             }
         }
@@ -198,37 +203,37 @@ final class Sender implements Path.Owner {
     }
 
     @Override
-    public Buffer frameForAll(OutgoingMessage message, long previous) {
-        FrameForAll last = lastForAll;
+    public Buffer broadcastFrame(OutgoingMessage message, long previous) {
+        BroadcastFrame last = lastBroadcast;
         if (last == null || last.sequence != message.sequence() || last.previous != previous) {
-            last = new FrameForAll(message.sequence(), previous, FrameCodec.encode(message.frame(null, previous)));
-            lastForAll = last;
+            last = new BroadcastFrame(message.sequence(), previous, FrameCodec.encode(message.frame(null, previous)));
+            lastBroadcast = last;
         }
         return last.bytes;
     }
 
     @Override
-    public @Nullable PeerLedger ledger(PeerId peer) {
-        return ledgers.get(peer);
+    public @Nullable PeerLedger queue(PeerId peer) {
+        return queues.get(peer);
     }
 
-    /** The cluster or the reach of a proxy changed. */
+    /** Applies new routes after a change in membership or in the reachability of a proxy. */
     void follow(Routes routes) {
-        standing = routes.standing();
+        persistentAddresses = routes.persistentAddresses();
         pathOf.clear();
-        routes.ways().forEach((address, peers) -> {
+        routes.peersByNextHop().forEach((address, peers) -> {
             Path path = path(address);
             peers.forEach(peer -> pathOf.put(peer, path));
         });
-        ledgers.forEach((peer, ledger) ->
-                giveUp(peer, ledger.setMaxPayloadBytes(maxPayloadBytes(peer)), message -> tooLarge(message, ledger)));
-        routes.ways().forEach((address, peers) -> path(address).setPeers(peers));
-        standing.forEach(address -> path(address).link().want());
+        queues.forEach((peer, queue) ->
+                giveUp(peer, queue.setMaxPayloadBytes(maxPayloadBytes(peer)), message -> tooLarge(message, queue)));
+        routes.peersByNextHop().forEach((address, peers) -> path(address).setPeers(peers));
+        persistentAddresses.forEach(address -> path(address).link().enable());
         for (Path path : List.copyOf(paths.values())) {
             HostPort address = path.link().address();
-            if (!routes.ways().containsKey(address)) {
+            if (!routes.peersByNextHop().containsKey(address)) {
                 path.setPeers(Set.of());
-                if (!standing.contains(address)) {
+                if (!persistentAddresses.contains(address)) {
                     paths.remove(address);
                     path.link().close("no longer needed");
                 }
@@ -240,11 +245,11 @@ final class Sender implements Path.Owner {
         return paths.computeIfAbsent(address, to -> new Path(endpoint.link(to), this));
     }
 
-    /** The link to an address may be used: everything unconfirmed goes out again. */
+    /** Retransmits all unacknowledged messages on a link that has just connected. */
     void opened(Link link) {
         Path path = paths.get(link.address());
         if (path != null) {
-            path.startOver();
+            path.retransmitAll();
         }
     }
 
@@ -255,78 +260,81 @@ final class Sender implements Path.Owner {
         }
     }
 
-    /** A link failed: a direct one is tried again only if there is something to send. */
+    /** Handles a failed link. A direct link reconnects only if it has something to send. */
     void failed(Link link) {
         Path path = paths.get(link.address());
-        if (path != null && !standing.contains(link.address()) && !path.hasWork()) {
-            link.rest();
+        if (path != null && !persistentAddresses.contains(link.address()) && !path.hasUnacknowledged()) {
+            link.stopReconnecting();
         }
     }
 
-    /** To be called twice in each resend delay: what goes through a proxy may have been lost behind it. */
+    /** Retransmits messages that may have been lost behind a proxy. Must be called twice per resend delay. */
     void resendStalled() {
-        for (PeerId peer : List.copyOf(ledgers.keySet())) {
-            PeerLedger ledger = ledgers.get(peer);
+        for (PeerId peer : List.copyOf(queues.keySet())) {
+            PeerLedger queue = queues.get(peer);
             Path path = pathOf.get(peer);
-            if (ledger != null
+            if (queue != null
                     && path != null
-                    && standing.contains(path.link().address())
+                    && persistentAddresses.contains(path.link().address())
                     && path.link().open() != null
-                    && ledger.isStalled(RESEND_TICKS)) {
-                sendAgain(path, ledger);
+                    && queue.isStalled(RESEND_TICKS)) {
+                retransmit(path, queue);
             }
         }
     }
 
-    /** Nobody waits any longer for a peer. */
-    void giveUp(PeerId peer, Reason reason, String why) {
-        PeerLedger ledger = ledgers.remove(peer);
-        if (ledger != null) {
-            DeliveryException failure = new DeliveryException(reason, why);
-            giveUp(peer, ledger.removeAll(), message -> failure);
+    /** Fails all unacknowledged messages for a peer and discards its queue. */
+    void giveUp(PeerId peer, Reason reason, String cause) {
+        PeerLedger queue = queues.remove(peer);
+        if (queue != null) {
+            DeliveryException failure = new DeliveryException(reason, cause);
+            giveUp(peer, queue.removeAll(), message -> failure);
         }
     }
 
-    private void giveUp(PeerId peer, List<OutgoingMessage> messages, Function<OutgoingMessage, DeliveryException> why) {
+    private void giveUp(
+            PeerId peer, List<OutgoingMessage> messages, Function<OutgoingMessage, DeliveryException> cause) {
         counters.add(Count.GIVEN_UP, messages.size());
-        messages.forEach(message -> message.giveUp(peer, why.apply(message)));
+        messages.forEach(message -> message.giveUp(peer, cause.apply(message)));
     }
 
-    /** Everybody something was ever sent to and not given up since. */
+    /** Returns the peers that have a queue, which may be empty. */
     List<PeerId> receivers() {
-        return new ArrayList<>(ledgers.keySet());
+        return new ArrayList<>(queues.keySet());
     }
 
-    /** How many messages each peer has still to confirm; peers with none are left out. */
+    /** Returns the number of unacknowledged messages for each peer that has any. */
     Map<PeerId, Integer> unconfirmed() {
         Map<PeerId, Integer> depths = new HashMap<>();
-        ledgers.forEach((peer, ledger) -> {
-            if (ledger.size() > 0) {
-                depths.put(peer, ledger.size());
+        queues.forEach((peer, queue) -> {
+            if (queue.size() > 0) {
+                depths.put(peer, queue.size());
             }
         });
         return depths;
     }
 
-    /** Completes when everything that is unconfirmed now is confirmed or given up. */
+    /** Returns a future that completes when all messages now in the queues are acknowledged or have failed. */
     Future<Void> flushed() {
         List<Future<OutgoingMessage>> open = new ArrayList<>();
-        ledgers.values().forEach(ledger -> ledger.messages().forEach(message -> open.add(message.outcome())));
+        queues.values().forEach(queue -> queue.messages().forEach(message -> open.add(message.outcome())));
         return open.isEmpty() ? Future.succeededFuture() : Future.join(open).mapEmpty();
     }
 
-    /** Connects anew everywhere, to say something else at the beginning. */
+    /** Reopens all connections, so that the peers receive a new hello. */
     void reconnect(String reason) {
         paths.values().forEach(path -> path.link().drop(reason));
     }
 
-    /** Closes the connections with everybody who would not be accepted again. */
-    void reconsider() {
-        paths.values().forEach(path -> path.link().reconsider());
+    /** Closes the connections to peers that would now be rejected. */
+    void revalidate() {
+        paths.values().forEach(path -> path.link().revalidate());
     }
 
     void close(String reason) {
-        receivers().forEach(peer -> giveUp(peer, Reason.CLOSED, "the node was closed before " + peer + " confirmed"));
+        receivers()
+                .forEach(peer -> giveUp(
+                        peer, Reason.CLOSED, "The node was closed before " + peer + " acknowledged the message"));
         paths.values().forEach(path -> path.link().close(reason));
         paths.clear();
         pathOf.clear();

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * Members talk to one another: direct and broadcast messages with acknowledgements, requests with replies, proxies
- * (docs/guides/direct-messages.md). It finds peers through the cluster view and knows neither engine nor UDP socket.
+ * Reliable messaging between cluster members: direct messages, broadcasts, requests and proxies.
+ *
+ * <p>Start with {@link io.gossip.messaging.MessageNode}. This module finds its peers through the cluster view, and uses
+ * neither the gossip engine nor its UDP socket. See docs/guides/direct-messages.md.
  */
 @NullMarked
 package io.gossip.messaging;

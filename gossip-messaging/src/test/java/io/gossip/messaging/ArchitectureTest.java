@@ -9,7 +9,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
-/** What users see puts the packages together; none of those knows it, and none another one that knows it in turn. */
+/** Checks the dependencies between the packages of this module. */
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.messaging";
 
@@ -18,10 +18,10 @@ class ArchitectureTest {
             .importPackages(ROOT);
 
     @Test
-    void noPackageUsesTheRoot() {
+    void subpackagesDoNotDependOnRootPackage() {
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + ".*")
+                .resideInAPackage(ROOT + ".*..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT)
@@ -29,7 +29,29 @@ class ArchitectureTest {
     }
 
     @Test
-    void packagesUseOneAnotherInOneDirection() {
-        slices().matching(ROOT + ".(*)").should().beFreeOfCycles().check(ALL);
+    void wireFormatDoesNotDependOnInternalPackages() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + ".frame")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(ROOT + ".internal..")
+                .check(ALL);
+    }
+
+    @Test
+    void packagesAreFreeOfCycles() {
+        slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(ALL);
+    }
+
+    @Test
+    void vertxInternalsAndReflectionAreConfinedToOnePackage() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + ".internal.vertx")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.vertx..internal..", "io.vertx..impl..", "io.netty..", "java.lang.reflect..")
+                .check(ALL);
     }
 }

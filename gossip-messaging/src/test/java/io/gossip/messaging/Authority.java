@@ -25,7 +25,7 @@ import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Signs certificates for the members of a test. */
+/** A certificate authority that issues certificates for the members of a test. */
 final class Authority {
     private final Path folder;
     private final KeyPair keys = newKeys();
@@ -37,7 +37,7 @@ final class Authority {
         trust = write("authority", certificate("authority", keys, true));
     }
 
-    /** A fresh key and certificate for a node id, in files of that name. */
+    /** Issues a new key and certificate for a node id, and writes them to files with the given name. */
     MessagingTls issue(String fileName, String nodeId) {
         KeyPair member = newKeys();
         Path certificate = write(fileName + "-certificate", certificate(nodeId, member, false));
@@ -49,7 +49,7 @@ final class Authority {
         }
     }
 
-    /** The public key of the certificate that was issued with those files. */
+    /** Returns the public key of the certificate in the given files. */
     static PublicKey publicKey(MessagingTls files) {
         try (InputStream pem = Files.newInputStream(Path.of(files.certificatePath()))) {
             return CertificateFactory.getInstance("X.509")

@@ -12,22 +12,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ChannelMetricsIT {
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void whatEntersAChannelLeavesItAgain() {
+    void channelDepthsReturnToZeroAfterDelivery() {
         Map<String, Long> sent = new ConcurrentHashMap<>();
         Map<String, Long> received = new ConcurrentHashMap<>();
-        MessageNode a =
-                talkers.start("a", Talkers.patientOptions(), null, (name, delta) -> sent.merge(name, delta, Long::sum));
-        MessageNode b = talkers.start(
-                "b", Talkers.patientOptions(), null, (name, delta) -> received.merge(name, delta, Long::sum));
-        talkers.awaitPeers(1);
+        MessageNode a = cluster.start(
+                "a", Talkers.longTimeoutOptions(), null, (name, delta) -> sent.merge(name, delta, Long::sum));
+        MessageNode b = cluster.start(
+                "b", Talkers.longTimeoutOptions(), null, (name, delta) -> received.merge(name, delta, Long::sum));
+        cluster.awaitPeers(1);
 
         Future<Void> direct = a.direct("b", Buffer.buffer("to b"));
         Future<Delivery> broadcast = a.broadcast(Buffer.buffer("to all"));
@@ -43,16 +43,16 @@ class ChannelMetricsIT {
     }
 
     @Test
-    void whatNobodyReadLeavesWhenTheNodesClose() {
+    void channelDepthsReturnToZeroWhenReceiverIsKilled() {
         Map<String, Long> depths = new ConcurrentHashMap<>();
         ChannelMetrics metrics = (name, delta) -> depths.merge(name, delta, Long::sum);
-        MessageNode a = talkers.start("a", Talkers.patientOptions(), null, metrics);
-        talkers.start("b", Talkers.patientOptions(), null, metrics);
-        talkers.awaitPeers(1);
+        MessageNode a = cluster.start("a", Talkers.longTimeoutOptions(), null, metrics);
+        cluster.start("b", Talkers.longTimeoutOptions(), null, metrics);
+        cluster.awaitPeers(1);
         Future<Void> direct = a.direct("b", Buffer.buffer("never read"));
         Waiting.until(() -> depths.getOrDefault(ChannelMetrics.INCOMING, 0L) == 1, depths::toString);
 
-        talkers.kill("b");
+        cluster.kill("b");
 
         Waiting.failure(direct);
         Waiting.until(() -> depths.values().stream().allMatch(depth -> depth == 0), depths::toString);

@@ -38,12 +38,12 @@ class ConnectionIT {
     }
 
     @Test
-    void doesNotAskItsOwnerForMoreInTheMiddleOfASend() {
+    void doesNotSignalWritableDuringSend() {
         Connection connection = connect();
         Waiting.result(reader.future()).resume();
 
         boolean wasAsked = Waiting.result(loop.call(() -> {
-            connection.send(Buffer.buffer(new byte[256 << 10])); // fills the queue, and the system takes it at once
+            connection.send(Buffer.buffer(new byte[256 << 10])); // fills the queue; the kernel accepts it at once
             return Future.succeededFuture(drained.future().isComplete());
         }));
 
@@ -52,7 +52,7 @@ class ConnectionIT {
     }
 
     @Test
-    void isFullByTheBytesThatWaitAndNotByHowManyMessagesTheyAre() {
+    void measuresWriteQueueInBytes() {
         Connection connection = connect();
         boolean isFullAfterForty = Waiting.result(loop.call(() -> {
             for (int i = 0; i < 40; i++) {
@@ -73,9 +73,9 @@ class ConnectionIT {
         Waiting.result(drained.future());
     }
 
-    private final class Writer implements Connection.Owner {
+    private final class Writer implements Connection.Listener {
         @Override
-        public void greeted(Connection connection) {}
+        public void helloReceived(Connection connection) {}
 
         @Override
         public void received(Connection connection, Frame frame) {}

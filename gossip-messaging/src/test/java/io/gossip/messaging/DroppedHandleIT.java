@@ -15,13 +15,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DroppedHandleIT {
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
     private final Logger logger = Logger.getLogger(Deployment.class.getName());
-    private final List<String> said = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> logged = Collections.synchronizedList(new ArrayList<>());
     private final Handler listener = new Handler() {
         @Override
         public void publish(LogRecord line) {
-            said.add(line.getMessage());
+            logged.add(line.getMessage());
         }
 
         @Override
@@ -39,49 +39,49 @@ class DroppedHandleIT {
     @AfterEach
     void close() {
         logger.removeHandler(listener);
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void whoIsDroppedWhileItRunsIsNamed() {
-        MessageNode node = talkers.start("a");
+    void warnsAboutRunningNode() {
+        MessageNode node = cluster.start("a");
 
-        new Deployment.Dropped(talkers.vertx, node.deploymentId(), "message node a").run();
+        new Deployment.LeakWarning(cluster.vertx, node.deploymentId(), "message node a").run();
 
-        assertThat(said).singleElement().asString().contains("message node a was dropped without close()");
+        assertThat(logged).singleElement().asString().contains("message node a was garbage-collected without close()");
     }
 
-    // Nothing of what runs may hold the handles, or nobody would ever be told.
+    // No running component may reference the handles, or they would never be collected and reported.
     @Test
-    void handlesThatNobodyHoldsAreCollectedAndNamed() {
-        talkers.gossip("a");
-        talkers.gossip("p");
-        joinAndForget();
+    void warnsWhenHandlesAreGarbageCollected() {
+        cluster.gossip("a");
+        cluster.gossip("p");
+        joinAndDropHandles();
 
         Waiting.until(
                 () -> {
                     System.gc();
-                    return said.size() == 2;
+                    return logged.size() == 2;
                 },
-                () -> "said: " + said);
+                () -> "said: " + logged);
 
-        assertThat(said)
-                .anySatisfy(line -> assertThat(line).contains("message node a was dropped without close()"))
-                .anySatisfy(line -> assertThat(line).contains("message proxy p was dropped without close()"));
+        assertThat(logged)
+                .anySatisfy(line -> assertThat(line).contains("message node a was garbage-collected without close()"))
+                .anySatisfy(line -> assertThat(line).contains("message proxy p was garbage-collected without close()"));
     }
 
-    private void joinAndForget() {
-        Waiting.result(MessageNode.join(talkers.vertx, "a", Talkers.options()));
-        Waiting.result(MessageProxy.join(talkers.vertx, "p", Talkers.options()));
+    private void joinAndDropHandles() {
+        Waiting.result(MessageNode.join(cluster.vertx, "a", Talkers.options()));
+        Waiting.result(MessageProxy.join(cluster.vertx, "p", Talkers.options()));
     }
 
     @Test
-    void whoWasClosedIsNotSpokenOf() {
-        MessageNode node = talkers.start("a");
+    void doesNotWarnAboutClosedNode() {
+        MessageNode node = cluster.start("a");
         Waiting.result(node.close());
 
-        new Deployment.Dropped(talkers.vertx, node.deploymentId(), "message node a").run();
+        new Deployment.LeakWarning(cluster.vertx, node.deploymentId(), "message node a").run();
 
-        assertThat(said).isEmpty();
+        assertThat(logged).isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import static io.gossip.messaging.Talkers.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.messaging.frame.Frame;
@@ -27,58 +28,58 @@ import org.junit.jupiter.api.Test;
 class FaultyNetworkIT {
     private static final int CLOSE_WITHIN_MILLIS = 60_000;
 
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void nothingIsLostOrDoubledWhenConnectionsBreak() {
-        MessageNode a = talkers.start("a", Talkers.options().setMaxUnconfirmedMessages(50_000));
-        Behind b = behind("b");
-        talkers.awaitPeers(1);
+    void deliversExactlyOnceWhenConnectionsBreak() {
+        MessageNode a = cluster.start("a", Talkers.options().setMaxUnconfirmedMessages(50_000));
+        RelayedMember b = startRelayed("b");
+        cluster.awaitPeers(1);
         int count = 20_000;
         List<Future<?>> sent = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             sent.add(a.direct("b", Buffer.buffer("" + i)));
             if (i % 4_000 == 3_999) {
                 int enough = i / 2;
-                Waiting.until(() -> b.heard.size() > enough, () -> b.heard.size() + " of " + enough);
-                b.wire.cut();
+                Waiting.until(() -> b.delivered.size() > enough, () -> b.delivered.size() + " of " + enough);
+                b.relay.cut();
             }
         }
 
         Waiting.result(Future.join(sent));
 
-        assertThat(b.heard).containsExactlyElementsOf(numbers(count));
-        assertThat(b.wire.connections()).as("connections").isGreaterThanOrEqualTo(3);
+        assertThat(b.delivered).containsExactlyElementsOf(numbers(count));
+        assertThat(b.relay.connections()).as("connections").isGreaterThanOrEqualTo(3);
     }
 
     @Test
-    void aHalfOpenConnectionIsNoticedAndReplaced() {
-        MessageNode a = talkers.start("a", Talkers.soonNoticingSilence());
-        Behind b = behind("b");
-        talkers.awaitPeers(1);
+    void replacesHalfOpenConnection() {
+        MessageNode a = cluster.start("a", Talkers.shortSilenceOptions());
+        RelayedMember b = startRelayed("b");
+        cluster.awaitPeers(1);
         Waiting.result(a.direct("b", Buffer.buffer("0")));
 
-        b.wire.stall();
+        b.relay.stall();
         Future<Void> lost = a.direct("b", Buffer.buffer("1"));
-        int before = b.wire.connections();
-        Waiting.until(() -> b.wire.connections() > before, () -> "no new connection");
-        b.wire.recover();
+        int before = b.relay.connections();
+        Waiting.until(() -> b.relay.connections() > before, () -> "no new connection");
+        b.relay.recover();
         Waiting.result(lost);
 
-        assertThat(b.heard).containsExactly("0", "1");
+        assertThat(b.delivered).containsExactly("0", "1");
     }
 
     @Test
-    void aSlowWireKeepsOrder() {
-        MessageNode a = talkers.start("a");
-        Behind b = behind("b");
-        b.wire.delay(20);
-        talkers.awaitPeers(1);
+    void keepsOrderOnSlowNetwork() {
+        MessageNode a = cluster.start("a");
+        RelayedMember b = startRelayed("b");
+        b.relay.delay(20);
+        cluster.awaitPeers(1);
         List<Future<?>> sent = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             sent.add(a.direct("b", Buffer.buffer("" + i)));
@@ -86,22 +87,23 @@ class FaultyNetworkIT {
 
         Waiting.result(Future.join(sent));
 
-        assertThat(b.heard).containsExactlyElementsOf(numbers(1_000));
+        assertThat(b.delivered).containsExactlyElementsOf(numbers(1_000));
     }
 
     @Test
-    void garbageOnThePortHarmsNobody() throws IOException {
+    void survivesGarbageOnItsPort() throws IOException {
         long randomSeed = new Random().nextLong();
         System.out.println("FaultyNetworkIT: random seed " + randomSeed);
         Random random = new Random(randomSeed);
-        MessageNode a = talkers.start("a");
-        Behind b = behind("b", Talkers.soonNoticingSilence()); // some of it looks like a frame that is not all there
-        talkers.awaitPeers(1);
+        MessageNode a = cluster.start("a");
+        RelayedMember b =
+                startRelayed("b", Talkers.shortSilenceOptions()); // some garbage looks like an incomplete frame
+        cluster.awaitPeers(1);
 
         for (int i = 0; i < 200; i++) {
             byte[] garbage = new byte[1 + random.nextInt(2_000)];
             random.nextBytes(garbage);
-            if (i % 2 == 0) { // half of them with a length that looks right
+            if (i % 2 == 0) { // half of the inputs get a valid length prefix
                 garbage = Buffer.buffer()
                         .appendInt(garbage.length)
                         .appendBytes(garbage)
@@ -111,14 +113,14 @@ class FaultyNetworkIT {
         }
 
         Waiting.result(a.direct("b", Buffer.buffer("still here")));
-        assertThat(b.heard).containsExactly("still here");
+        assertThat(b.delivered).containsExactly("still here");
     }
 
     @Test
-    void whoIsNoMemberIsTurnedAway() throws IOException {
-        talkers.start("a");
-        Behind b = behind("b");
-        talkers.awaitPeers(1);
+    void rejectsNonMembers() throws IOException {
+        cluster.start("a");
+        RelayedMember b = startRelayed("b");
+        cluster.awaitPeers(1);
 
         Buffer hello = FrameCodec.encode(new Frame.Hello(Role.MEMBER, "test", new PeerId("stranger", 1, 0)));
         String answer = sendAndAwaitClose(b.port, hello);
@@ -129,31 +131,24 @@ class FaultyNetworkIT {
     }
 
     @Test
-    void aMemberThatSpeaksForAnotherIsCutOff() throws IOException {
-        MessageNode a = talkers.start("a");
-        talkers.start("c");
-        Behind b = behind("b");
-        talkers.awaitPeers(2);
-        PeerId liar = id(a, "c");
+    void disconnectsMemberThatImpersonatesAnother() throws IOException {
+        MessageNode a = cluster.start("a");
+        cluster.start("c");
+        RelayedMember b = startRelayed("b");
+        cluster.awaitPeers(2);
+        PeerId impostor = ForeignVisitor.id(a, "c");
         PeerId victim = new PeerId("a", 1, 0);
 
-        Buffer bytes = FrameCodec.encode(new Frame.Hello(Role.PROXY, "test", liar))
+        Buffer bytes = FrameCodec.encode(new Frame.Hello(Role.PROXY, "test", impostor))
                 .appendBuffer(FrameCodec.encode(new Frame.Data(
                         victim, null, true, 1, 0, Frame.Kind.PLAIN, 0, 0, false, Buffer.buffer("I am a"))));
         String answer = sendAndAwaitClose(b.port, bytes);
 
         assertThat(answer).contains("c@2 speaks for a@1");
-        assertThat(b.heard).isEmpty();
+        assertThat(b.delivered).isEmpty();
     }
 
-    private static PeerId id(MessageNode seenBy, String nodeId) {
-        return seenBy.peers().current().keySet().stream()
-                .filter(peer -> peer.nodeId().equals(nodeId))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    // A plain socket: nothing but this method closes it.
+    // Uses a blocking socket, which only this method closes.
     private static String sendAndAwaitClose(int port, Buffer bytes) throws IOException {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -166,36 +161,28 @@ class FaultyNetworkIT {
                 answer.write(piece, 0, count);
             }
         } catch (SocketException reset) {
-            // Who closes before all was read resets the connection: an end like another.
+            // A peer that closes with unread input resets the connection, which counts as closing it.
         }
         return answer.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /** A member whose connections all go over a faulty wire. */
-    private record Behind(MessageNode node, int port, FaultyWire wire, List<String> heard) {}
+    /** A member whose incoming connections all pass through a faulty relay. */
+    private record RelayedMember(MessageNode node, int port, FaultyWire relay, List<String> delivered) {}
 
-    private Behind behind(String name) {
-        return behind(name, Talkers.options());
+    private RelayedMember startRelayed(String name) {
+        return startRelayed(name, Talkers.options());
     }
 
-    private Behind behind(String name, MessagingOptions options) {
+    private RelayedMember startRelayed(String name, MessagingOptions options) {
         int port = FreePorts.next();
-        FaultyWire wire = new FaultyWire(talkers.vertx, port);
-        MessageNode node = talkers.start(
+        FaultyWire relay = new FaultyWire(cluster.vertx, port);
+        MessageNode node = cluster.start(
                 name,
                 options.setListenAddress("127.0.0.1:" + port)
-                        .setAdvertiseAddress("127.0.0.1:" + wire.port())
-                        .setDeadPeerPatience(Duration.ofMinutes(5)));
-        List<String> heard = Collections.synchronizedList(new ArrayList<>());
-        node.incoming().handler(message -> heard.add(message.payload().toString()));
-        return new Behind(node, port, wire, heard);
-    }
-
-    private static List<String> numbers(int count) {
-        List<String> numbers = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            numbers.add("" + i);
-        }
-        return numbers;
+                        .setAdvertiseAddress("127.0.0.1:" + relay.port())
+                        .setDeadPeerTimeout(Duration.ofMinutes(5)));
+        List<String> delivered = Collections.synchronizedList(new ArrayList<>());
+        node.incoming().handler(message -> delivered.add(message.payload().toString()));
+        return new RelayedMember(node, port, relay, delivered);
     }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Stands in front of a TCP port and cuts, stalls or delays what passes, as networks do. */
+/** A TCP relay that can close, stall or delay the connections that pass through it. */
 final class FaultyWire {
     private final Vertx vertx;
     private final NetServer server;
@@ -36,38 +36,38 @@ final class FaultyWire {
         return server.actualPort();
     }
 
-    /** How many connections there were so far. */
+    /** Returns the number of connections accepted so far. */
     int connections() {
         return connections.get();
     }
 
-    /** Has somebody read along. */
+    /** Sets a handler that sees all relayed bytes. */
     void tap(Handler<Buffer> value) {
         listener = value;
     }
 
-    /** Closes what is open; new connections are let through. */
+    /** Closes all open connections. New connections are still accepted. */
     void cut() {
         sockets.forEach(NetSocket::close);
     }
 
-    /** Closes what is open, and takes nothing any more. */
+    /** Closes all open connections and stops accepting new ones. */
     void close() {
         Waiting.result(server.close());
         cut();
     }
 
-    /** From now on nothing passes, in neither direction, but nothing is closed either: half-open connections. */
+    /** Discards all traffic in both directions without closing anything, which leaves connections half-open. */
     void stall() {
         stalled = true;
     }
 
-    /** New connections pass again; those that stalled have lost bytes and stay silent. */
+    /** Relays new connections again. Stalled connections have lost bytes and stay silent. */
     void recover() {
         stalled = false;
     }
 
-    /** Each piece takes that long from now on. */
+    /** Delays each further chunk by the given time. */
     void delay(long millis) {
         delayMillis = millis;
     }
@@ -78,37 +78,37 @@ final class FaultyWire {
         client.connect(targetPort, "127.0.0.1")
                 .onComplete(
                         far -> {
-                            Lane lane = new Lane();
-                            pass(near, far, lane);
-                            pass(far, near, lane);
+                            RelayState state = new RelayState();
+                            pass(near, far, state);
+                            pass(far, near, state);
                             near.resume();
                         },
                         refused -> near.close());
     }
 
-    /** Once broken, bytes are missing: nothing may pass any more. */
-    private static final class Lane {
+    /** The state of one relayed connection. Once it has lost bytes, nothing more may pass. */
+    private static final class RelayState {
         private volatile boolean broken;
     }
 
-    private void pass(NetSocket from, NetSocket to, Lane lane) {
+    private void pass(NetSocket from, NetSocket to, RelayState state) {
         sockets.add(from);
         from.handler(bytes -> {
             listener.handle(bytes);
-            lane.broken |= stalled;
-            if (!lane.broken) {
+            state.broken |= stalled;
+            if (!state.broken) {
                 later(() -> to.write(Buffer.buffer(bytes.getBytes())));
             }
         });
         from.closeHandler(nothing -> {
             sockets.remove(from);
-            if (!lane.broken) {
+            if (!state.broken) {
                 later(to::close);
             }
         });
     }
 
-    // One timer for each piece, all with the same delay on one event loop, so that pieces keep their order.
+    // Chunks keep their order, because all timers have the same delay and run on one event loop.
     private void later(Runnable work) {
         long delay = delayMillis;
         if (delay == 0) {

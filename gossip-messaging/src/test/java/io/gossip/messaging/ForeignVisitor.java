@@ -15,12 +15,12 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A socket at a member's door that says whatever a test wants. */
+/** A TCP client that sends arbitrary bytes to the messaging port of a member. */
 final class ForeignVisitor {
     private static final int ATTEMPTS = 5;
 
     final NetSocket socket;
-    private final NetClient client; // kept: one that nobody holds is closed with its sockets
+    private final NetClient client; // retained, because Vert.x closes an unreferenced client and its sockets
     private final AtomicReference<String> answer = new AtomicReference<>("");
     private final Promise<String> closed = Promise.promise();
 
@@ -33,19 +33,19 @@ final class ForeignVisitor {
         socket = Waiting.result(connect(port, ATTEMPTS));
     }
 
-    // A handshake of TLS that takes longer than ten seconds is given up, by either side; on a busy machine it may.
+    // Retries, because either side aborts a TLS handshake after ten seconds, which a busy machine can exceed.
     private Future<NetSocket> connect(int port, int attempts) {
-        // The handlers are set on the event loop, before anything else can happen to the socket.
+        // The handlers are set on the event loop, before the socket can have any events.
         return client.connect(port, "127.0.0.1")
                 .map(connected -> {
                     connected.handler(bytes -> answer.accumulateAndGet(bytes.toString(), String::concat));
-                    connected.closeHandler(nothing -> closed.tryComplete(said()));
+                    connected.closeHandler(nothing -> closed.tryComplete(received()));
                     return connected;
                 })
                 .recover(failure -> attempts > 1 ? connect(port, attempts - 1) : Future.failedFuture(failure));
     }
 
-    /** Where a member takes connections, as another one knows. */
+    /** Returns the messaging port of a member, as seen by another member. */
     static int port(MessageNode seenBy, String nodeId) {
         return seenBy.peers().current().values().stream()
                 .filter(peer -> peer.id().nodeId().equals(nodeId))
@@ -55,7 +55,7 @@ final class ForeignVisitor {
                 .port();
     }
 
-    /** Who a member is, as another one knows. */
+    /** Returns the id of a member, as seen by another member. */
     static PeerId id(MessageNode seenBy, String nodeId) {
         return seenBy.peers().current().keySet().stream()
                 .filter(peer -> peer.nodeId().equals(nodeId))
@@ -71,7 +71,7 @@ final class ForeignVisitor {
         return FrameCodec.encode(new Frame.Data(from, to, false, sequence, 0, Frame.Kind.PLAIN, 0, 0, false, payload));
     }
 
-    private String said() {
+    private String received() {
         return String.valueOf(answer.get());
     }
 
@@ -79,17 +79,17 @@ final class ForeignVisitor {
         Waiting.result(socket.write(bytes));
     }
 
-    /** Waits until the member says hello. */
+    /** Waits for the hello of the member. */
     void awaitHello() {
-        Waiting.until(() -> said().contains("GMSG"), () -> "no hello, but " + said());
+        Waiting.until(() -> received().contains("GMSG"), () -> "no hello, but " + received());
     }
 
-    /** Waits until a payload or a reason came. */
+    /** Waits until the received bytes contain a text, such as a payload or a goodbye reason. */
     void awaitText(String text) {
-        Waiting.until(() -> said().contains(text), () -> "no '" + text + "', but " + said());
+        Waiting.until(() -> received().contains(text), () -> "no '" + text + "', but " + received());
     }
 
-    /** Waits until the member closes, and gives what it said. */
+    /** Waits until the member closes the connection, and returns everything that it sent. */
     String awaitClose() {
         return Waiting.result(closed.future());
     }

@@ -8,21 +8,18 @@ import java.net.ServerSocket;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Ports of the loopback that are free at the moment, below those that the system hands out by itself: nobody gets one by
- * chance before it is used.
- */
+/** Finds free loopback ports below the ephemeral range, so that the system cannot assign one before it is used. */
 final class FreePorts {
     private static final int FIRST = 20_000;
     private static final int COUNT = 10_000;
     private static final int ATTEMPTS = 100;
 
-    // So that no two askers get the same one.
+    // Ensures that no two callers get the same port.
     private static final AtomicInteger NEXT = new AtomicInteger(new Random().nextInt(COUNT));
 
     private FreePorts() {}
 
-    /** Free for TCP and UDP. */
+    /** Returns a port that is free for both TCP and UDP. */
     static int next() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
@@ -32,7 +29,7 @@ final class FreePorts {
                     return port;
                 }
             } catch (IOException taken) {
-                // the next one, then
+                // try the next port
             }
         }
         throw new AssertionError("no free port");

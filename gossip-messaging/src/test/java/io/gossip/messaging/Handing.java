@@ -5,10 +5,10 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.internal.connection.Connection;
 import io.gossip.messaging.internal.incoming.Receiver;
 
-/** Gives what comes to a receiver. */
-record Handing(Receiver<?> receiver) implements Connection.Owner {
+/** A connection listener that passes data frames to a receiver. */
+record Handing(Receiver<?> receiver) implements Connection.Listener {
     @Override
-    public void greeted(Connection connection) {}
+    public void helloReceived(Connection connection) {}
 
     @Override
     public void received(Connection connection, Frame frame) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import static io.gossip.messaging.Talkers.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.messaging.frame.Frame;
@@ -24,55 +25,53 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a member hears from those who do not keep to the rules of a connection. */
+/** Tests how a member handles peers that violate the connection protocol. */
 class HostileVisitorIT {
 
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void whatFollowsARefusedHelloIsNotHeard() {
-        MessageNode a = talkers.start("a");
-        MessageNode b = talkers.start("b");
-        List<String> heard = inbox(b);
-        talkers.awaitPeers(1);
-        ForeignVisitor visitor = new ForeignVisitor(talkers.vertx, ForeignVisitor.port(a, "b"));
+    void ignoresFramesAfterRejectedHello() {
+        MessageNode a = cluster.start("a");
+        MessageNode b = cluster.start("b");
+        List<String> delivered = inbox(b);
+        cluster.awaitPeers(1);
+        ForeignVisitor client = new ForeignVisitor(cluster.vertx, ForeignVisitor.port(a, "b"));
         PeerId idOfA = ForeignVisitor.id(b, "a");
         PeerId idOfB = ForeignVisitor.id(a, "b");
 
-        visitor.write(FrameCodec.encode(new Frame.Hello(Role.MEMBER, "elsewhere", idOfA))
+        client.write(FrameCodec.encode(new Frame.Hello(Role.MEMBER, "elsewhere", idOfA))
                 .appendBuffer(ForeignVisitor.data(idOfA, idOfB, 1, Buffer.buffer("forged"))));
 
-        assertThat(visitor.awaitClose()).contains("not 'elsewhere'");
+        assertThat(client.awaitClose()).contains("not 'elsewhere'");
         Waiting.result(a.direct("b", Buffer.buffer("true")));
-        assertThat(heard).containsExactly("true");
+        assertThat(delivered).containsExactly("true");
     }
 
     @Test
-    void whatFollowsAHelloThatTheCertificateDoesNotProveIsNotHeard(@TempDir Path folder) {
+    void ignoresFramesAfterHelloThatContradictsCertificate(@TempDir Path folder) {
         Authority authority = new Authority(folder);
-        MessageNode a = talkers.start("a", Talkers.options().setTls(authority.issue("a", "a")));
-        MessageNode b = talkers.start("b", Talkers.options().setTls(authority.issue("b", "b")));
-        List<String> heard = inbox(b);
-        talkers.awaitPeers(1);
+        MessageNode a = cluster.start("a", Talkers.options().setTls(authority.issue("a", "a")));
+        MessageNode b = cluster.start("b", Talkers.options().setTls(authority.issue("b", "b")));
+        List<String> delivered = inbox(b);
+        cluster.awaitPeers(1);
         MessagingTls files = authority.issue("mallory", "mallory");
         NetClientOptions options = new NetClientOptions().setSsl(true).setHostnameVerificationAlgorithm("");
         options.setKeyCertOptions(
                 new PemKeyCertOptions().addCertPath(files.certificatePath()).addKeyPath(files.keyPath()));
         options.setTrustOptions(new PemTrustOptions().addCertPath(files.trustPath()));
-        ForeignVisitor mallory = new ForeignVisitor(talkers.vertx, ForeignVisitor.port(a, "b"), options);
+        ForeignVisitor mallory = new ForeignVisitor(cluster.vertx, ForeignVisitor.port(a, "b"), options);
 
         PeerId idOfA = ForeignVisitor.id(b, "a");
         Buffer forged = ForeignVisitor.data(idOfA, ForeignVisitor.id(a, "b"), 1, Buffer.buffer("forged by mallory"));
@@ -80,46 +79,46 @@ class HostileVisitorIT {
 
         assertThat(mallory.awaitClose()).contains("does not name 'a'");
         Waiting.result(a.direct("b", Buffer.buffer("true")));
-        assertThat(heard).containsExactly("true");
+        assertThat(delivered).containsExactly("true");
     }
 
     @Test
-    void aFrameThatWasCutOffIsNoMessage() {
-        MessageNode a = talkers.start("a");
-        List<String> heard = inbox(talkers.start("b", Talkers.patientOptions()));
-        talkers.start("c");
-        talkers.awaitPeers(2);
+    void discardsTruncatedFrame() {
+        MessageNode a = cluster.start("a");
+        List<String> delivered = inbox(cluster.start("b", Talkers.longTimeoutOptions()));
+        cluster.start("c");
+        cluster.awaitPeers(2);
         int port = ForeignVisitor.port(a, "b");
         Buffer whole = ForeignVisitor.data(
                 ForeignVisitor.id(a, "c"), ForeignVisitor.id(a, "b"), 1, Buffer.buffer("0123456789"));
-        ForeignVisitor first = new ForeignVisitor(talkers.vertx, port);
+        ForeignVisitor first = new ForeignVisitor(cluster.vertx, port);
         first.write(ForeignVisitor.hello(ForeignVisitor.id(a, "c")));
         first.awaitHello();
 
         first.write(whole.getBuffer(0, whole.length() - 5));
         first.close();
-        ForeignVisitor second = new ForeignVisitor(talkers.vertx, port);
+        ForeignVisitor second = new ForeignVisitor(cluster.vertx, port);
         second.write(ForeignVisitor.hello(ForeignVisitor.id(a, "c")));
         second.awaitHello();
         second.write(whole);
 
-        Waiting.until(() -> !heard.isEmpty(), () -> "nothing heard");
-        assertThat(heard).containsExactly("0123456789");
+        Waiting.until(() -> !delivered.isEmpty(), () -> "nothing heard");
+        assertThat(delivered).containsExactly("0123456789");
     }
 
     @Test
     void aFrameMayTakeLongerThanTheSilenceTimeout() {
-        MessageNode a = talkers.start("a");
-        List<String> heard = inbox(talkers.start("b", Talkers.options().setSilenceTimeout(Duration.ofSeconds(4))));
-        talkers.start("c");
-        talkers.awaitPeers(2);
-        ForeignVisitor slow = new ForeignVisitor(talkers.vertx, ForeignVisitor.port(a, "b"));
+        MessageNode a = cluster.start("a");
+        List<String> delivered = inbox(cluster.start("b", Talkers.options().setSilenceTimeout(Duration.ofSeconds(4))));
+        cluster.start("c");
+        cluster.awaitPeers(2);
+        ForeignVisitor slow = new ForeignVisitor(cluster.vertx, ForeignVisitor.port(a, "b"));
         Buffer frame = ForeignVisitor.data(
                 ForeignVisitor.id(a, "c"), ForeignVisitor.id(a, "b"), 1, Buffer.buffer("0123456789".repeat(2)));
         slow.write(ForeignVisitor.hello(ForeignVisitor.id(a, "c")));
         int pieces = 60;
 
-        talkers.vertx.setPeriodic(150, new Handler<>() {
+        cluster.vertx.setPeriodic(150, new Handler<>() {
             private int sent;
 
             @Override
@@ -128,20 +127,20 @@ class HostileVisitorIT {
                 int to = frame.length() * ++sent / pieces;
                 slow.socket.write(frame.getBuffer(from, to));
                 if (sent == pieces) {
-                    talkers.vertx.cancelTimer(timer);
+                    cluster.vertx.cancelTimer(timer);
                 }
             }
         });
 
-        Waiting.until(() -> !heard.isEmpty(), () -> "nothing heard");
+        Waiting.until(() -> !delivered.isEmpty(), () -> "nothing heard");
     }
 
     @Test
-    void aStrangerMayNotSendALargeFrame() {
-        MessageNode a = talkers.start("a");
-        talkers.start("b");
-        talkers.awaitPeers(1);
-        ForeignVisitor stranger = new ForeignVisitor(talkers.vertx, ForeignVisitor.port(a, "b"));
+    void rejectsLargeFrameBeforeHello() {
+        MessageNode a = cluster.start("a");
+        cluster.start("b");
+        cluster.awaitPeers(1);
+        ForeignVisitor stranger = new ForeignVisitor(cluster.vertx, ForeignVisitor.port(a, "b"));
 
         stranger.write(Buffer.buffer().appendInt(5_000));
 
@@ -149,16 +148,16 @@ class HostileVisitorIT {
     }
 
     @Test
-    void aHostThatFreezesWithFullBuffersIsNoticed() throws IOException {
-        MessageNode a = talkers.start("a", Talkers.soonNoticingSilence().setMaxUnconfirmedBytes(64 << 20));
+    void detectsFrozenPeerWithFullBuffers() throws IOException {
+        MessageNode a = cluster.start("a", Talkers.shortSilenceOptions().setMaxUnconfirmedBytes(64 << 20));
         List<Socket> accepted = new CopyOnWriteArrayList<>();
         try (ServerSocket blackHole = new ServerSocket()) {
             blackHole.setReceiveBufferSize(4_096);
             blackHole.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            talkers.start("b", Talkers.options().setAdvertiseAddress("127.0.0.1:" + blackHole.getLocalPort()));
-            talkers.awaitPeers(1);
+            cluster.start("b", Talkers.options().setAdvertiseAddress("127.0.0.1:" + blackHole.getLocalPort()));
+            cluster.awaitPeers(1);
             Buffer hello = ForeignVisitor.hello(ForeignVisitor.id(a, "b"));
-            Thread greeter = new Thread(() -> greetAll(blackHole, accepted, hello));
+            Thread greeter = new Thread(() -> sendHelloToAll(blackHole, accepted, hello));
             greeter.start();
 
             for (int i = 0; i < 30; i++) {
@@ -169,7 +168,7 @@ class HostileVisitorIT {
         }
     }
 
-    private static void greetAll(ServerSocket server, List<Socket> accepted, Buffer hello) {
+    private static void sendHelloToAll(ServerSocket server, List<Socket> accepted, Buffer hello) {
         try {
             while (true) {
                 Socket socket = server.accept();
@@ -189,22 +188,23 @@ class HostileVisitorIT {
 
     @Test
     void closingDoesNotWaitForAReaderThatNeverReads() throws IOException {
-        Promise<String> told = Promise.promise();
+        Promise<String> result = Promise.promise();
         Promise<Void> gone = Promise.promise();
         Buffer piece =
                 ForeignVisitor.data(new PeerId("a", 1, 1), new PeerId("b", 1, 1), 1, Buffer.buffer(new byte[100_000]));
-        NetServer server = talkers.vertx.createNetServer().connectHandler(socket -> {
-            Connection connection = new Connection(talkers.vertx, socket, Talkers.options()::limits, new Told(told));
+        NetServer server = cluster.vertx.createNetServer().connectHandler(socket -> {
+            Connection connection =
+                    new Connection(cluster.vertx, socket, Talkers.options()::limits, new CloseRecorder(result));
             for (int i = 0; i < 200; i++) {
                 connection.send(piece);
             }
             connection.close("enough");
             connection.close("once more");
-            // What the connection sets for itself comes first.
-            talkers.vertx.setPeriodic(
+            // The connection owns the socket's close handler, so a failing write is used to detect the close.
+            cluster.vertx.setPeriodic(
                     20,
                     timer -> socket.write(Buffer.buffer("x")).onFailure(closed -> {
-                        talkers.vertx.cancelTimer(timer);
+                        cluster.vertx.cancelTimer(timer);
                         gone.tryComplete();
                     }));
         });
@@ -213,15 +213,15 @@ class HostileVisitorIT {
             deaf.setReceiveBufferSize(4_096);
             deaf.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
 
-            assertThat(Waiting.result(told.future())).isEqualTo("enough");
+            assertThat(Waiting.result(result.future())).isEqualTo("enough");
             Waiting.result(gone.future());
         }
     }
 
-    /** Only remembers the end. */
-    private record Told(Promise<String> end) implements Connection.Owner {
+    /** A listener that records only the close reason. */
+    private record CloseRecorder(Promise<String> end) implements Connection.Listener {
         @Override
-        public void greeted(Connection connection) {}
+        public void helloReceived(Connection connection) {}
 
         @Override
         public void received(Connection connection, Frame frame) {}
@@ -233,11 +233,5 @@ class HostileVisitorIT {
         public void closed(Connection connection, String reason) {
             end.complete(reason);
         }
-    }
-
-    private static List<String> inbox(MessageNode node) {
-        List<String> heard = Collections.synchronizedList(new ArrayList<>());
-        node.incoming().handler(message -> heard.add(message.payload().toString()));
-        return heard;
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Direct messages without a socket. */
+/** Tests messaging over in-memory streams, without sockets. */
 class InMemoryMessagingTest {
     private final Vertx vertx = Vertx.vertx();
     private final InMemoryNetwork network = new InMemoryNetwork(new Random(1));
@@ -53,7 +53,7 @@ class InMemoryMessagingTest {
         return Waiting.result(start(options));
     }
 
-    private void untilAllKnowOneAnother() {
+    private void awaitPeers() {
         Waiting.until(
                 () -> nodes.stream().allMatch(node -> node.peers().current().size() == nodes.size() - 1),
                 () -> "the members did not meet");
@@ -66,7 +66,7 @@ class InMemoryMessagingTest {
             options.messaging().setTls(null).setListenAddress("127.0.0.1:" + taken.getLocalPort());
             MessageNode one = start(1);
             Waiting.result(start(options)).incoming().handler(message -> message.reply(message.payload()));
-            untilAllKnowOneAnother();
+            awaitPeers();
 
             assertThat(Waiting.result(one.request("node-2", Buffer.buffer("ping"), Duration.ofMinutes(1))))
                     .isEqualTo(Buffer.buffer("ping"));
@@ -84,7 +84,7 @@ class InMemoryMessagingTest {
             }
             received.add(message.payload().getInt(0));
         });
-        untilAllKnowOneAnother();
+        awaitPeers();
 
         Waiting.result(Future.all(IntStream.range(0, 200)
                 .mapToObj(i ->

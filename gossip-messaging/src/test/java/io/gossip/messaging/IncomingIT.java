@@ -16,47 +16,47 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What an application may do with its stream and its node, right or wrong. */
+/** Tests correct and incorrect use of a node and its incoming stream. */
 class IncomingIT {
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void nothingComesAfterPauseInTheHandler() {
-        MessageNode a = talkers.start("a");
-        MessageNode b = talkers.start("b");
-        talkers.awaitPeers(1);
+    void pauseInHandlerStopsDelivery() {
+        MessageNode a = cluster.start("a");
+        MessageNode b = cluster.start("b");
+        cluster.awaitPeers(1);
         for (int i = 0; i < 100; i++) {
             a.direct("b", Buffer.buffer("" + i));
         }
         Waiting.until(() -> Waiting.result(b.statistics()).incoming() == 100, () -> "not all there");
-        List<String> heard = Collections.synchronizedList(new ArrayList<>());
+        List<String> delivered = Collections.synchronizedList(new ArrayList<>());
 
         b.incoming().handler(message -> {
             b.incoming().pause();
-            heard.add(message.payload().toString());
+            delivered.add(message.payload().toString());
         });
 
-        Waiting.until(() -> !heard.isEmpty(), () -> "nothing heard");
+        Waiting.until(() -> !delivered.isEmpty(), () -> "nothing heard");
         assertThat(Waiting.result(b.statistics()).incoming()).isEqualTo(99);
-        assertThat(heard).containsExactly("0");
+        assertThat(delivered).containsExactly("0");
     }
 
-    /** Those connections are made by this member itself, for which Vert.x duplicates the context. */
+    /** The member opens these connections itself, and Vert.x runs them on a duplicated context. */
     @Test
-    void nothingComesAfterPauseInTheHandlerForMessagesThroughAProxyEither() {
-        String proxy = talkers.startProxy("p").address();
-        MessageNode a = talkers.start("a", Talkers.options().setProxies(List.of(proxy)));
-        MessageNode b = talkers.start("b", Talkers.patientOptions());
-        talkers.awaitPeers(1);
-        List<String> heard = Collections.synchronizedList(new ArrayList<>());
+    void pauseInHandlerStopsDeliveryThroughProxy() {
+        String proxy = cluster.startProxy("p").address();
+        MessageNode a = cluster.start("a", Talkers.options().setProxies(List.of(proxy)));
+        MessageNode b = cluster.start("b", Talkers.longTimeoutOptions());
+        cluster.awaitPeers(1);
+        List<String> delivered = Collections.synchronizedList(new ArrayList<>());
         b.incoming().handler(message -> {
             b.incoming().pause();
-            heard.add(message.payload().toString());
+            delivered.add(message.payload().toString());
         });
 
         for (int i = 0; i < 100; i++) {
@@ -64,28 +64,29 @@ class IncomingIT {
         }
 
         Waiting.until(
-                () -> Waiting.result(b.statistics()).incoming() == 99, () -> "heard " + heard.size() + " while paused");
-        assertThat(heard).containsExactly("0");
+                () -> Waiting.result(b.statistics()).incoming() == 99,
+                () -> "heard " + delivered.size() + " while paused");
+        assertThat(delivered).containsExactly("0");
     }
 
     @Test
-    void aPortThatAnotherMemberOfTheVertxHasIsRefused() {
+    void rejectsPortUsedByAnotherMemberInSameVertx() {
         MessagingOptions sameAddress = Talkers.options().setListenAddress("127.0.0.1:" + FreePorts.next());
-        talkers.start("a", sameAddress);
-        talkers.gossip("b");
+        cluster.start("a", sameAddress);
+        cluster.gossip("b");
 
-        assertThat(Waiting.failure(MessageNode.join(talkers.vertx, "b", sameAddress)))
+        assertThat(Waiting.failure(MessageNode.join(cluster.vertx, "b", sameAddress)))
                 .hasMessageContaining("messages of 'b' cannot listen at " + sameAddress.getListenAddress()
                         + ": messages of 'a' already uses this port");
-        talkers.stop("a");
-        Waiting.result(MessageNode.join(talkers.vertx, "b", sameAddress));
+        cluster.stop("a");
+        Waiting.result(MessageNode.join(cluster.vertx, "b", sameAddress));
     }
 
     @Test
-    void aHandlerThatFailsHasGotTheMessage() {
-        MessageNode a = talkers.start("a");
-        MessageNode b = talkers.start("b");
-        talkers.awaitPeers(1);
+    void acknowledgesMessageWhenHandlerThrows() {
+        MessageNode a = cluster.start("a");
+        MessageNode b = cluster.start("b");
+        cluster.awaitPeers(1);
         List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
         b.incoming().exceptionHandler(failures::add).handler(message -> {
             throw new AssertionError("a mistake of the application");
@@ -97,8 +98,8 @@ class IncomingIT {
     }
 
     @Test
-    void theEndIsToldToWhoAsksLate() {
-        MessageNode a = talkers.start("a");
+    void callsEndHandlerSetAfterClose() {
+        MessageNode a = cluster.start("a");
         Waiting.result(a.close());
         Promise<Void> ended = Promise.promise();
 
@@ -108,8 +109,8 @@ class IncomingIT {
     }
 
     @Test
-    void whatCannotBeDoneIsSaid() {
-        MessageNode a = talkers.start("a");
+    void rejectsInvalidTimeoutAndWildcardAddress() {
+        MessageNode a = cluster.start("a");
 
         assertThatThrownBy(() -> a.request("b", Buffer.buffer(), Duration.ofSeconds(Long.MAX_VALUE)))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -120,10 +121,10 @@ class IncomingIT {
     }
 
     @Test
-    void aRequestThatIsOpenWhenTheNodeClosesSaysSo() {
-        MessageNode a = talkers.start("a");
-        MessageNode b = talkers.start("b");
-        talkers.awaitPeers(1);
+    void failsPendingRequestOnClose() {
+        MessageNode a = cluster.start("a");
+        MessageNode b = cluster.start("b");
+        cluster.awaitPeers(1);
         Promise<Void> asked = Promise.promise();
         b.incoming().handler(message -> asked.complete());
         Future<Buffer> reply = a.request("b", Buffer.buffer("?"), Duration.ofMinutes(1));

@@ -14,26 +14,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** 10,000 direct and 10,000 broadcast messages while one member is killed and another is killed and started anew. */
+/** Sends 10,000 direct messages and 10,000 broadcasts while one member is killed and another is restarted. */
 class KillAndRestartIT {
     private static final int COUNT = 10_000;
 
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
     private final Map<String, List<String>> inboxes = new ConcurrentHashMap<>();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void whoLivesOnGetsEverythingOnceAndCountsTheSame() {
-        MessagingOptions roomy = Talkers.options().setMaxUnconfirmedMessages(3 * COUNT);
-        MessageNode a = start("a", roomy);
-        start("b", roomy);
-        start("killed", roomy);
-        start("restarted", roomy);
-        talkers.awaitPeers(3);
+    void survivorReceivesEverythingOnceAndCountersAgree() {
+        MessagingOptions largeQueues = Talkers.options().setMaxUnconfirmedMessages(3 * COUNT);
+        MessageNode a = start("a", largeQueues);
+        start("b", largeQueues);
+        start("killed", largeQueues);
+        start("restarted", largeQueues);
+        cluster.awaitPeers(3);
 
         List<Future<Void>> direct = new ArrayList<>();
         List<Future<Delivery>> broadcasts = new ArrayList<>();
@@ -41,11 +41,11 @@ class KillAndRestartIT {
             direct.add(a.direct("b", Buffer.buffer("d" + i)));
             broadcasts.add(a.broadcast(Buffer.buffer("n" + i)));
             if (i == COUNT / 3) {
-                talkers.kill("killed");
-                talkers.kill("restarted");
+                cluster.kill("killed");
+                cluster.kill("restarted");
             }
             if (i == 2 * COUNT / 3) {
-                start("restarted", roomy);
+                start("restarted", largeQueues);
             }
         }
         direct.forEach(Waiting::result);
@@ -59,9 +59,9 @@ class KillAndRestartIT {
         assertThat(inboxes.get("b")).containsExactlyElementsOf(all);
         assertThat(inboxes.get("killed")).doesNotHaveDuplicates();
         assertThat(inboxes.get("restarted")).doesNotHaveDuplicates();
-        talkers.awaitConfirmed();
+        cluster.awaitAcknowledged();
         MessageStatistics sent = Waiting.result(a.statistics());
-        MessageStatistics received = Waiting.result(talkers.node("b").statistics());
+        MessageStatistics received = Waiting.result(cluster.node("b").statistics());
         assertThat(received.dataReceived()).isEqualTo(2L * COUNT).isEqualTo(received.acksSent());
         assertThat(sent.acksReceived() + sent.givenUp()).isEqualTo(sent.dataSent());
         broadcasts.forEach(future ->
@@ -69,13 +69,13 @@ class KillAndRestartIT {
     }
 
     @Test
-    void aRestartedMemberTakesPartAgain() {
+    void deliversToRestartedMember() {
         MessageNode a = start("a", Talkers.options());
         start("b", Talkers.options());
-        talkers.awaitPeers(1);
+        cluster.awaitPeers(1);
         Waiting.result(a.direct("b", Buffer.buffer("before")));
 
-        talkers.kill("b");
+        cluster.kill("b");
         start("b", Talkers.options());
         Waiting.until(
                 () -> a.peers().current().values().stream()
@@ -88,9 +88,9 @@ class KillAndRestartIT {
     }
 
     private MessageNode start(String name, MessagingOptions options) {
-        MessageNode node = talkers.start(name, options);
-        List<String> heard = inboxes.computeIfAbsent(name, none -> Collections.synchronizedList(new ArrayList<>()));
-        node.incoming().handler(message -> heard.add(message.sender().nodeId() + " " + message.payload()));
+        MessageNode node = cluster.start(name, options);
+        List<String> delivered = inboxes.computeIfAbsent(name, none -> Collections.synchronizedList(new ArrayList<>()));
+        node.incoming().handler(message -> delivered.add(message.sender().nodeId() + " " + message.payload()));
         return node;
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A JVM is killed in the middle of 10,000 direct and 10,000 broadcast messages, and started anew. */
+/** Kills and restarts a JVM in the middle of 10,000 direct messages and 10,000 broadcasts. */
 class KilledProcessIT {
     private static final int COUNT = 10_000;
 
@@ -29,12 +29,12 @@ class KilledProcessIT {
     }
 
     @Test
-    void theLivingGetEverythingAndWhoWasKilledGetsItsMessagesOrIsReported() {
+    void everyMessageIsDeliveredOrReportedAsFailed() {
         String seedNode = "127.0.0.1:" + FreePorts.next();
         MessageNode a = start("a", seedNode, seedNode);
         MessageNode b = start("b", "127.0.0.1:" + FreePorts.next(), seedNode);
-        List<String> heardByB = Collections.synchronizedList(new ArrayList<>());
-        b.incoming().handler(message -> heardByB.add(message.payload().toString()));
+        List<String> deliveredToB = Collections.synchronizedList(new ArrayList<>());
+        b.incoming().handler(message -> deliveredToB.add(message.payload().toString()));
         int port = FreePorts.next();
         try (TalkingProcess former = new TalkingProcess("victim", seedNode, port)) {
             PeerId formerId = awaitVictim(a, null);
@@ -48,8 +48,8 @@ class KilledProcessIT {
                 broadcasts.add(a.broadcast(Buffer.buffer("n" + i)));
                 if (i == COUNT / 2) {
                     Waiting.until(
-                            () -> former.heard().size() > 100,
-                            () -> former.heard().size() + " heard");
+                            () -> former.delivered().size() > 100,
+                            () -> former.delivered().size() + " heard");
                     former.kill();
                 }
             }
@@ -64,7 +64,7 @@ class KilledProcessIT {
                 }
                 Waiting.result(Future.join(again));
 
-                assertThat(heardByB)
+                assertThat(deliveredToB)
                         .containsExactlyElementsOf(Stream.iterate(0, i -> i + 1)
                                 .limit(COUNT)
                                 .flatMap(i -> Stream.of("d" + i, "n" + i))
@@ -72,7 +72,7 @@ class KilledProcessIT {
                 broadcasts.forEach(one -> assertThat(one.result().confirmed())
                         .extracting("nodeId")
                         .contains("b"));
-                expectConfirmedIsHeard(former, latter, formerId, latterId, toVictim, broadcasts);
+                expectAcknowledgedWasDelivered(former, latter, formerId, latterId, toVictim, broadcasts);
                 expectEqualCounters(a, b, latter);
             }
         }
@@ -80,8 +80,8 @@ class KilledProcessIT {
         Waiting.result(b.close());
     }
 
-    // A confirmation may be lost with the process, a message that was confirmed may not.
-    private static void expectConfirmedIsHeard(
+    // An acknowledgement may be lost with the process, but an acknowledged message must have been delivered.
+    private static void expectAcknowledgedWasDelivered(
             TalkingProcess former,
             TalkingProcess latter,
             PeerId formerId,
@@ -103,11 +103,11 @@ class KilledProcessIT {
                 confirmed.add("a n" + i);
             }
         }
-        List<String> heard = new ArrayList<>(former.heard());
-        assertThat(heard).doesNotHaveDuplicates();
-        assertThat(latter.heard()).doesNotHaveDuplicates();
-        heard.addAll(latter.heard());
-        assertThat(heard).doesNotHaveDuplicates().containsAll(confirmed);
+        List<String> delivered = new ArrayList<>(former.delivered());
+        assertThat(delivered).doesNotHaveDuplicates();
+        assertThat(latter.delivered()).doesNotHaveDuplicates();
+        delivered.addAll(latter.delivered());
+        assertThat(delivered).doesNotHaveDuplicates().containsAll(confirmed);
         assertThat(reported).as("messages that failed").isPositive();
     }
 
@@ -117,7 +117,7 @@ class KilledProcessIT {
         assertThat(sent.totalUnconfirmed()).isZero();
         assertThat(sent.acksReceived() + sent.givenUp()).isEqualTo(sent.dataSent());
         assertThat(received.dataReceived()).isEqualTo(2L * COUNT).isEqualTo(received.acksSent());
-        assertThat(latter.heard())
+        assertThat(latter.delivered())
                 .filteredOn(line -> line.startsWith("a again"))
                 .hasSize(1_000);
     }
@@ -138,8 +138,8 @@ class KilledProcessIT {
 
     private MessageNode start(String nodeId, String gossipAddress, String seedNode) {
         int port = Integer.parseInt(gossipAddress.substring(gossipAddress.lastIndexOf(':') + 1));
-        MessagingOptions roomy = Talkers.options().setMaxUnconfirmedMessages(4 * COUNT);
-        return Waiting.result(
-                MessageNode.start(vertx, new MessageNodeOptions(TalkingProcess.gossip(nodeId, port, seedNode), roomy)));
+        MessagingOptions largeQueues = Talkers.options().setMaxUnconfirmedMessages(4 * COUNT);
+        return Waiting.result(MessageNode.start(
+                vertx, new MessageNodeOptions(TalkingProcess.gossip(nodeId, port, seedNode), largeQueues)));
     }
 }

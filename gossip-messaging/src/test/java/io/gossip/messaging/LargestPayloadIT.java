@@ -14,23 +14,23 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Members, and proxies, that take payloads of different sizes. */
+/** Tests members and proxies with different payload limits. */
 class LargestPayloadIT {
     private static final Buffer LARGE = Buffer.buffer(new byte[10_000]);
 
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void whatIsTooLargeForOneFailsForThatOneOnly() {
-        MessageNode a = talkers.start("a");
-        List<Integer> small = inbox(talkers.start("small", smallOptions()));
-        List<Integer> large = inbox(talkers.start("large"));
-        talkers.awaitPeers(2);
+    void oversizedBroadcastFailsOnlyForReceiverWithLowLimit() {
+        MessageNode a = cluster.start("a");
+        List<Integer> small = inbox(cluster.start("small", smallOptions()));
+        List<Integer> large = inbox(cluster.start("large"));
+        cluster.awaitPeers(2);
 
         expectTooLarge(a.direct("small", LARGE));
         Delivery delivery = Waiting.result(a.broadcast(LARGE));
@@ -44,13 +44,13 @@ class LargestPayloadIT {
     }
 
     @Test
-    void behindAProxyItCutsNobodyOff() {
-        String proxy = talkers.startProxy("p", Talkers.patientOptions()).address();
-        MessagingOptions options = Talkers.patientOptions().setProxies(List.of(proxy));
-        MessageNode a = talkers.start("a", options);
-        List<Integer> small = inbox(talkers.start("small", new MessagingOptions(options).setMaxPayloadBytes(1_000)));
-        List<Integer> large = inbox(talkers.start("large", options));
-        talkers.awaitPeers(2);
+    void oversizedBroadcastThroughProxyDisconnectsNoReceiver() {
+        String proxy = cluster.startProxy("p", Talkers.longTimeoutOptions()).address();
+        MessagingOptions options = Talkers.longTimeoutOptions().setProxies(List.of(proxy));
+        MessageNode a = cluster.start("a", options);
+        List<Integer> small = inbox(cluster.start("small", new MessagingOptions(options).setMaxPayloadBytes(1_000)));
+        List<Integer> large = inbox(cluster.start("large", options));
+        cluster.awaitPeers(2);
 
         Delivery delivery = Waiting.result(a.broadcast(LARGE));
         Waiting.result(a.broadcast(Buffer.buffer("short")));
@@ -62,12 +62,12 @@ class LargestPayloadIT {
     }
 
     @Test
-    void aSmallProxyLimitsWhatGoesThroughIt() {
-        String proxy = talkers.startProxy("p", smallOptions()).address();
-        MessageNode a = talkers.start("a");
-        List<Integer> behind = inbox(talkers.start("behind", Talkers.options().setProxies(List.of(proxy))));
-        List<Integer> beside = inbox(talkers.start("beside"));
-        talkers.awaitPeers(2);
+    void proxyLimitAppliesOnlyToProxiedMessages() {
+        String proxy = cluster.startProxy("p", smallOptions()).address();
+        MessageNode a = cluster.start("a");
+        List<Integer> behind = inbox(cluster.start("behind", Talkers.options().setProxies(List.of(proxy))));
+        List<Integer> beside = inbox(cluster.start("beside"));
+        cluster.awaitPeers(2);
 
         expectTooLarge(a.direct("behind", LARGE));
         Waiting.result(a.direct("beside", LARGE));
@@ -78,10 +78,10 @@ class LargestPayloadIT {
     }
 
     @Test
-    void whoTakesLessFromNowOnMakesWhatWaitsFail() {
-        MessageNode a = talkers.start("a");
-        MessageNode b = talkers.start("b"); // does not read yet
-        talkers.awaitPeers(1);
+    void loweredLimitFailsQueuedMessages() {
+        MessageNode a = cluster.start("a");
+        MessageNode b = cluster.start("b"); // has no handler yet
+        cluster.awaitPeers(1);
         Future<Void> waiting = a.direct("b", LARGE);
         Future<Void> shorter = a.direct("b", Buffer.buffer("short"));
 
@@ -98,7 +98,7 @@ class LargestPayloadIT {
 
     private static void expectTooLarge(Future<Void> sent) {
         assertThat(Waiting.failure(sent))
-                .hasMessageContaining("10000 bytes, at most 1000 get to")
+                .hasMessageContaining("10000 bytes, at most 1000 can reach")
                 .isInstanceOfSatisfying(
                         DeliveryException.class,
                         failure -> assertThat(failure.reason()).isEqualTo(DeliveryException.Reason.TOO_LARGE));
@@ -111,8 +111,8 @@ class LargestPayloadIT {
     }
 
     private static List<Integer> inbox(MessageNode node) {
-        List<Integer> heard = Collections.synchronizedList(new ArrayList<>());
-        node.incoming().handler(message -> heard.add(message.payload().length()));
-        return heard;
+        List<Integer> delivered = Collections.synchronizedList(new ArrayList<>());
+        node.incoming().handler(message -> delivered.add(message.payload().length()));
+        return delivered;
     }
 }

@@ -17,48 +17,48 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class MessageNodeIT {
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void aDirectMessageArrivesAndIsConfirmed() {
-        MessageNode a = talkers.start("a");
-        List<String> heard = inbox(talkers.start("b"));
-        talkers.awaitPeers(1);
+    void deliversAndAcknowledgesDirectMessage() {
+        MessageNode a = cluster.start("a");
+        List<String> delivered = inbox(cluster.start("b"));
+        cluster.awaitPeers(1);
 
         Waiting.result(a.direct("b", Buffer.buffer("hello")));
 
-        assertThat(heard).containsExactly("a: hello");
+        assertThat(delivered).containsExactly("a: hello");
         assertThat(Waiting.result(a.statistics()).totalUnconfirmed()).isZero();
     }
 
     @Test
-    void aBroadcastReachesEverybodyOnceAndNotItsSender() {
+    void broadcastReachesAllOtherMembersOnce() {
         List<List<String>> inboxes = new ArrayList<>();
         for (String name : List.of("a", "b", "c", "d")) {
-            inboxes.add(inbox(talkers.start(name)));
+            inboxes.add(inbox(cluster.start(name)));
         }
-        talkers.awaitPeers(3);
+        cluster.awaitPeers(3);
 
-        Delivery delivery = Waiting.result(talkers.node("a").broadcast(Buffer.buffer("news")));
+        Delivery delivery = Waiting.result(cluster.node("a").broadcast(Buffer.buffer("news")));
 
         assertThat(delivery.isComplete()).isTrue();
         assertThat(delivery.confirmed()).extracting("nodeId").containsExactlyInAnyOrder("b", "c", "d");
         assertThat(inboxes.get(0)).isEmpty();
-        inboxes.subList(1, 4).forEach(heard -> assertThat(heard).containsExactly("a: news"));
+        inboxes.subList(1, 4).forEach(delivered -> assertThat(delivered).containsExactly("a: news"));
     }
 
     @Test
     void manyMessagesOfBothKindsArriveOnceAndInOrder() {
         int count = 10_000;
-        MessageNode a = talkers.start("a", Talkers.options().setMaxUnconfirmedMessages(3 * count));
-        List<String> toB = inbox(talkers.start("b"));
-        List<String> toC = inbox(talkers.start("c"));
-        talkers.awaitPeers(2);
+        MessageNode a = cluster.start("a", Talkers.options().setMaxUnconfirmedMessages(3 * count));
+        List<String> toB = inbox(cluster.start("b"));
+        List<String> toC = inbox(cluster.start("c"));
+        cluster.awaitPeers(2);
 
         List<Future<?>> sent = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -84,9 +84,9 @@ class MessageNodeIT {
 
     @Test
     void aRequestGetsItsReply() {
-        MessageNode a = talkers.start("a");
-        answering(talkers.start("b"));
-        talkers.awaitPeers(1);
+        MessageNode a = cluster.start("a");
+        answering(cluster.start("b"));
+        cluster.awaitPeers(1);
 
         Buffer reply = Waiting.result(a.request("b", Buffer.buffer("2+2"), Duration.ofSeconds(20)));
 
@@ -94,11 +94,11 @@ class MessageNodeIT {
     }
 
     @Test
-    void everybodyIsAskedAtOnce() {
-        MessageNode a = talkers.start("a");
-        answering(talkers.start("b"));
-        answering(talkers.start("c"));
-        talkers.awaitPeers(2);
+    void collectsRepliesFromAllMembers() {
+        MessageNode a = cluster.start("a");
+        answering(cluster.start("b"));
+        answering(cluster.start("c"));
+        cluster.awaitPeers(2);
 
         Replies replies = Waiting.result(a.ask(Buffer.buffer("who"), Duration.ofSeconds(20)));
 
@@ -109,10 +109,10 @@ class MessageNodeIT {
     }
 
     @Test
-    void refusesWhatCannotBeDelivered() {
-        MessageNode a = talkers.start("a", Talkers.options().setMaxPayloadBytes(10));
-        talkers.start("b");
-        talkers.awaitPeers(1);
+    void rejectsUnknownPeerAndOversizedPayload() {
+        MessageNode a = cluster.start("a", Talkers.options().setMaxPayloadBytes(10));
+        cluster.start("b");
+        cluster.awaitPeers(1);
 
         assertThat(Waiting.failure(a.direct("nobody", Buffer.buffer("x"))))
                 .isInstanceOfSatisfying(
@@ -126,21 +126,21 @@ class MessageNodeIT {
     }
 
     @Test
-    void aReaderThatNeverReadsHoldsUpNobodyElse() {
-        MessageNode a = talkers.start("a", Talkers.options().setMaxUnconfirmedMessages(100));
-        talkers.start("deaf", Talkers.options().setMaxIncomingMessages(10));
-        List<String> heard = inbox(talkers.start("c"));
-        talkers.awaitPeers(2);
+    void stalledReceiverDoesNotBlockOthers() {
+        MessageNode a = cluster.start("a", Talkers.options().setMaxUnconfirmedMessages(100));
+        cluster.start("deaf", Talkers.options().setMaxIncomingMessages(10));
+        List<String> delivered = inbox(cluster.start("c"));
+        cluster.awaitPeers(2);
 
         List<Delivery> outcomes = Collections.synchronizedList(new ArrayList<>());
         Buffer payload = Buffer.buffer(new byte[10_000]);
         for (int i = 0; i < 500; i++) {
             a.broadcast(payload).onSuccess(outcomes::add);
             int sent = i + 1;
-            Waiting.until(() -> heard.size() == sent, () -> heard.size() + " of " + sent);
+            Waiting.until(() -> delivered.size() == sent, () -> delivered.size() + " of " + sent);
         }
 
-        // Who has heard the last one has not confirmed it yet.
+        // The last message may be delivered but not yet acknowledged.
         Waiting.until(
                 () -> Waiting.result(a.statistics()).unconfirmed().size() == 1,
                 () -> "" + Waiting.result(a.statistics()).unconfirmed());
@@ -158,18 +158,18 @@ class MessageNodeIT {
     @Test
     void countersOfBothEndsAgreeAndAreMetered() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        MessageNode a = talkers.start("a", Talkers.options(), registry);
-        MessageNode b = talkers.start("b", Talkers.options(), registry);
+        MessageNode a = cluster.start("a", Talkers.options(), registry);
+        MessageNode b = cluster.start("b", Talkers.options(), registry);
         inbox(a);
         inbox(b);
-        talkers.awaitPeers(1);
+        cluster.awaitPeers(1);
         List<Future<?>> sent = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             sent.add(a.direct("b", Buffer.buffer("" + i)));
             sent.add(b.broadcast(Buffer.buffer("" + i)));
         }
         Waiting.result(Future.join(sent));
-        talkers.awaitConfirmed();
+        cluster.awaitAcknowledged();
 
         MessageStatistics ofA = Waiting.result(a.statistics());
         MessageStatistics ofB = Waiting.result(b.statistics());
@@ -199,13 +199,13 @@ class MessageNodeIT {
     }
 
     @Test
-    void aNodeThatStartsItsGossipIsMeteredWithIt() {
+    void startRegistersGossipAndMessagingMeters() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         GossipOptions gossip = new GossipOptions();
         gossip.getNode().setNodeId("n").setListenAddress("127.0.0.1:0");
 
         MessageNode node = Waiting.result(
-                MessageNode.start(talkers.vertx, new MessageNodeOptions(gossip, Talkers.options()), registry));
+                MessageNode.start(cluster.vertx, new MessageNodeOptions(gossip, Talkers.options()), registry));
 
         assertThat(registry.find("gossip.messages.queue").gauges()).hasSize(2);
         assertThat(registry.getMeters())
@@ -216,13 +216,13 @@ class MessageNodeIT {
     }
 
     @Test
-    void aMemberThatLeavesIsNoLongerWaitedFor() {
-        MessageNode a = talkers.start("a");
-        talkers.start("b"); // nobody reads there
-        talkers.awaitPeers(1);
+    void failsMessagesToMemberThatLeaves() {
+        MessageNode a = cluster.start("a");
+        cluster.start("b"); // has no handler
+        cluster.awaitPeers(1);
         Future<Void> sent = a.direct("b", Buffer.buffer("hello"));
 
-        talkers.stop("b");
+        cluster.stop("b");
 
         assertThat(Waiting.failure(sent))
                 .isInstanceOfSatisfying(
@@ -232,45 +232,45 @@ class MessageNodeIT {
     }
 
     private static List<String> inbox(MessageNode node) {
-        List<String> heard = Collections.synchronizedList(new ArrayList<>());
-        node.incoming().handler(message -> heard.add(message.sender().nodeId() + ": " + message.payload()));
-        return heard;
+        List<String> delivered = Collections.synchronizedList(new ArrayList<>());
+        node.incoming().handler(message -> delivered.add(message.sender().nodeId() + ": " + message.payload()));
+        return delivered;
     }
 
     @Test
-    void aSecondJoinThatFailsTakesNothingBack() {
-        talkers.start("a");
-        talkers.start("b");
-        talkers.awaitPeers(1);
+    void failedSecondJoinKeepsAdvertisement() {
+        cluster.start("a");
+        cluster.start("b");
+        cluster.awaitPeers(1);
 
         Throwable refused = Waiting.failure(
-                MessageNode.join(talkers.vertx, "b", Talkers.options().setAdvertiseAddress("0.0.0.0:0")));
-        talkers.start("c"); // knows only what is told from now on
+                MessageNode.join(cluster.vertx, "b", Talkers.options().setAdvertiseAddress("0.0.0.0:0")));
+        cluster.start("c"); // sees only the current advertisements
 
         assertThat(refused).hasMessageContaining("set advertiseAddress");
-        talkers.awaitPeers(2);
+        cluster.awaitPeers(2);
     }
 
     @Test
-    void aCallerThatFailsWhenItIsToldHoldsUpNobody() {
-        MessageNode a = talkers.start("a");
-        MessageNode b = talkers.start("b");
-        List<String> heard = inbox(b);
+    void throwingCallbackDoesNotBlockOtherMessages() {
+        MessageNode a = cluster.start("a");
+        MessageNode b = cluster.start("b");
+        List<String> delivered = inbox(b);
         b.incoming().pause();
-        talkers.awaitPeers(1);
+        cluster.awaitPeers(1);
         List<Future<Void>> sent = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            sent.add(a.direct("b", Buffer.buffer("" + i)).onSuccess(told -> {
+            sent.add(a.direct("b", Buffer.buffer("" + i)).onSuccess(result -> {
                 throw new IllegalStateException("a mistake of the application, as this test wants it");
             }));
         }
         Waiting.until(() -> Waiting.result(b.statistics()).incoming() == 50, () -> "not all there");
 
-        b.incoming().resume(); // all are confirmed at once
+        b.incoming().resume(); // acknowledges all messages in one batch
 
         Waiting.result(Future.join(sent));
         Waiting.result(a.direct("b", Buffer.buffer("one more")));
-        assertThat(heard).hasSize(51);
+        assertThat(delivered).hasSize(51);
     }
 
     private static void answering(MessageNode node) {

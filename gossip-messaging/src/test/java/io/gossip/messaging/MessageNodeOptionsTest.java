@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class MessageNodeOptionsTest {
     @Test
-    void fourAddressesMakeAMemberWithTheUsualSecurityFiles() {
+    void addressConstructorUsesDefaultTlsFiles() {
         MessageNodeOptions options = new MessageNodeOptions(
                 MessageNodeOptions.makeAddress(1, 0),
                 MessageNodeOptions.makeAddress(1, 1),
@@ -26,7 +26,7 @@ class MessageNodeOptionsTest {
     }
 
     @Test
-    void isComparedByValueAlsoAfterTheWayThroughJson() {
+    void equalsByValueAfterJsonRoundTrip() {
         MessageNodeOptions options = new MessageNodeOptions(
                 new GossipOptions().setAddressPrefix("other"), new MessagingOptions().setMaxPayloadBytes(7));
 

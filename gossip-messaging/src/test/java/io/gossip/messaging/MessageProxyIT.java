@@ -22,62 +22,62 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class MessageProxyIT {
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
     private final Map<String, List<String>> inboxes = new TreeMap<>();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void membersBehindOneProxyAndOneBesideItHearEachOther() {
-        String proxy = talkers.startProxy("p").address();
+    void broadcastsReachProxiedAndDirectMembers() {
+        String proxy = cluster.startProxy("p").address();
         start("a", proxy);
         start("b", proxy);
         start("c");
-        talkers.awaitPeers(2);
+        cluster.awaitPeers(2);
 
-        everybodyBroadcasts();
+        broadcastFromAll();
 
-        everybodyHeardTheOthersOnce();
+        expectEachBroadcastDeliveredOnce();
     }
 
     @Test
-    void membersBehindTwoProxiesHearEachOther() {
-        String first = talkers.startProxy("p1").address();
-        String second = talkers.startProxy("p2").address();
+    void broadcastsCrossTwoProxies() {
+        String first = cluster.startProxy("p1").address();
+        String second = cluster.startProxy("p2").address();
         start("a", first);
         start("b", second);
         start("c", first, second);
         start("d");
-        talkers.awaitPeers(3);
+        cluster.awaitPeers(3);
 
-        everybodyBroadcasts();
+        broadcastFromAll();
 
-        everybodyHeardTheOthersOnce();
+        expectEachBroadcastDeliveredOnce();
     }
 
     @Test
     void directMessagesAndRequestsCrossTwoProxies() {
-        String first = talkers.startProxy("p1").address();
-        String second = talkers.startProxy("p2").address();
+        String first = cluster.startProxy("p1").address();
+        String second = cluster.startProxy("p2").address();
         MessageNode a = start("a", first);
-        MessageNode b = talkers.start("b", Talkers.options().setProxies(List.of(second)));
-        List<String> heard = start("b2", second) == null ? List.of() : inboxes.get("b2");
+        MessageNode b = cluster.start("b", Talkers.options().setProxies(List.of(second)));
+        List<String> delivered = start("b2", second) == null ? List.of() : inboxes.get("b2");
         b.incoming().handler(message -> message.reply(Buffer.buffer("re: " + message.payload())));
-        talkers.awaitPeers(2);
+        cluster.awaitPeers(2);
 
         Waiting.result(a.direct("b2", Buffer.buffer("hello")));
         Buffer reply = Waiting.result(a.request("b", Buffer.buffer("2+2"), Duration.ofSeconds(30)));
 
-        assertThat(heard).containsExactly("a: hello");
+        assertThat(delivered).containsExactly("a: hello");
         assertThat(reply).hasToString("re: 2+2");
         assertThat(inboxes.get("a")).isEmpty();
     }
 
     @Test
-    void aProxySaysAtDebugWhatItPassesOn() {
+    void logsForwardedFramesWithoutPayload() {
         Queue<String> lines = new ConcurrentLinkedQueue<>();
         Handler collector = new Handler() {
             @Override
@@ -95,15 +95,15 @@ class MessageProxyIT {
         log.addHandler(collector);
         log.setLevel(Level.FINE);
         try {
-            String proxy = talkers.startProxy("p").address();
+            String proxy = cluster.startProxy("p").address();
             MessageNode a = start("a", proxy);
             start("b", proxy);
-            talkers.awaitPeers(1);
+            cluster.awaitPeers(1);
 
             Waiting.result(a.direct("b", Buffer.buffer("secret")));
 
             assertThat(lines)
-                    .anyMatch(line -> line.contains(" goes on to b@"))
+                    .anyMatch(line -> line.startsWith("Forwarding ") && line.contains(" to b@"))
                     .noneMatch(line -> line.contains("secret"));
         } finally {
             log.removeHandler(collector);
@@ -112,19 +112,19 @@ class MessageProxyIT {
     }
 
     @Test
-    void whatAProxyLosesIsSentAgainThroughTheNext() {
-        String first = talkers.startProxy("p1").address();
-        String second = talkers.startProxy("p2").address();
+    void retransmitsThroughNextProxy() {
+        String first = cluster.startProxy("p1").address();
+        String second = cluster.startProxy("p2").address();
         MessageNode a = start("a", first, second);
         start("b", first, second);
-        talkers.awaitPeers(1);
+        cluster.awaitPeers(1);
         int count = 2_000;
         List<Future<?>> sent = new ArrayList<>();
         for (int i = 0; i < count / 2; i++) {
             sent.add(a.direct("b", Buffer.buffer("" + i)));
         }
 
-        talkers.stopProxy("p1");
+        cluster.stopProxy("p1");
         for (int i = count / 2; i < count; i++) {
             sent.add(a.direct("b", Buffer.buffer("" + i)));
         }
@@ -138,27 +138,27 @@ class MessageProxyIT {
     }
 
     private MessageNode start(String name, String... proxies) {
-        MessageNode node = talkers.start(name, Talkers.options().setProxies(List.of(proxies)));
-        List<String> heard = Collections.synchronizedList(new ArrayList<>());
-        node.incoming().handler(message -> heard.add(message.sender().nodeId() + ": " + message.payload()));
-        inboxes.put(name, heard);
+        MessageNode node = cluster.start(name, Talkers.options().setProxies(List.of(proxies)));
+        List<String> delivered = Collections.synchronizedList(new ArrayList<>());
+        node.incoming().handler(message -> delivered.add(message.sender().nodeId() + ": " + message.payload()));
+        inboxes.put(name, delivered);
         return node;
     }
 
-    private void everybodyBroadcasts() {
+    private void broadcastFromAll() {
         List<Future<Delivery>> all = new ArrayList<>();
-        inboxes.keySet().forEach(name -> all.add(talkers.node(name).broadcast(Buffer.buffer("this is " + name))));
+        inboxes.keySet().forEach(name -> all.add(cluster.node(name).broadcast(Buffer.buffer("this is " + name))));
         all.forEach(one -> assertThat(Waiting.result(one).failed()).isEmpty());
-        talkers.awaitConfirmed();
+        cluster.awaitAcknowledged();
     }
 
-    private void everybodyHeardTheOthersOnce() {
-        inboxes.forEach((name, heard) -> {
+    private void expectEachBroadcastDeliveredOnce() {
+        inboxes.forEach((name, delivered) -> {
             List<String> others = inboxes.keySet().stream()
                     .filter(other -> !other.equals(name))
                     .map(other -> other + ": this is " + other)
                     .toList();
-            assertThat(heard).as("inbox of %s", name).containsExactlyInAnyOrderElementsOf(others);
+            assertThat(delivered).as("inbox of %s", name).containsExactlyInAnyOrderElementsOf(others);
         });
     }
 }

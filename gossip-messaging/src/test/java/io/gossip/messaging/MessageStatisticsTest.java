@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class MessageStatisticsTest {
     @Test
-    void areOnlyWorthALineWhenMoreIsMissingThanThereAreNodes() {
+    void formatsLineOnlyAboveThreshold() {
         Map<PeerId, Integer> unconfirmed = Map.of(new PeerId("b", 1, 1), 2, new PeerId("c", 1, 1), 1);
         MessageStatistics statistics = new MessageStatistics(4, 3, 10, 5, 5, 7, 0, 0, 0, 0, unconfirmed, 0);
 

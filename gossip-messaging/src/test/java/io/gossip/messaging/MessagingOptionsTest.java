@@ -29,12 +29,12 @@ class MessagingOptionsTest {
             .setMaxReconnectDelay(Duration.ofSeconds(11))
             .setSilenceTimeout(Duration.ofSeconds(12))
             .setResendDelay(Duration.ofSeconds(13))
-            .setDeadPeerPatience(Duration.ofSeconds(14))
+            .setDeadPeerTimeout(Duration.ofSeconds(14))
             .setCloseTimeout(Duration.ofSeconds(15))
             .setTls(new MessagingTls("certificate", "key", "trust", Set.of(KEY)));
 
     @Test
-    void readsWhatItWrote() {
+    void roundTripsThroughJson() {
         JsonObject json = everything.toJson();
 
         assertThat(new MessagingOptions(json).toJson()).isEqualTo(json);
@@ -48,7 +48,7 @@ class MessagingOptionsTest {
     }
 
     @Test
-    void bothHalvesAreReadAsTheyWereWritten() {
+    void roundTripsInsideNodeOptions() {
         JsonObject json = new JsonObject().put("messaging", everything.toJson());
 
         JsonObject read = MessageNodeOptions.fromJson(json).toJson();
@@ -58,7 +58,17 @@ class MessagingOptionsTest {
     }
 
     @Test
-    void namesWhatIsWrong() {
+    @SuppressWarnings("deprecation")
+    void deadPeerPatienceIsAnAliasOfDeadPeerTimeout() {
+        MessagingOptions options = new MessagingOptions().setDeadPeerPatience(Duration.ofSeconds(7));
+
+        assertThat(options.getDeadPeerTimeout()).isEqualTo(Duration.ofSeconds(7));
+        assertThat(options.getDeadPeerPatience()).isEqualTo(Duration.ofSeconds(7));
+        assertThat(options.toJson().getLong("deadPeerPatienceMillis")).isEqualTo(7_000);
+    }
+
+    @Test
+    void errorsNameTheInvalidField() {
         assertThatThrownBy(() -> new MessagingOptions(new JsonObject().put("proxy", "p:1")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("unknown option 'proxy'");
@@ -72,7 +82,7 @@ class MessagingOptionsTest {
     }
 
     @Test
-    void aKeyIsTrustedInEitherCase() {
+    void trustedKeysAreCaseInsensitive() {
         MessagingTls tls = new MessagingTls("c", "k", "t", Set.of(KEY.toUpperCase(java.util.Locale.ROOT)));
 
         assertThat(tls.trustedKeys()).containsExactly(KEY);

@@ -33,9 +33,9 @@ class PendingRepliesTest {
         Waiting.result(vertx.close());
     }
 
-    // The reply comes in the same turn of the event loop, before any timer can fire.
+    // The reply arrives in the same event loop turn, before the timer can fire.
     @Test
-    void whoIsSilentIsNamedWhenTheTimeIsOver() {
+    void completesWithPartialRepliesOnTimeout() {
         Map<PeerId, Buffer> received = ask(Duration.ofMillis(1), request -> {
             replies.received(B, request.sequence(), Buffer.buffer("here"));
             replies.received(B, request.sequence(), Buffer.buffer("once more"));
@@ -45,29 +45,29 @@ class PendingRepliesTest {
     }
 
     @Test
-    void nobodyIsWaitedForWhoDidNotGetTheRequest() {
+    void doesNotWaitForPeerThatRequestDidNotReach() {
         Map<PeerId, Buffer> received = ask(Duration.ofDays(1), request -> {
             request.giveUp(C, new DeliveryException(DeliveryException.Reason.PEER_GONE, "left"));
-            request.confirm();
+            request.acknowledge();
             replies.received(B, request.sequence(), Buffer.buffer("here"));
         });
 
         assertThat(received).containsOnlyKeys(B);
     }
 
-    /** What happens to a request to both, in one turn. */
-    private interface Course {
+    /** The events that follow a request to both peers, within one event loop turn. */
+    private interface Events {
         void take(OutgoingMessage request);
     }
 
-    private Map<PeerId, Buffer> ask(Duration timeout, Course course) {
+    private Map<PeerId, Buffer> ask(Duration timeout, Events events) {
         Frame.Data data =
                 new Frame.Data(SELF, null, true, 7, 0, Frame.Kind.REQUEST, 0, 0, false, Buffer.buffer("who is there"));
         Promise<Map<PeerId, Buffer>> done = Promise.promise();
         context.runOnContext(turn -> {
             OutgoingMessage request = new OutgoingMessage(data, Set.of(B, C));
             Future<Map<PeerId, Buffer>> outcome = replies.await(request, Set.of(B, C), timeout);
-            course.take(request);
+            events.take(request);
             outcome.onComplete(done);
         });
         return Waiting.result(done.future());

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import static io.gossip.messaging.Talkers.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.GossipService;
@@ -19,36 +20,35 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a proxy does to those connected with it, and what becomes of messages when it ends. */
+/** Tests how a proxy treats slow readers, and how messages survive its failure. */
 class ProxyIT {
     private static final int LIMIT_BYTES = 1 << 20;
 
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
     @SuppressWarnings("deprecation") // serveMessages is meant for this module
-    void aConnectionThatIsNeverReadIsCutAndHoldsUpNobody() throws IOException {
+    void disconnectsStalledReaderWithoutBlockingOthers() throws IOException {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        MessageProxy proxy = talkers.startProxy("p", Talkers.options().setMaxUnconfirmedBytes(LIMIT_BYTES), registry);
+        MessageProxy proxy = cluster.startProxy("p", Talkers.options().setMaxUnconfirmedBytes(LIMIT_BYTES), registry);
         MessagingOptions behind = Talkers.options()
                 .setProxies(List.of(proxy.address()))
                 .setMaxUnconfirmedMessages(65_536)
                 .setMaxUnconfirmedBytes(256 << 20);
-        MessageNode a = talkers.start("a", behind);
-        List<String> heard = inbox(talkers.start("c", behind));
-        talkers.gossip("deaf");
-        Waiting.result(GossipService.create(talkers.vertx, "deaf")
+        MessageNode a = cluster.start("a", behind);
+        List<String> delivered = inbox(cluster.start("c", behind));
+        cluster.gossip("deaf");
+        Waiting.result(GossipService.create(cluster.vertx, "deaf")
                 .serveMessages("{\"address\":\"127.0.0.1:1\",\"run\":5,\"proxies\":[\"" + proxy.address() + "\"]}"));
-        talkers.awaitPeers(2);
+        cluster.awaitPeers(2);
         int count = 400;
         try (Socket deaf = new Socket()) {
             deaf.setReceiveBufferSize(4_096);
@@ -64,9 +64,9 @@ class ProxyIT {
                 a.broadcast(payload(i));
             }
 
-            Waiting.until(() -> heard.size() >= count, () -> heard.size() + " heard");
+            Waiting.until(() -> delivered.size() >= count, () -> delivered.size() + " heard");
         }
-        assertThat(heard).containsExactlyElementsOf(numbers(count));
+        assertThat(delivered).containsExactlyElementsOf(numbers(count));
         Waiting.until(() -> proxy.statistics().connectionsCut() > 0, () -> "" + proxy.statistics());
         assertThat(proxy.statistics().mostWaitingBytes())
                 .as("bytes kept for one connection")
@@ -86,52 +86,52 @@ class ProxyIT {
     }
 
     @Test
-    void behindOneProxyMembersAndTheProxyMayBeKilledAndStartedAnew() {
+    void survivesRestartOfMemberAndOnlyProxy() {
         String listen = "127.0.0.1:" + FreePorts.next();
         MessagingOptions proxyOptions = Talkers.options().setListenAddress(listen);
-        talkers.startProxy("p", proxyOptions);
+        cluster.startProxy("p", proxyOptions);
         MessagingOptions behind = Talkers.options().setProxies(List.of(listen)).setMaxUnconfirmedMessages(20_000);
-        MessageNode a = talkers.start("a", behind);
-        List<String> heard = inbox(talkers.start("b", behind));
-        List<String> heardByFormer = inbox(talkers.start("c", behind));
-        talkers.awaitPeers(2);
+        MessageNode a = cluster.start("a", behind);
+        List<String> delivered = inbox(cluster.start("b", behind));
+        List<String> deliveredBeforeRestart = inbox(cluster.start("c", behind));
+        cluster.awaitPeers(2);
         int count = 4_000;
         List<Future<Delivery>> sent = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             sent.add(a.broadcast(Buffer.buffer("" + i)));
             if (i == count / 4) {
-                talkers.kill("c");
+                cluster.kill("c");
             }
             if (i == count / 2) {
-                talkers.killProxy("p");
-                talkers.startProxy("p", proxyOptions);
+                cluster.killProxy("p");
+                cluster.startProxy("p", proxyOptions);
             }
         }
-        List<String> heardByLatter = inbox(talkers.start("c", behind));
+        List<String> deliveredAfterRestart = inbox(cluster.start("c", behind));
         sent.forEach(Waiting::result);
 
-        assertThat(heard).containsExactlyElementsOf(numbers(count));
-        assertThat(heardByFormer).doesNotHaveDuplicates();
-        talkers.awaitPeers(2);
+        assertThat(delivered).containsExactlyElementsOf(numbers(count));
+        assertThat(deliveredBeforeRestart).doesNotHaveDuplicates();
+        cluster.awaitPeers(2);
         Waiting.result(a.direct("c", Buffer.buffer("welcome back")));
-        assertThat(heardByLatter).doesNotHaveDuplicates().contains("welcome back");
-        talkers.awaitConfirmed();
+        assertThat(deliveredAfterRestart).doesNotHaveDuplicates().contains("welcome back");
+        cluster.awaitAcknowledged();
         MessageStatistics statistics = Waiting.result(a.statistics());
         assertThat(statistics.acksReceived() + statistics.givenUp()).isEqualTo(statistics.dataSent());
     }
 
     @Test
-    void behindTwoProxiesTheSecondCarriesOnWhenTheFirstIsKilledAndTheFirstTakesPartAgain() {
+    void failsOverToSecondProxyAndBack() {
         String first = "127.0.0.1:" + FreePorts.next();
         String second = "127.0.0.1:" + FreePorts.next();
-        talkers.startProxy("p1", Talkers.options().setListenAddress(first));
-        talkers.startProxy("p2", Talkers.options().setListenAddress(second));
+        cluster.startProxy("p1", Talkers.options().setListenAddress(first));
+        cluster.startProxy("p2", Talkers.options().setListenAddress(second));
         MessagingOptions options = Talkers.options().setMaxUnconfirmedMessages(20_000);
-        MessageNode a = talkers.start("a", new MessagingOptions(options).setProxies(List.of(first, second)));
-        MessageNode b = talkers.start("b", new MessagingOptions(options).setProxies(List.of(second, first)));
-        MessageNode c = talkers.start("c", options);
+        MessageNode a = cluster.start("a", new MessagingOptions(options).setProxies(List.of(first, second)));
+        MessageNode b = cluster.start("b", new MessagingOptions(options).setProxies(List.of(second, first)));
+        MessageNode c = cluster.start("c", options);
         List<List<String>> inboxes = List.of(inbox(a), inbox(b), inbox(c));
-        talkers.awaitPeers(2);
+        cluster.awaitPeers(2);
         int count = 3_000;
         List<Future<Delivery>> sent = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -139,16 +139,16 @@ class ProxyIT {
                 sent.add(node.broadcast(Buffer.buffer("" + i)));
             }
             if (i == count / 3) {
-                talkers.killProxy("p1");
+                cluster.killProxy("p1");
             }
             if (i == 2 * count / 3) {
-                talkers.startProxy("p1", Talkers.options().setListenAddress(first));
+                cluster.startProxy("p1", Talkers.options().setListenAddress(first));
             }
         }
         sent.forEach(one -> assertThat(Waiting.result(one).failed()).isEmpty());
 
-        inboxes.forEach(heard -> assertThat(heard).hasSize(2 * count));
-        talkers.killProxy("p2");
+        inboxes.forEach(delivered -> assertThat(delivered).hasSize(2 * count));
+        cluster.killProxy("p2");
         Waiting.result(a.direct("b", Buffer.buffer("through the first again")));
         assertThat(inboxes.get(1)).last().isEqualTo("through the first again");
     }
@@ -166,16 +166,12 @@ class ProxyIT {
     }
 
     private static List<String> inbox(MessageNode node) {
-        List<String> heard = Collections.synchronizedList(new ArrayList<>());
+        List<String> delivered = Collections.synchronizedList(new ArrayList<>());
         node.incoming()
-                .handler(message -> heard.add(
+                .handler(message -> delivered.add(
                         message.payload().length() == 20_000
                                 ? "" + message.payload().getInt(0)
                                 : message.payload().toString()));
-        return heard;
-    }
-
-    private static List<String> numbers(int count) {
-        return IntStream.range(0, count).mapToObj(Integer::toString).toList();
+        return delivered;
     }
 }

@@ -20,38 +20,38 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Messages of members whose gossip has a secret, with a listener on the way to the receiver. */
+/** Tests messaging between members with a shared secret, and inspects the bytes sent to the receiver. */
 class SharedSecretIT {
     private static final String OLD = "0123456789abcdef0123456789abcdef";
     private static final String NEW = "fedcba9876543210fedcba9876543210";
 
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
     private final List<GossipNode> members = new ArrayList<>();
     private final List<String> seen = new CopyOnWriteArrayList<>();
-    private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final List<String> delivered = new CopyOnWriteArrayList<>();
 
     @TempDir
     Path directory = Path.of("unset");
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void messagesGoFromPlainToTlsAndOutlastARotation() throws IOException {
+    void switchesFromPlaintextToTlsAndSurvivesKeyRotation() throws IOException {
         Path file = Files.writeString(directory.resolve("secrets"), OLD + "\n" + NEW);
         int port = FreePorts.next();
-        FaultyWire wire = new FaultyWire(talkers.vertx, port);
-        wire.tap(bytes -> seen.add(bytes.toString(StandardCharsets.ISO_8859_1)));
-        MessageNode sender = start("the-sender", file, Talkers.patientOptions());
+        FaultyWire relay = new FaultyWire(cluster.vertx, port);
+        relay.tap(bytes -> seen.add(bytes.toString(StandardCharsets.ISO_8859_1)));
+        MessageNode sender = start("the-sender", file, Talkers.longTimeoutOptions());
         MessageNode receiver = start(
                 "the-receiver",
                 file,
-                Talkers.patientOptions()
+                Talkers.longTimeoutOptions()
                         .setListenAddress("127.0.0.1:" + port)
-                        .setAdvertiseAddress("127.0.0.1:" + wire.port()));
-        receiver.incoming().handler(message -> heard.add(message.payload().toString()));
+                        .setAdvertiseAddress("127.0.0.1:" + relay.port()));
+        receiver.incoming().handler(message -> delivered.add(message.payload().toString()));
         Waiting.until(
                 () -> !sender.peers().current().isEmpty()
                         && !receiver.peers().current().isEmpty(),
@@ -63,7 +63,7 @@ class SharedSecretIT {
                     member -> Waiting.result(member.reconfigure(member.options().setPlain(plain))));
         }
         send(sender, "for members");
-        int connections = wire.connections();
+        int connections = relay.connections();
         Files.writeString(file, NEW);
         for (GossipNode member : members) {
             Waiting.until(
@@ -75,19 +75,19 @@ class SharedSecretIT {
                     () -> "the old secret is gone");
         }
         send(sender, "for members, on the same connection");
-        assertThat(wire.connections()).isEqualTo(connections);
-        wire.cut();
+        assertThat(relay.connections()).isEqualTo(connections);
+        relay.cut();
         send(sender, "for members, on another");
 
-        assertThat(heard).hasSize(4).doesNotHaveDuplicates();
+        assertThat(delivered).hasSize(4).doesNotHaveDuplicates();
         assertThat(String.join("", seen)).contains("for everybody").doesNotContain("for members");
         Waiting.result(receiver.close());
     }
 
     private MessageNode start(String name, Path file, MessagingOptions options) {
-        members.add(talkers.gossip(
+        members.add(cluster.gossip(
                 name, gossip -> gossip.setSecretFile(file.toString()).setPlain(PlainDatagrams.SEND)));
-        return Waiting.result(MessageNode.join(talkers.vertx, name, options, null, ChannelMetrics.NONE));
+        return Waiting.result(MessageNode.join(cluster.vertx, name, options, null, ChannelMetrics.NONE));
     }
 
     private static void send(MessageNode sender, String text) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A peer that sends faster than the application reads, one message at a time. */
+/** Tests backpressure on a peer that sends faster than the application fetches messages. */
 class SlowReaderIT {
     private static final PeerId SELF = new PeerId("self", 1, 1);
     private static final PeerId PEER = new PeerId("peer", 1, 1);
@@ -38,7 +38,7 @@ class SlowReaderIT {
     private static final int AT_ONCE = 100;
     private static final int ONE_BY_ONE = 400;
 
-    /** The most that is kept for one connection, its buffers in the kernel included; a fraction of what is sent. */
+    /** The limit on buffered bytes for one connection, including kernel buffers. It is a fraction of what is sent. */
     private static final long LIMIT_BYTES = 4 << 20;
 
     private final Vertx vertx = Vertx.vertx();
@@ -46,7 +46,7 @@ class SlowReaderIT {
     private final Counters counters = new Counters();
     private final NetServer server = vertx.createNetServer(
             new NetServerOptions().setSendBufferSize(KERNEL_BYTES).setReceiveBufferSize(KERNEL_BYTES));
-    private final MessagingOptions options = Talkers.patientOptions().setMaxIncomingMessages(2);
+    private final MessagingOptions options = Talkers.longTimeoutOptions().setMaxIncomingMessages(2);
     private final Receiver<Frame.Data> receiver =
             new Receiver<>(SELF, context, options::limits, counters, data -> data, more -> {}, reply -> {});
     private final AtomicLong readCount = new AtomicLong();
@@ -59,7 +59,7 @@ class SlowReaderIT {
     }
 
     @Test
-    void holdsThePeerBackAndLosesNothing() throws Exception {
+    void appliesBackpressureWithoutLoss() throws Exception {
         int port = Waiting.result(listen()).actualPort();
         receiver.stream().pause();
         receiver.stream().handler(this::note);
@@ -128,7 +128,7 @@ class SlowReaderIT {
         return ForeignVisitor.data(PEER, SELF, sequence, Buffer.buffer("" + sequence));
     }
 
-    // Else the connection would not be read because of that.
+    // Unread acknowledgements would also pause the connection, and mask the behaviour under test.
     private static void discard(Socket peer) {
         try {
             InputStream in = peer.getInputStream();
@@ -137,7 +137,7 @@ class SlowReaderIT {
                 Thread.onSpinWait();
             }
         } catch (IOException closed) {
-            // the end of the test
+            // the test has ended
         }
     }
 }

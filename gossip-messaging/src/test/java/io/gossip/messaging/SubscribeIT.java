@@ -10,27 +10,27 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class SubscribeIT {
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void theListReplacesTheProxiesAndTheDirectWay() {
-        String listed = talkers.startProxy("listed").address();
-        talkers.startProxy("other");
-        String other = talkers.proxy("other").address();
+    void subscribeOverridesProxiesAndDirectRoutes() {
+        String listed = cluster.startProxy("listed").address();
+        cluster.startProxy("other");
+        String other = cluster.proxy("other").address();
         MessageNode a =
-                talkers.start("a", Talkers.options().setProxies(List.of(other)).setSubscribe(List.of(listed)));
-        MessageNode b = talkers.start("b", Talkers.options().setProxies(List.of(listed)));
+                cluster.start("a", Talkers.options().setProxies(List.of(other)).setSubscribe(List.of(listed)));
+        MessageNode b = cluster.start("b", Talkers.options().setProxies(List.of(listed)));
         b.incoming().handler(message -> {});
-        talkers.awaitPeers(1);
+        cluster.awaitPeers(1);
 
         Waiting.result(a.direct("b", Buffer.buffer("over the listed one")));
 
-        assertThat(talkers.proxy("listed").statistics().forwarded()).isPositive();
-        assertThat(talkers.proxy("other").statistics().forwarded()).isZero();
+        assertThat(cluster.proxy("listed").statistics().forwarded()).isPositive();
+        assertThat(cluster.proxy("other").statistics().forwarded()).isZero();
     }
 }

@@ -12,17 +12,19 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that gossip in memory and talk over real TCP. Each has a name, which is its node id and the prefix of its
- * addresses on the bus.
+ * A cluster whose members gossip in memory and send messages over real TCP. The name of a member is both its node id
+ * and its event bus address prefix.
  */
 final class Talkers implements AutoCloseable {
     private static final int FIRST_PORT = 7_001;
@@ -36,24 +38,26 @@ final class Talkers implements AutoCloseable {
     private final double phiThreshold;
     private long generation;
 
-    /** No stall of the machine makes members dead to one another. */
+    /** Creates a cluster in which a machine stall cannot cause a false positive of the failure detector. */
     Talkers() {
         this(1_000);
     }
 
-    /** With a threshold of the failure detector, for tests of what death does. */
+    /** Creates a cluster with the given phi threshold, for tests in which members are declared dead. */
     Talkers(double phiThreshold) {
         this.phiThreshold = phiThreshold;
     }
 
-    /** For tests that count connections or resent messages: no stall of the machine breaks a connection. */
-    static MessagingOptions patientOptions() {
+    /**
+     * Returns options with which a machine stall causes no reconnection or retransmission, for tests that count them.
+     */
+    static MessagingOptions longTimeoutOptions() {
         return options().setSilenceTimeout(Duration.ofMinutes(5)).setResendDelay(Duration.ofMinutes(5));
     }
 
     /**
-     * Quick enough to see reconnections and resending in a test, which cost nothing that a test could see when the machine stalls.
-     * Silence is not noticed so soon: it would end connections.
+     * Returns options with fast reconnection and retransmission, which are harmless during a machine stall. The silence
+     * timeout stays long, because it would close connections.
      */
     static MessagingOptions options() {
         return new MessagingOptions()
@@ -62,9 +66,21 @@ final class Talkers implements AutoCloseable {
                 .setResendDelay(Duration.ofMillis(500));
     }
 
-    /** For tests in which the other side falls silent, and nothing else may depend on whether it does. */
-    static MessagingOptions soonNoticingSilence() {
+    /** Returns options for tests in which a peer goes silent, and which tolerate spurious reconnections. */
+    static MessagingOptions shortSilenceOptions() {
         return options().setSilenceTimeout(Duration.ofMillis(900));
+    }
+
+    /** Sets a handler that collects the payloads that a node receives, as text. */
+    static List<String> inbox(MessageNode node) {
+        List<String> delivered = Collections.synchronizedList(new ArrayList<>());
+        node.incoming().handler(message -> delivered.add(message.payload().toString()));
+        return delivered;
+    }
+
+    /** Returns the numbers from 0 to {@code count - 1}, as text. */
+    static List<String> numbers(int count) {
+        return IntStream.range(0, count).mapToObj(Integer::toString).toList();
     }
 
     MessageNode start(String name) {
@@ -87,12 +103,12 @@ final class Talkers implements AutoCloseable {
         return node;
     }
 
-    /** Only gossips. */
+    /** Starts a member without messaging. */
     void gossip(String name) {
         gossip(name, options -> {});
     }
 
-    /** Only gossips, with further options. */
+    /** Starts a member without messaging, with additional gossip options. */
     GossipNode gossip(String name, Consumer<GossipNodeOptions> more) {
         int port = ports.computeIfAbsent(name, none -> FIRST_PORT + ports.size());
         GossipNodeOptions gossip = new GossipNodeOptions()
@@ -127,7 +143,7 @@ final class Talkers implements AutoCloseable {
         return proxy;
     }
 
-    /** Ends a proxy without a farewell to the cluster: others find out by its silence. */
+    /** Stops the gossip of a proxy first, so that it cannot withdraw its advertisement, and then closes it. */
     void killProxy(String name) {
         MessageProxy proxy = Objects.requireNonNull(proxies.remove(name));
         Waiting.result(vertx.undeploy(gossipDeployments.remove(name)));
@@ -159,26 +175,26 @@ final class Talkers implements AutoCloseable {
         return new ArrayList<>(nodes.values());
     }
 
-    /** Takes a member away, talk and gossip. */
+    /** Stops the messaging of a member gracefully, and then its gossip. */
     void stop(String name) {
         Waiting.result(Objects.requireNonNull(nodes.remove(name)).close());
         Waiting.result(vertx.undeploy(gossipDeployments.remove(name)));
     }
 
-    /** Ends a member without any farewell of its talk: connections break, and what was on its way is lost. */
+    /** Stops a member without waiting for acknowledgements. Its connections close and messages in flight are lost. */
     void kill(String name) {
         MessageNode node = Objects.requireNonNull(nodes.remove(name));
         Waiting.result(vertx.undeploy(node.deploymentId()));
         Waiting.result(vertx.undeploy(gossipDeployments.remove(name)));
     }
 
-    /** No gossip reaches a member or comes from it; its connections stay as they are. */
-    void silence(String name) {
+    /** Partitions the gossip of a member from all others. Its TCP connections are not affected. */
+    void partition(String name) {
         ports.keySet().forEach(other -> network.cut(gossipAddress(name), gossipAddress(other)));
     }
 
-    /** Ends all silence. */
-    void endSilence() {
+    /** Heals all partitions. */
+    void heal() {
         network.heal();
     }
 
@@ -186,7 +202,7 @@ final class Talkers implements AutoCloseable {
         return GossipAddress.parse("127.0.0.1:" + ports.get(name));
     }
 
-    /** Waits until each sees that many others that talk. */
+    /** Waits until each node sees the given number of peers, not counting proxies. */
     void awaitPeers(int others) {
         for (Map.Entry<String, MessageNode> node : nodes.entrySet()) {
             Waiting.until(
@@ -198,8 +214,8 @@ final class Talkers implements AutoCloseable {
         }
     }
 
-    /** Waits until nobody waits for an acknowledgement. */
-    void awaitConfirmed() {
+    /** Waits until no node has unacknowledged messages. */
+    void awaitAcknowledged() {
         for (Map.Entry<String, MessageNode> node : nodes.entrySet()) {
             Waiting.until(
                     () -> Waiting.result(node.getValue().statistics()).totalUnconfirmed() == 0,

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A member in a JVM of its own, to be killed. It prints each message that it got, one a line. Micrometer is not on its class
- * path: nobody needs it who measures nothing.
+ * A member in a separate JVM, which a test can kill. It prints each received message on one line. Micrometer is removed
+ * from its class path, which verifies that the dependency is optional.
  */
 final class TalkingProcess implements AutoCloseable {
     private final Process process;
@@ -59,16 +59,16 @@ final class TalkingProcess implements AutoCloseable {
                 lines.add(line);
             }
         } catch (IOException killed) {
-            // what was read so far is what there is
+            // the process was killed, so there is no more output
         }
     }
 
-    /** What it got so far; a line that was cut off by its end may be the last one. */
-    List<String> heard() {
+    /** Returns the lines printed so far. The last one may be truncated if the process was killed. */
+    List<String> delivered() {
         return List.copyOf(lines);
     }
 
-    /** Ends it as the system ends a process: no hook runs, nothing is flushed. */
+    /** Kills the process without running shutdown hooks or flushing output. */
     void kill() {
         process.destroyForcibly();
         Waiting.until(() -> !process.isAlive(), () -> "still alive");
@@ -90,7 +90,7 @@ final class TalkingProcess implements AutoCloseable {
         return gossip;
     }
 
-    /** {@code nodeId seedNode gossipPort}. */
+    /** Runs the member. The arguments are {@code nodeId seedNode gossipPort}. */
     public static void main(String[] args) {
         MessageNodeOptions options =
                 new MessageNodeOptions(gossip(args[0], Integer.parseInt(args[2]), args[1]), Talkers.options());

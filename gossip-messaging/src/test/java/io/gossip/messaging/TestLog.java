@@ -12,11 +12,12 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
 /**
- * Lets tests log to {@code target/test.log} as well, from the level in {@code GOSSIP_LOG} on (error, warning, info, debug or trace;
- * info if it is not set). The log manager makes one when it starts, so this happens once in each process.
+ * Configures tests to log to {@code target/test.log} as well as to the console. The variable {@code GOSSIP_LOG} sets
+ * the level: error, warning, info (the default), debug or trace. The log manager instantiates this class once per
+ * process.
  */
 public final class TestLog {
-    /** Called by the log manager, as the property {@code java.util.logging.config.class} says. */
+    /** Called by the log manager, because the property {@code java.util.logging.config.class} names this class. */
     public TestLog() throws IOException {
         String folder = System.getProperty("basedir", ".");
         Level level = level(System.getenv());

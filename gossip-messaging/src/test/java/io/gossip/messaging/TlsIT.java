@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import static io.gossip.messaging.Talkers.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.GossipOptions;
@@ -11,8 +12,6 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -24,66 +23,66 @@ class TlsIT {
     @TempDir
     Path folder;
 
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
     private Authority authority;
 
     @BeforeEach
-    void found() {
+    void createAuthority() {
         authority = new Authority(folder);
     }
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void membersWithTheirOwnCertificatesTalk() {
+    void deliversOverMutualTls() {
         MessageNode a = start("a", authority.issue("a", "a"));
-        List<String> heard = inbox(start("b", authority.issue("b", "b")));
-        talkers.awaitPeers(1);
+        List<String> delivered = inbox(start("b", authority.issue("b", "b")));
+        cluster.awaitPeers(1);
 
         Waiting.result(a.direct("b", Buffer.buffer("secret")));
 
-        assertThat(heard).containsExactly("secret");
+        assertThat(delivered).containsExactly("secret");
     }
 
     @Test
-    void aMemberWithTheCertificateOfAnotherIsHeardByNobody() {
+    void rejectsCertificateOfAnotherNodeId() {
         MessageNode a = start("a", authority.issue("a", "a"));
-        List<String> heardByA = inbox(a);
+        List<String> deliveredToA = inbox(a);
         MessageNode impostor = start("b", authority.issue("b", "somebody-else"));
-        List<String> heardByImpostor = inbox(impostor);
-        List<String> heardByC = inbox(start("c", authority.issue("c", "c")));
-        talkers.awaitPeers(2);
+        List<String> deliveredToImpostor = inbox(impostor);
+        List<String> deliveredToC = inbox(start("c", authority.issue("c", "c")));
+        cluster.awaitPeers(2);
 
         Future<Void> toImpostor = a.direct("b", Buffer.buffer("secret"));
         Future<Void> fromImpostor = impostor.direct("a", Buffer.buffer("believe me"));
         Waiting.result(a.direct("c", Buffer.buffer("for c")));
-        talkers.stop("b");
+        cluster.stop("b");
 
         assertThat(Waiting.failure(toImpostor)).isInstanceOf(DeliveryException.class);
         assertThat(Waiting.failure(fromImpostor)).isInstanceOf(DeliveryException.class);
-        assertThat(heardByImpostor).isEmpty();
-        assertThat(heardByA).isEmpty();
-        assertThat(heardByC).containsExactly("for c");
+        assertThat(deliveredToImpostor).isEmpty();
+        assertThat(deliveredToA).isEmpty();
+        assertThat(deliveredToC).containsExactly("for c");
     }
 
     @Test
-    void aCertificateOfAnotherAuthorityIsWorthNothing() throws IOException {
+    void rejectsCertificateOfUntrustedAuthority() throws IOException {
         MessageNode a = start("a", authority.issue("a", "a"));
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
         MessageNode b = start("b", new Authority(elsewhere).issue("b", "b"));
-        List<String> heard = inbox(b);
-        talkers.awaitPeers(1);
+        List<String> delivered = inbox(b);
+        cluster.awaitPeers(1);
 
         Future<Void> toB = a.direct("b", Buffer.buffer("secret"));
         Future<Void> toA = b.direct("a", Buffer.buffer("hello"));
-        talkers.stop("b");
+        cluster.stop("b");
 
         assertThat(Waiting.failure(toB)).isInstanceOf(DeliveryException.class);
         assertThat(Waiting.failure(toA)).isInstanceOf(DeliveryException.class);
-        assertThat(heard).isEmpty();
+        assertThat(delivered).isEmpty();
     }
 
     @Test
@@ -91,8 +90,8 @@ class TlsIT {
         MessagingTls files = authority.issue("b", "wrong");
         MessageNode a = start("a", authority.issue("a", "a"));
         MessageNode b = start("b", files);
-        List<String> heard = inbox(b);
-        talkers.awaitPeers(1);
+        List<String> delivered = inbox(b);
+        cluster.awaitPeers(1);
         Future<Void> waiting = a.direct("b", Buffer.buffer("secret"));
 
         assertThat(authority.issue("b", "b")).isEqualTo(files);
@@ -100,18 +99,18 @@ class TlsIT {
                 new MessageNodeOptions(new GossipOptions(), Talkers.options().setTls(files))));
         Waiting.result(waiting);
 
-        assertThat(heard).containsExactly("secret");
+        assertThat(delivered).containsExactly("secret");
     }
 
     @Test
-    void filesThatAreCutOrDoNotFitChangeNothing() throws IOException {
+    void rejectsUpdateWithTruncatedOrMismatchedFiles() throws IOException {
         MessagingTls files = authority.issue("b", "b");
         Path certificate = Path.of(files.certificatePath());
         String alone = Files.readString(certificate);
         String chain = alone + Files.readString(Path.of(files.trustPath()));
         Files.writeString(certificate, chain);
         MessageNode b = start("b", files);
-        List<String> heard = inbox(b);
+        List<String> delivered = inbox(b);
         MessageNodeOptions again =
                 new MessageNodeOptions(new GossipOptions(), Talkers.options().setTls(files));
 
@@ -133,42 +132,42 @@ class TlsIT {
         assertThat(Waiting.failure(b.update(again))).hasMessageContaining("the key is not that of the certificate");
 
         MessageNode a = start("a", authority.issue("a", "a"));
-        talkers.awaitPeers(1);
+        cluster.awaitPeers(1);
         Waiting.result(a.direct("b", Buffer.buffer("hello")));
-        assertThat(heard).containsExactly("hello");
+        assertThat(delivered).containsExactly("hello");
     }
 
     @Test
-    void onlyWhoShowsATrustedKeyIsHeardAndAnUpdateTellsWhich() {
+    void acceptsOnlyTrustedKeysAndAppliesUpdates() {
         MessagingTls ofA = authority.issue("a", "a");
         MessagingTls ofB = authority.issue("b", "b");
         MessagingTls ofC = authority.issue("c", "c");
         MessageNode a = start("a", trusting(ofA, ofB));
-        List<String> heard = inbox(a);
+        List<String> delivered = inbox(a);
         MessageNode b = start("b", ofB);
         MessageNode c = start("c", ofC);
-        List<String> heardByB = inbox(b);
-        List<String> heardByC = inbox(c);
-        talkers.awaitPeers(2);
+        List<String> deliveredToB = inbox(b);
+        List<String> deliveredToC = inbox(c);
+        cluster.awaitPeers(2);
 
         Future<Void> tooEarly = c.direct("a", Buffer.buffer("from c"));
         Future<Void> toStranger = a.direct("c", Buffer.buffer("for c"));
         Waiting.result(b.direct("a", Buffer.buffer("from b")));
         Waiting.result(a.direct("b", Buffer.buffer("for b")));
-        assertThat(heard).containsExactly("from b");
-        assertThat(heardByC).isEmpty();
+        assertThat(delivered).containsExactly("from b");
+        assertThat(deliveredToC).isEmpty();
         Waiting.result(a.update(
                 new MessageNodeOptions(new GossipOptions(), Talkers.options().setTls(trusting(ofA, ofC)))));
         Waiting.result(tooEarly);
         Waiting.result(toStranger);
         Future<Void> tooLate = b.direct("a", Buffer.buffer("again from b"));
         Waiting.result(c.direct("a", Buffer.buffer("again from c")));
-        talkers.stop("a");
+        cluster.stop("a");
 
         assertThat(Waiting.failure(tooLate)).isInstanceOf(DeliveryException.class);
-        assertThat(heard).containsExactly("from b", "from c", "again from c");
-        assertThat(heardByB).containsExactly("for b");
-        assertThat(heardByC).containsExactly("for c");
+        assertThat(delivered).containsExactly("from b", "from c", "again from c");
+        assertThat(deliveredToB).containsExactly("for b");
+        assertThat(deliveredToC).containsExactly("for c");
     }
 
     private static MessagingTls trusting(MessagingTls own, MessagingTls trusted) {
@@ -177,12 +176,6 @@ class TlsIT {
     }
 
     private MessageNode start(String name, MessagingTls files) {
-        return talkers.start(name, Talkers.options().setTls(files));
-    }
-
-    private static List<String> inbox(MessageNode node) {
-        List<String> heard = Collections.synchronizedList(new ArrayList<>());
-        node.incoming().handler(message -> heard.add(message.payload().toString()));
-        return heard;
+        return cluster.start(name, Talkers.options().setTls(files));
     }
 }

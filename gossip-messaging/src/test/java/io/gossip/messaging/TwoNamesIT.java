@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import static io.gossip.messaging.Talkers.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.testkit.Waiting;
@@ -15,112 +16,116 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One proxy under two addresses: the one that it advertises, and one that leads there over a wire of ours. */
+/** Tests a proxy that is reachable at two addresses: the one that it advertises, and that of a relay. */
 class TwoNamesIT {
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void aMemberThatNamesOneProxyTwiceKeepsOneConnection() {
-        String proxy = talkers.startProxy("p", Talkers.patientOptions()).address();
-        FaultyWire wire = new FaultyWire(talkers.vertx, port(proxy));
-        String name = "127.0.0.1:" + wire.port();
-        MessageNode a = talkers.start("a", Talkers.patientOptions().setProxies(List.of(name, proxy)));
-        MessageNode b = talkers.start("b", Talkers.patientOptions().setProxies(List.of(proxy)));
-        List<String> heardByA = inbox(a);
-        List<String> heardByB = inbox(b);
-        talkers.awaitPeers(1);
-        int whileJoining = wire.connections(); // refused until gossip has brought the keys
+    void keepsOneConnectionToProxyListedTwice() {
+        String proxy = cluster.startProxy("p", Talkers.longTimeoutOptions()).address();
+        FaultyWire relay = new FaultyWire(cluster.vertx, port(proxy));
+        String name = "127.0.0.1:" + relay.port();
+        MessageNode a = cluster.start("a", Talkers.longTimeoutOptions().setProxies(List.of(name, proxy)));
+        MessageNode b = cluster.start("b", Talkers.longTimeoutOptions().setProxies(List.of(proxy)));
+        List<String> deliveredToA = inbox(a);
+        List<String> deliveredToB = inbox(b);
+        cluster.awaitPeers(1);
+        int whileJoining = relay.connections(); // rejected until gossip has spread the advertisements
 
-        talkForAWhile(a, b);
+        exchangeMessages(a, b);
 
-        assertThat(wire.connections() - whileJoining)
+        assertThat(relay.connections() - whileJoining)
                 .as("connections under the second name")
                 .isLessThanOrEqualTo(2);
-        assertThat(heardByA).hasSize(ROUNDS).doesNotHaveDuplicates();
-        assertThat(heardByB).hasSize(ROUNDS).doesNotHaveDuplicates();
+        assertThat(deliveredToA).hasSize(ROUNDS).doesNotHaveDuplicates();
+        assertThat(deliveredToB).hasSize(ROUNDS).doesNotHaveDuplicates();
     }
 
     @Test
-    void twoMembersMayNameTheSameProxyDifferently() {
-        String proxy = talkers.startProxy("p", Talkers.patientOptions()).address();
-        FaultyWire wire = new FaultyWire(talkers.vertx, port(proxy));
-        MessageNode a = talkers.start("a", Talkers.patientOptions());
-        MessageNode b = talkers.start("b", Talkers.patientOptions().setProxies(List.of("127.0.0.1:" + wire.port())));
-        MessageNode c = talkers.start("c", Talkers.patientOptions().setProxies(List.of(proxy)));
-        List<String> heardByB = inbox(b);
-        List<String> heardByC = inbox(c);
+    void membersMayUseDifferentAliasesOfOneProxy() {
+        String proxy = cluster.startProxy("p", Talkers.longTimeoutOptions()).address();
+        FaultyWire relay = new FaultyWire(cluster.vertx, port(proxy));
+        MessageNode a = cluster.start("a", Talkers.longTimeoutOptions());
+        MessageNode b =
+                cluster.start("b", Talkers.longTimeoutOptions().setProxies(List.of("127.0.0.1:" + relay.port())));
+        MessageNode c = cluster.start("c", Talkers.longTimeoutOptions().setProxies(List.of(proxy)));
+        List<String> deliveredToB = inbox(b);
+        List<String> deliveredToC = inbox(c);
         inbox(a);
-        talkers.awaitPeers(2);
-        int whileJoining = wire.connections(); // refused until gossip has brought the keys
+        cluster.awaitPeers(2);
+        int whileJoining = relay.connections(); // rejected until gossip has spread the advertisements
 
-        talkForAWhile(a, b);
-        talkForAWhile(a, c);
+        exchangeMessages(a, b);
+        exchangeMessages(a, c);
 
-        assertThat(wire.connections() - whileJoining)
+        assertThat(relay.connections() - whileJoining)
                 .as("of a and b, under the second name")
                 .isLessThanOrEqualTo(4);
-        assertThat(heardByB).hasSize(ROUNDS).doesNotHaveDuplicates();
-        assertThat(heardByC).hasSize(ROUNDS).doesNotHaveDuplicates();
+        assertThat(deliveredToB).hasSize(ROUNDS).doesNotHaveDuplicates();
+        assertThat(deliveredToC).hasSize(ROUNDS).doesNotHaveDuplicates();
     }
 
     @Test
-    void whenTheNameInUseFailsTheOtherOneIsTried() {
-        String proxy = talkers.startProxy("p", Talkers.patientOptions()).address();
-        FaultyWire wire = new FaultyWire(talkers.vertx, port(proxy));
-        FaultyWire other = new FaultyWire(talkers.vertx, port(proxy));
-        MessageNode a = talkers.start(
+    void failsOverToOtherAlias() {
+        String proxy = cluster.startProxy("p", Talkers.longTimeoutOptions()).address();
+        FaultyWire relay = new FaultyWire(cluster.vertx, port(proxy));
+        FaultyWire other = new FaultyWire(cluster.vertx, port(proxy));
+        MessageNode a = cluster.start(
                 "a",
-                Talkers.patientOptions().setProxies(List.of("127.0.0.1:" + wire.port(), "127.0.0.1:" + other.port())));
-        MessageNode b = talkers.start("b", Talkers.patientOptions().setProxies(List.of(proxy)));
-        List<String> heard = inbox(b);
+                Talkers.longTimeoutOptions()
+                        .setProxies(List.of("127.0.0.1:" + relay.port(), "127.0.0.1:" + other.port())));
+        MessageNode b = cluster.start("b", Talkers.longTimeoutOptions().setProxies(List.of(proxy)));
+        List<String> delivered = inbox(b);
         inbox(a);
-        talkers.awaitPeers(1);
-        talkForAWhile(a, b);
+        cluster.awaitPeers(1);
+        exchangeMessages(a, b);
 
-        wire.close();
+        relay.close();
         Waiting.result(a.direct("b", Buffer.buffer("one name is left")));
-        talkForAWhile(a, b);
+        exchangeMessages(a, b);
 
-        assertThat(heard).hasSize(2 * ROUNDS + 1);
-        assertThat(heard.get(ROUNDS)).isEqualTo("one name is left");
+        assertThat(delivered).hasSize(2 * ROUNDS + 1);
+        assertThat(delivered.get(ROUNDS)).isEqualTo("one name is left");
     }
 
     @Test
-    void aProxyThatOthersNameDifferentlyFindsThatItIsThatItself() {
-        String proxy = talkers.startProxy("p", Talkers.patientOptions()).address();
-        FaultyWire wire = new FaultyWire(talkers.vertx, port(proxy));
-        MessageNode a = talkers.start("a", Talkers.patientOptions().setProxies(List.of("127.0.0.1:" + wire.port())));
-        MessageNode b = talkers.start("b", Talkers.patientOptions().setProxies(List.of("localhost:" + port(proxy))));
+    void proxyRecognizesItsOwnAliases() {
+        String proxy = cluster.startProxy("p", Talkers.longTimeoutOptions()).address();
+        FaultyWire relay = new FaultyWire(cluster.vertx, port(proxy));
+        MessageNode a =
+                cluster.start("a", Talkers.longTimeoutOptions().setProxies(List.of("127.0.0.1:" + relay.port())));
+        MessageNode b =
+                cluster.start("b", Talkers.longTimeoutOptions().setProxies(List.of("localhost:" + port(proxy))));
         inbox(a);
         inbox(b);
-        talkers.awaitPeers(1);
-        int whileJoining = wire.connections(); // refused until gossip has brought the keys
+        cluster.awaitPeers(1);
+        int whileJoining = relay.connections(); // rejected until gossip has spread the advertisements
 
-        talkForAWhile(a, b);
+        exchangeMessages(a, b);
 
-        assertThat(wire.connections() - whileJoining)
+        assertThat(relay.connections() - whileJoining)
                 .as("of a, and of the proxy once")
                 .isLessThanOrEqualTo(2);
     }
 
     private static final int ROUNDS = 40;
 
-    // Each round waits for the other side; together they last longer than many reconnections.
-    private void talkForAWhile(MessageNode a, MessageNode b) {
+    // The rounds together last much longer than a reconnection, so a reconnect loop would show in the count.
+    private void exchangeMessages(MessageNode a, MessageNode b) {
         AtomicInteger rounds = new AtomicInteger();
         List<Future<?>> sent = Collections.synchronizedList(new ArrayList<>());
-        talkers.vertx.setPeriodic(Duration.ofMillis(40).toMillis(), timer -> {
+        cluster.vertx.setPeriodic(Duration.ofMillis(40).toMillis(), timer -> {
             int round = rounds.getAndIncrement();
             if (round < ROUNDS) {
                 sent.add(a.direct(nodeId(b), Buffer.buffer("" + round)));
                 sent.add(b.direct(nodeId(a), Buffer.buffer("" + round)));
             } else {
-                talkers.vertx.cancelTimer(timer);
+                cluster.vertx.cancelTimer(timer);
             }
         });
         Waiting.until(() -> rounds.get() > ROUNDS, () -> rounds + " rounds");
@@ -128,16 +133,10 @@ class TwoNamesIT {
     }
 
     private String nodeId(MessageNode node) {
-        return talkers.name(node);
+        return cluster.name(node);
     }
 
     private static int port(String address) {
         return HostPort.parse("proxy", address).port();
-    }
-
-    private static List<String> inbox(MessageNode node) {
-        List<String> heard = Collections.synchronizedList(new ArrayList<>());
-        node.incoming().handler(message -> heard.add(message.payload().toString()));
-        return heard;
     }
 }

@@ -29,13 +29,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A peer that sends and sends, and does not read what is confirmed to it. */
+/** Tests a peer that keeps sending and does not read its acknowledgements. */
 class UnreadConfirmationsIT {
     private static final PeerId SELF = new PeerId("self", 1, 1);
     private static final PeerId PEER = new PeerId("peer", 1, 1);
     private static final int KERNEL_BYTES = 8 << 10;
 
-    /** The most that is kept for one connection, its buffers in the kernel included. */
+    /** The limit on buffered bytes for one connection, including kernel buffers. */
     private static final long LIMIT_BYTES = 1 << 20;
 
     private final Vertx vertx = Vertx.vertx();
@@ -49,7 +49,7 @@ class UnreadConfirmationsIT {
     }
 
     @Test
-    void isReadNoFurtherUntilItReadsAndLosesNothing() throws IOException, FrameException {
+    void pausesPeerUntilItReadsAcknowledgements() throws IOException, FrameException {
         Context context = vertx.getOrCreateContext();
         int port = Waiting.result(listen(context)).actualPort();
         try (Socket peer = new Socket()) {
@@ -64,7 +64,7 @@ class UnreadConfirmationsIT {
 
             Waiting.until(() -> !isReading(context, connection), () -> written + " messages, and none too many");
             long received = counters.sum(Count.DATA_RECEIVED);
-            stop.complete(null); // what is written already is read in the end
+            stop.complete(null); // everything already written must still be received
             long bytes = readUntilConfirmed(peer.getInputStream(), received);
 
             System.out.println("UnreadConfirmationsIT: " + bytes + " bytes of " + received + " confirmations waited");
@@ -116,7 +116,7 @@ class UnreadConfirmationsIT {
     private final FrameReader reader = new FrameReader();
     private long confirmed;
 
-    /** How many bytes came until as many messages as that are confirmed, each once and in order. */
+    /** Reads until the given number of messages is acknowledged, each once and in order. Returns the bytes read. */
     private long readUntilConfirmed(InputStream in, long messages) throws IOException, FrameException {
         byte[] piece = new byte[1 << 12];
         long bytes = 0;

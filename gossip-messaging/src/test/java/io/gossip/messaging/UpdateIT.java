@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import static io.gossip.messaging.Talkers.inbox;
+import static io.gossip.messaging.Talkers.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.ClusterView;
@@ -20,7 +22,6 @@ import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -31,21 +32,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UpdateIT {
-    private final Talkers talkers = new Talkers();
+    private final Talkers cluster = new Talkers();
 
     @AfterEach
     void close() {
-        talkers.close();
+        cluster.close();
     }
 
     @Test
-    void aMemberMovesBehindAProxyWhileMessagesAreOnTheirWay() {
-        String proxy = talkers.startProxy("p").address();
-        MessageNode a = talkers.start("a");
-        MessageNode b = talkers.start("b");
-        List<String> heardByA = inbox(a);
-        List<String> heardByB = inbox(b);
-        talkers.awaitPeers(1);
+    void switchesToProxyWithMessagesInFlight() {
+        String proxy = cluster.startProxy("p").address();
+        MessageNode a = cluster.start("a");
+        MessageNode b = cluster.start("b");
+        List<String> deliveredToA = inbox(a);
+        List<String> deliveredToB = inbox(b);
+        cluster.awaitPeers(1);
         List<Future<?>> sent = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
             sent.add(a.direct("b", Buffer.buffer("" + i)));
@@ -62,18 +63,18 @@ class UpdateIT {
 
         assertThat(update.applied()).containsExactly("messaging.proxies");
         assertThat(update.needRestart()).containsExactly("messaging.listenAddress");
-        assertThat(heardByB).containsExactlyElementsOf(numbers(1_000));
-        assertThat(heardByA).containsExactly("from behind");
+        assertThat(deliveredToB).containsExactlyElementsOf(numbers(1_000));
+        assertThat(deliveredToA).containsExactly("from behind");
     }
 
     @Test
-    void aProxyIsConfiguredAnewWhileItWorks() {
+    void reconfiguresRunningProxy() {
         InMemoryNetwork network = new InMemoryNetwork(new Random(1));
         GossipOptions gossip = new GossipOptions()
                 .setAddressPrefix("p")
                 .setNode(new GossipNodeOptions().setNodeId("p").setListenAddress("127.0.0.1:1"));
         MessageProxy proxy = Waiting.result(MessageProxy.start(
-                talkers.vertx, new MessageNodeOptions(gossip, Talkers.options()), network.transport(), null));
+                cluster.vertx, new MessageNodeOptions(gossip, Talkers.options()), network.transport(), null));
         GossipOptions wanted = new GossipOptions(gossip);
         wanted.getNode().setGossipIntervalMillis(77);
 
@@ -89,8 +90,8 @@ class UpdateIT {
     }
 
     @Test
-    void aConfigurationIsSplitIntoItsHalves() {
-        Vertx vertx = talkers.vertx;
+    void appliesGossipAndMessagingOptions() {
+        Vertx vertx = cluster.vertx;
         GossipOptions gossip = new GossipOptions()
                 .setNode(new GossipNodeOptions().setNodeId("n").setListenAddress("127.0.0.1:" + FreePorts.next()))
                 .setInitialKeyValues(Map.of("color", "red"));
@@ -124,13 +125,13 @@ class UpdateIT {
     }
 
     @Test
-    void aConfigurationOfWhichAPartIsRefusedChangesNothing() {
+    void partlyInvalidConfigurationChangesNothing() {
         GossipOptions gossip = new GossipOptions()
                 .setNode(new GossipNodeOptions().setNodeId("n").setListenAddress("127.0.0.1:" + FreePorts.next()))
                 .setInitialKeyValues(Map.of("color", "red"));
         MessageNode node =
-                Waiting.result(MessageNode.start(talkers.vertx, new MessageNodeOptions(gossip, Talkers.options())));
-        GossipService service = GossipService.create(talkers.vertx, "gossip");
+                Waiting.result(MessageNode.start(cluster.vertx, new MessageNodeOptions(gossip, Talkers.options())));
+        GossipService service = GossipService.create(cluster.vertx, "gossip");
         Waiting.result(service.set("color", "painted since"));
         String advertisement = advertisement(service);
 
@@ -155,13 +156,13 @@ class UpdateIT {
     }
 
     @Test
-    void unreadableCertificatesTakeTheGossipHalfBackAsWell(@TempDir Path folder) {
+    void unreadableCertificatesLeaveGossipOptionsUnchanged(@TempDir Path folder) {
         MessagingTls files = new Authority(folder).issue("n", "n");
         GossipOptions gossip = new GossipOptions()
                 .setNode(new GossipNodeOptions().setNodeId("n").setListenAddress("127.0.0.1:" + FreePorts.next()));
         MessageNode node = Waiting.result(MessageNode.start(
-                talkers.vertx, new MessageNodeOptions(gossip, Talkers.options().setTls(files))));
-        GossipService service = GossipService.create(talkers.vertx, "gossip");
+                cluster.vertx, new MessageNodeOptions(gossip, Talkers.options().setTls(files))));
+        GossipService service = GossipService.create(cluster.vertx, "gossip");
 
         Throwable failure = Waiting.failure(node.update(new MessageNodeOptions(
                 new GossipOptions(gossip)
@@ -176,16 +177,16 @@ class UpdateIT {
     }
 
     @Test
-    void updatesFollowOneAnotherOnTheEventLoopOfTheTalkAndAFailureOfTheGossipTakesBothHalvesBack() {
+    void serializesUpdatesAndRollsBackWhenGossipFails() {
         GossipOptions gossip = new GossipOptions()
                 .setNode(new GossipNodeOptions().setNodeId("n").setListenAddress("127.0.0.1:" + FreePorts.next()));
         FailingGossip verticle = new FailingGossip(gossip, "blue");
         MessageNode node = Waiting.result(MessageNode.start(
-                talkers.vertx, new MessageNodeOptions(gossip, Talkers.options()), Metering.NONE, verticle));
+                cluster.vertx, new MessageNodeOptions(gossip, Talkers.options()), Metering.NONE, verticle));
 
-        Future<ConfigurationUpdate> first = node.update(painted(gossip, "red", 9));
-        Future<ConfigurationUpdate> refused = node.update(painted(gossip, "blue", 8));
-        Future<ConfigurationUpdate> last = node.update(painted(gossip, "red", 9));
+        Future<ConfigurationUpdate> first = node.update(withColor(gossip, "red", 9));
+        Future<ConfigurationUpdate> refused = node.update(withColor(gossip, "blue", 8));
+        Future<ConfigurationUpdate> last = node.update(withColor(gossip, "red", 9));
 
         assertThat(Waiting.result(first).applied())
                 .containsExactly("gossip.initialKeyValues", "messaging.resendDelayMillis");
@@ -201,13 +202,16 @@ class UpdateIT {
         Waiting.result(node.close());
     }
 
-    private static MessageNodeOptions painted(GossipOptions gossip, String color, int resendSeconds) {
+    private static MessageNodeOptions withColor(GossipOptions gossip, String color, int resendSeconds) {
         return new MessageNodeOptions(
                 new GossipOptions(gossip).setInitialKeyValues(Map.of("color", color)),
                 Talkers.options().setResendDelay(Duration.ofSeconds(resendSeconds)));
     }
 
-    /** Foresees nothing of what it refuses, and notes where it was asked to foresee it. */
+    /**
+     * A verticle that accepts a configuration in the preview and then rejects it. It records the context of each
+     * preview.
+     */
     private static final class FailingGossip extends GossipVerticle {
         final List<@Nullable Context> contexts = new CopyOnWriteArrayList<>();
         private final String refusedColor;
@@ -242,19 +246,5 @@ class UpdateIT {
                 .member("n")
                 .flatMap(member -> member.value(Advertisement.KEY))
                 .orElseThrow();
-    }
-
-    private static List<String> inbox(MessageNode node) {
-        List<String> heard = Collections.synchronizedList(new ArrayList<>());
-        node.incoming().handler(message -> heard.add(message.payload().toString()));
-        return heard;
-    }
-
-    private static List<String> numbers(int count) {
-        List<String> numbers = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            numbers.add("" + i);
-        }
-        return numbers;
     }
 }

@@ -5,32 +5,32 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** One unit on a connection between members. */
+/** The unit of data on a messaging connection. */
 public sealed interface Frame {
     /**
-     * The first frame in each direction: who speaks.
+     * The first frame in each direction, which identifies its sender.
      *
-     * @param role what the speaker is to the listener
-     * @param clusterId the cluster it belongs to; another one is refused
-     * @param peer who it is
+     * @param role the role of the sender on this connection
+     * @param clusterId the cluster of the sender; the receiver rejects any cluster but its own
+     * @param peer the id of the sender
      */
     record Hello(Role role, String clusterId, PeerId peer) implements Frame {}
 
     /**
-     * A message of an application.
+     * An application message.
      *
-     * @param source who sent it first
-     * @param target whom this copy is for; null for all
-     * @param isBroadcast whether the message is for all, even if this copy is for one
-     * @param sequence number of the message among all that its source sends, from 1
-     * @param previous sequence of the message to the same receiver that comes right before this one: who has not got it takes
-     *     this one not either. 0 if there is none to wait for
-     * @param kind whether a reply is expected, or this is one
-     * @param replyTo for a reply: the sequence of the request; otherwise 0
-     * @param hops how many proxies have passed it on, 0 to 255
-     * @param subscribersOnly whether a proxy passes a broadcast on only to its subscribers and to other proxies, since
-     *     its source reaches everybody else by itself
-     * @param payload what the application said; not copied
+     * @param source the original sender
+     * @param target the receiver of this copy, or null for all members
+     * @param isBroadcast whether the message is a broadcast, even if this copy has a target
+     * @param sequence the sequence number among all messages of the source, starting at 1
+     * @param previous the sequence number of the preceding message to the same receiver, or 0 if there is none. A
+     *     receiver that has not accepted the predecessor drops this frame
+     * @param kind whether this is a plain message, a request or a reply
+     * @param replyTo the sequence number of the request if this is a reply, and 0 otherwise
+     * @param hops the number of proxies that have forwarded it, from 0 to 255
+     * @param subscribersOnly whether a proxy forwards this broadcast only to its subscribers and to other proxies,
+     *     because the source reaches all other members directly
+     * @param payload the application data, which is not copied
      */
     record Data(
             PeerId source,
@@ -45,37 +45,37 @@ public sealed interface Frame {
             Buffer payload)
             implements Frame {
         /**
-         * Checks that it is for somebody.
+         * Validates the target.
          *
-         * @throws IllegalArgumentException if a message for one names nobody
+         * @throws IllegalArgumentException if the message has no target and is not a broadcast
          */
         public Data {
             if (target == null && !isBroadcast) {
-                throw new IllegalArgumentException("a message is for one or for all");
+                throw new IllegalArgumentException("A message that is not a broadcast must have a target");
             }
         }
 
-        /** {@return the same message, passed on once more} */
+        /** {@return a copy of this message with the hop count increased by one} */
         public Data passedOn() {
             return new Data(
                     source, target, isBroadcast, sequence, previous, kind, replyTo, hops + 1, subscribersOnly, payload);
         }
 
         @Override
-        public String toString() { // a payload may be large, and not for logs
+        public String toString() { // omits the payload, which may be large or confidential
             return "Data[" + source + " -> " + (target == null ? "all" : target) + " #"
                     + Long.toUnsignedString(sequence) + " " + kind + " hops=" + hops + " payload=" + payload.length()
                     + " bytes]";
         }
     }
 
-    /** What a message asks of its receiver. */
+    /** The part that a message plays in request-response. */
     enum Kind {
-        /** Nothing. */
+        /** A message that expects no reply. */
         PLAIN(0),
-        /** A reply. */
+        /** A message that expects a reply. */
         REQUEST(1),
-        /** Nothing: it is the reply to a request. */
+        /** The reply to a request. */
         REPLY(2);
 
         private final int code;
@@ -84,23 +84,23 @@ public sealed interface Frame {
             this.code = code;
         }
 
-        /** {@return its number on the wire} */
+        /** {@return the code on the wire} */
         int code() {
             return code;
         }
     }
 
     /**
-     * Says that messages were handed to the application.
+     * An acknowledgement that messages were delivered to the application.
      *
-     * @param receiver who received them
-     * @param sender whose messages they are; the acknowledgement travels back to it
-     * @param hops how many proxies have passed it on, 0 to 255
-     * @param sequences of the messages, 0 to {@value FrameCodec#MAX_ACKED}; not copied. None: messages were missed, all that
-     *     are unconfirmed are to be sent again
+     * @param receiver the member that received the messages
+     * @param sender the member that sent them, to which this frame travels
+     * @param hops the number of proxies that have forwarded it, from 0 to 255
+     * @param sequences up to {@value FrameCodec#MAX_ACKED} sequence numbers, which are not copied. An empty array
+     *     reports a gap and requests the retransmission of all unacknowledged messages
      */
     record Ack(PeerId receiver, PeerId sender, int hops, long[] sequences) implements Frame {
-        /** {@return the same acknowledgement, passed on once more} */
+        /** {@return a copy of this acknowledgement with the hop count increased by one} */
         public Ack passedOn() {
             return new Ack(receiver, sender, hops + 1, sequences);
         }
@@ -125,13 +125,13 @@ public sealed interface Frame {
         }
     }
 
-    /** A sign of life, sent when there was nothing else to say; also while the speaker reads nothing. */
+    /** A keep-alive frame. It is sent on an idle connection, even while its sender has paused reading. */
     record Alive() implements Frame {}
 
     /**
-     * The last frame before a connection is closed on purpose.
+     * The last frame before a connection is closed deliberately.
      *
-     * @param reason why, one line for a log
+     * @param reason the reason, as one line for the log
      */
     record Goodbye(String reason) implements Frame {}
 }

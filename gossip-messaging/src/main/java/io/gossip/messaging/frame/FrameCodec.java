@@ -13,25 +13,28 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frames and their bytes, as docs/guides/direct-messages.md lays them out. All numbers are big-endian.
+ * Encodes and decodes frames in the format that docs/guides/direct-messages.md specifies. All numbers are big-endian.
  *
- * <p>{@link #decode} is total: it gives a frame or a {@link FrameException}, and allocates no more than the bytes it was
- * given.
+ * <p>{@link #decode} is safe for untrusted input. It returns a frame or throws {@link FrameException}, and its
+ * allocations are bounded by the size of its input.
  */
 public final class FrameCodec {
-    /** Version of this layout; a hello of another version is refused. */
+    /** The version of the wire format. A hello with another version is rejected. */
     public static final int VERSION = 1;
 
-    /** Most messages that one acknowledgement names. */
+    /** The maximum number of sequence numbers in one acknowledgement. */
     public static final int MAX_ACKED = 1024;
 
-    /** Most bytes of a frame besides a payload: type, flags, hops, two peers of the longest node id, three numbers. */
+    /**
+     * The maximum size of a frame without its payload, in bytes: type, flags, hops, two peers with the longest node id,
+     * and three numbers.
+     */
     public static final int MAX_OVERHEAD = 1 + 1 + 1 + 2 * (2 + 1024 + 2 * 8) + 3 * 8;
 
-    /** Fewest bytes of a message besides its payload. */
+    /** The overhead in bytes that is charged for each message in addition to its payload. */
     public static final int MIN_DATA_BYTES = 64;
 
-    /** Bytes of the length in front of each frame. */
+    /** The size of the length prefix of each frame, in bytes. */
     public static final int LENGTH_BYTES = 4;
 
     static final int MAGIC = 0x474d5347; // "GMSG"
@@ -45,7 +48,7 @@ public final class FrameCodec {
     private static final int SUBSCRIBERS_ONLY = 2;
     private static final int KIND_SHIFT = 2;
     private static final int KIND_MASK = 0b11;
-    private static final int TARGETED = 16; // only in a broadcast; other messages always are
+    private static final int TARGETED = 16; // set only in broadcasts; other messages always have a target
     private static final int KNOWN_FLAGS = 0b11111;
     static final int MAX_NODE_ID_BYTES = 1024;
     private static final int MAX_TEXT_BYTES = 1024;
@@ -56,20 +59,20 @@ public final class FrameCodec {
     private FrameCodec() {}
 
     /**
-     * Tells whether frames can name a member.
+     * Checks whether a node id can be encoded in a frame.
      *
-     * @return whether it is well-formed and at most 1,024 bytes of UTF-8
+     * @return whether it is well-formed and at most 1,024 bytes long in UTF-8
      */
     public static boolean canName(String nodeId) {
         return Utf8.isWellFormed(nodeId) && Utf8.length(nodeId) <= MAX_NODE_ID_BYTES;
     }
 
     /**
-     * Writes a frame with its length in front.
+     * Encodes a frame with its length prefix.
      *
-     * @param frame what to say
-     * @return a fresh buffer
-     * @throws IllegalArgumentException if a text in it is longer than the layout allows
+     * @param frame the frame to encode
+     * @return a new buffer
+     * @throws IllegalArgumentException if a field exceeds the limits of the format
      */
     public static Buffer encode(Frame frame) {
         Buffer bytes = Buffer.buffer(initialBytes(frame));
@@ -78,11 +81,11 @@ public final class FrameCodec {
     }
 
     /**
-     * Writes a frame with its length in front behind what is there.
+     * Appends a frame with its length prefix to a buffer.
      *
-     * @param frame what to say
-     * @throws IllegalArgumentException if a text in it is longer than the layout allows; what is behind the former end is then
-     *     no frame
+     * @param frame the frame to encode
+     * @throws IllegalArgumentException if a field exceeds the limits of the format; the buffer then ends with an
+     *     incomplete frame
      */
     public static void append(Frame frame, Buffer bytes) {
         int start = bytes.length();
@@ -105,7 +108,7 @@ public final class FrameCodec {
         bytes.setInt(start, bytes.length() - start - LENGTH_BYTES);
     }
 
-    /** Writes all of a message but its payload, which has to follow; else as {@link #append}. */
+    /** Like {@link #append}, but omits the payload, which the caller must write next. */
     public static void appendHead(Data data, Buffer bytes) {
         int start = bytes.length();
         writeHead(data, bytes.appendInt(0));
@@ -114,11 +117,11 @@ public final class FrameCodec {
     }
 
     /**
-     * Reads a frame.
+     * Decodes a frame.
      *
-     * @param bytes one frame without its length; the payload of a message may share them
-     * @return what was said
-     * @throws FrameException if the bytes are no frame
+     * @param bytes one frame without its length prefix; the payload of the result may share this buffer
+     * @return the frame
+     * @throws FrameException if the bytes are not a valid frame
      */
     public static Frame decode(Buffer bytes) throws FrameException {
         return decode(new FrameCursor(bytes, 0, bytes.length(), new KnownPeers()));
@@ -178,7 +181,7 @@ public final class FrameCodec {
         int count = ack.sequences().length;
         if (count > MAX_ACKED) {
             throw new IllegalArgumentException(
-                    "an acknowledgement names at most " + MAX_ACKED + " messages, not " + count);
+                    "An acknowledgement can hold at most " + MAX_ACKED + " sequence numbers, but has " + count);
         }
         writeByte(bytes, ACK);
         writeByte(bytes, ack.hops());
@@ -192,7 +195,7 @@ public final class FrameCodec {
 
     private static void writeByte(Buffer bytes, int value) {
         if (value < 0 || value > MAX_HOPS) {
-            throw new IllegalArgumentException("not a byte: " + value);
+            throw new IllegalArgumentException("A one-byte field must be 0 to 255, but was " + value);
         }
         bytes.appendByte((byte) value);
     }
@@ -203,11 +206,11 @@ public final class FrameCodec {
         bytes.appendLong(peer.run());
     }
 
-    private static void writeText(Buffer bytes, String text, int mostBytes) {
+    private static void writeText(Buffer bytes, String text, int maxBytes) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        if (utf8.length > mostBytes || !Utf8.isWellFormed(text)) {
+        if (utf8.length > maxBytes || !Utf8.isWellFormed(text)) {
             throw new IllegalArgumentException(
-                    "text must be well-formed and at most " + mostBytes + " bytes of UTF-8, was " + utf8.length);
+                    "text must be well-formed and at most " + maxBytes + " bytes of UTF-8, was " + utf8.length);
         }
         bytes.appendUnsignedShort(utf8.length).appendBytes(utf8);
     }

@@ -6,17 +6,17 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Reads a frame from its first byte to its last, and never past it. */
+/** A bounds-checked reader for the fields of one frame. */
 final class FrameCursor {
     private final Buffer bytes;
     private final int end;
     private final KnownPeers peers;
-    private int at;
+    private int position;
 
-    /** At the first byte of a frame that lies in a buffer from one place up to another, exclusive. */
+    /** Creates a cursor over the bytes from {@code from}, inclusive, to {@code end}, exclusive. */
     FrameCursor(Buffer bytes, int from, int end, KnownPeers peers) {
         this.bytes = bytes;
-        this.at = from;
+        this.position = from;
         this.end = end;
         this.peers = peers;
     }
@@ -37,8 +37,8 @@ final class FrameCursor {
         return bytes.getLong(advance(Long.BYTES));
     }
 
-    String readText(int mostBytes) throws FrameException {
-        int length = readLength(mostBytes);
+    String readText(int maxBytes) throws FrameException {
+        int length = readLength(maxBytes);
         int from = advance(length);
         return text(bytes.getBytes(from, from + length));
     }
@@ -54,33 +54,33 @@ final class FrameCursor {
         }
         byte[] nodeId = bytes.getBytes(from, from + length);
         PeerId peer = new PeerId(text(nodeId), generation, run);
-        peers.remember(nodeId, peer);
+        peers.put(nodeId, peer);
         return peer;
     }
 
-    // A short piece of a large buffer is copied: who keeps it must not keep everything.
+    // A small part of a large buffer is copied, so that retaining it does not retain the whole buffer.
     Buffer readRest() {
-        int from = at;
-        at = end;
+        int from = position;
+        position = end;
         return 2 * (end - from) >= bytes.length() ? bytes.slice(from, end) : bytes.getBuffer(from, end);
     }
 
     void expect(int count) throws FrameException {
-        if (end - at < count) {
+        if (end - position < count) {
             throw new FrameException("the frame ends too early");
         }
     }
 
     void expectEnd() throws FrameException {
-        if (at != end) {
-            throw new FrameException((end - at) + " bytes too many in the frame");
+        if (position != end) {
+            throw new FrameException((end - position) + " bytes too many in the frame");
         }
     }
 
-    private int readLength(int mostBytes) throws FrameException {
+    private int readLength(int maxBytes) throws FrameException {
         int length = readUnsignedShort();
-        if (length > mostBytes) {
-            throw new FrameException("a text of " + length + " bytes, at most " + mostBytes + " are allowed");
+        if (length > maxBytes) {
+            throw new FrameException("a text of " + length + " bytes, at most " + maxBytes + " are allowed");
         }
         return length;
     }
@@ -98,8 +98,8 @@ final class FrameCursor {
 
     private int advance(int count) throws FrameException {
         expect(count);
-        int from = at;
-        at += count;
+        int from = position;
+        position += count;
         return from;
     }
 }

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.frame;
 
-/** A connection carried bytes that are no frame. The connection cannot be read any further. */
+/** Signals that a connection carried a malformed frame. No more frames can be read from that connection. */
 public final class FrameException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** What is wrong. */
+    /** The description of the problem. */
     private final String reason;
 
     FrameException(String reason) {
-        super(reason, null, false, false); // one per hostile connection: a stack trace would only cost
+        super(reason, null, false, false); // caused by remote input, so a stack trace would be wasted
         this.reason = reason;
     }
 
-    /** {@return what is wrong with the bytes, one line} */
+    /** {@return a one-line description of the problem} */
     public String reason() {
         return reason;
     }

@@ -5,58 +5,57 @@ import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the bytes of a connection into frames, wherever the network cut them. Keeps what came of a frame until the rest is there, and
- * allocates nothing for what did not come.
+ * Splits the byte stream of a connection into frames, regardless of how the network segmented it. It buffers a partial
+ * frame until the rest arrives, and allocates nothing for bytes that were only announced.
  *
- * <p>Confined to one thread.
+ * <p>Not thread-safe.
  */
 public final class FrameReader {
     private final KnownPeers peers = new KnownPeers();
-    private @Nullable Buffer unread; // from `at` on
-    private int at;
-    private boolean grows; // whether more may be written behind it
-    private @Nullable Buffer following; // behind what is unread, from `followingAt` on
-    private int followingAt;
+    private @Nullable Buffer unread; // unread from position on
+    private int position;
+    private boolean appendable; // whether this reader owns the buffer and may append to it
+    private @Nullable Buffer following; // follows the unread bytes, from followingPosition on
+    private int followingPosition;
 
-    /** A reader that was given nothing yet. */
+    /** Creates an empty reader. */
     public FrameReader() {}
 
-    /** Takes bytes that came (not copied, must not change any more). */
+    /** Adds received bytes. The buffer is not copied and must not be modified afterwards. */
     public void add(Buffer bytes) {
-        Buffer former = unread;
-        if (former == null) {
+        Buffer previous = unread;
+        if (previous == null) {
             unread = bytes;
-            at = 0;
-            grows = false;
+            position = 0;
+            appendable = false;
             return;
         }
         if (following != null) {
-            former = append(former, following, followingAt, following.length());
+            previous = append(previous, following, followingPosition, following.length());
             following = null;
         }
-        // Only the end of a frame that was cut is copied to its beginning: the frames behind it are read where they
-        // are.
-        long missing = missingBytes(former);
+        // Copy only the bytes that complete a partial frame. The frames after it are read in place.
+        long missing = missingBytes(previous);
         if (missing > 0 && missing < bytes.length()) {
             following = bytes;
-            followingAt = (int) missing;
+            followingPosition = (int) missing;
         }
-        unread = append(former, bytes, 0, following == null ? bytes.length() : followingAt);
+        unread = append(previous, bytes, 0, following == null ? bytes.length() : followingPosition);
     }
 
-    /** Of the first unread frame; 0 or less if none are, or if that is not known yet. */
+    /** Returns how many bytes the first unread frame lacks; 0 or less if it is complete or its length is unknown. */
     private long missingBytes(Buffer bytes) {
-        int behindLength = bytes.length() - at - FrameCodec.LENGTH_BYTES;
-        return behindLength < 0 ? 0 : bytes.getUnsignedInt(at) - behindLength;
+        int available = bytes.length() - position - FrameCodec.LENGTH_BYTES;
+        return available < 0 ? 0 : bytes.getUnsignedInt(position) - available;
     }
 
-    private Buffer append(Buffer former, Buffer bytes, int from, int end) {
-        Buffer target = former;
-        if (!grows || at > 0) {
-            int left = former.length() - at;
-            target = Buffer.buffer(left + end - from).appendBuffer(former, at, left);
-            at = 0;
-            grows = true;
+    private Buffer append(Buffer previous, Buffer bytes, int from, int end) {
+        Buffer target = previous;
+        if (!appendable || position > 0) {
+            int left = previous.length() - position;
+            target = Buffer.buffer(left + end - from).appendBuffer(previous, position, left);
+            position = 0;
+            appendable = true;
         }
         return target.appendBuffer(bytes, from, end - from);
     }
@@ -64,28 +63,28 @@ public final class FrameReader {
     /**
      * Reads the next frame.
      *
-     * @param mostBytes how long it may be, its length not counted
-     * @return the frame; null if it is not all there
-     * @throws FrameException if it is longer than allowed, or no frame; nothing may be read after that
+     * @param maxBytes the maximum size of the frame, without its length prefix
+     * @return the frame, or null if it is incomplete
+     * @throws FrameException if the frame is too long or malformed; the reader must not be used afterwards
      */
-    public @Nullable Frame next(int mostBytes) throws FrameException {
+    public @Nullable Frame next(int maxBytes) throws FrameException {
         Buffer bytes = unread;
-        if (bytes == null || bytes.length() - at < FrameCodec.LENGTH_BYTES) {
+        if (bytes == null || bytes.length() - position < FrameCodec.LENGTH_BYTES) {
             return null;
         }
-        long length = bytes.getUnsignedInt(at);
-        if (length == 0 || length > mostBytes) {
-            throw new FrameException("a frame of " + length + " bytes, at most " + mostBytes + " are allowed");
+        long length = bytes.getUnsignedInt(position);
+        if (length == 0 || length > maxBytes) {
+            throw new FrameException("a frame of " + length + " bytes, at most " + maxBytes + " are allowed");
         }
-        int from = at + FrameCodec.LENGTH_BYTES;
+        int from = position + FrameCodec.LENGTH_BYTES;
         if (bytes.length() - from < length) {
             return null;
         }
-        at = from + (int) length;
-        if (at == bytes.length()) {
+        position = from + (int) length;
+        if (position == bytes.length()) {
             unread = following;
-            at = followingAt;
-            grows = false;
+            position = followingPosition;
+            appendable = false;
             following = null;
         }
         return FrameCodec.decode(new FrameCursor(bytes, from, from + (int) length, peers));

@@ -5,19 +5,19 @@ import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises peers by their bytes. On one connection the same few are named with each message: they need not be made, and their
- * names hashed, again and again.
+ * A direct-mapped cache of decoded peer ids. The frames on one connection name the same few peers, so the cache avoids
+ * allocating and hashing their node ids for every message.
  *
- * <p>Keeps at most {@value #SLOTS} of them, with node ids of at most {@value #MAX_BYTES} bytes each. Confined to one thread.
+ * <p>It holds at most {@value #SLOTS} peers, whose node ids have at most {@value #MAX_BYTES} bytes. Not thread-safe.
  */
 final class KnownPeers {
     static final int SLOTS = 64; // a power of two
     static final int MAX_BYTES = 128;
 
-    private final @Nullable Known[] slots = new Known[SLOTS];
+    private final @Nullable Entry[] slots = new Entry[SLOTS];
 
-    private record Known(byte[] nodeId, PeerId peer) {
-        boolean is(Buffer bytes, int from, int length, long generation, long run) {
+    private record Entry(byte[] nodeId, PeerId peer) {
+        boolean matches(Buffer bytes, int from, int length, long generation, long run) {
             if (peer.generation() != generation || peer.run() != run || nodeId.length != length) {
                 return false;
             }
@@ -30,22 +30,22 @@ final class KnownPeers {
         }
     }
 
-    /** The peer with a node id whose bytes lie there, if it was seen lately; null otherwise. */
+    /** Returns the cached peer whose node id equals the given bytes, or null if there is none. */
     @Nullable
     PeerId find(Buffer bytes, int from, int length, long generation, long run) {
-        Known known = slots[slot(generation, run, length == 0 ? 0 : bytes.getByte(from + length - 1))];
-        return known != null && known.is(bytes, from, length, generation, run) ? known.peer : null;
+        Entry known = slots[slot(generation, run, length == 0 ? 0 : bytes.getByte(from + length - 1))];
+        return known != null && known.matches(bytes, from, length, generation, run) ? known.peer : null;
     }
 
-    /** Takes the place of whoever was there. */
-    void remember(byte[] nodeId, PeerId peer) {
+    /** Caches a peer, and evicts the previous entry of its slot. */
+    void put(byte[] nodeId, PeerId peer) {
         if (nodeId.length <= MAX_BYTES) {
             int last = nodeId.length == 0 ? 0 : nodeId[nodeId.length - 1];
-            slots[slot(peer.generation(), peer.run(), last)] = new Known(nodeId, peer);
+            slots[slot(peer.generation(), peer.run(), last)] = new Entry(nodeId, peer);
         }
     }
 
-    // Names that are numbered differ in the last byte, talks in their random run.
+    // Numbered node ids differ in their last byte, and sessions differ in their random run id.
     private static int slot(long generation, long run, int lastByte) {
         return (Long.hashCode(generation) * 31 + Long.hashCode(run) * 17 + lastByte) & (SLOTS - 1);
     }

@@ -4,19 +4,18 @@ package io.gossip.messaging.frame;
 import io.gossip.core.identity.NodeIdentity;
 
 /**
- * One run of one member as messages name it: an identity without its gossip address. A member that was started again
- * has the same node id and another generation; what was meant for the old run is never given to the new one.
+ * The id of a member in messages: its identity without the gossip address, plus its messaging session. A restarted
+ * member has the same node id but a new generation, and never receives messages that were sent to its predecessor.
  *
- * @param nodeId name of the member
- * @param generation unsigned 64-bit number that grows at each restart
- * @param run which of the talks that this member took up one after the other, a random number that it advertises; 0 for a
- *     proxy
+ * @param nodeId the name of the member
+ * @param generation an unsigned 64-bit number that increases with each restart
+ * @param run the random id of the messaging session, which lasts from start or join to close; 0 for a proxy
  */
 public record PeerId(String nodeId, long generation, long run) {
     /**
-     * One talk of a member.
+     * Creates the id of one messaging session of a member.
      *
-     * @return its node id, generation and run
+     * @return the node id and generation of the identity, with the given run
      */
     public static PeerId of(NodeIdentity identity, long run) {
         return new PeerId(identity.nodeId(), identity.generation(), run);

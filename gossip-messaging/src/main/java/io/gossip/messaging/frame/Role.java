@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.frame;
 
-/** What the one who says hello is to the one who hears it. */
+/** The role that a member announces in its hello. */
 public enum Role {
-    /** A member that sends its own messages and wants those of the one it called. */
+    /** A member that sends its own messages and reaches other members without this connection. */
     MEMBER(0),
-    /** A member whose whole traffic goes through the proxy it called. */
+    /** A member whose entire traffic goes through the proxy to which it connects. */
     SUBSCRIBER(1),
-    /** A proxy: passes on messages of others. */
+    /** A proxy, which forwards the messages of other members. */
     PROXY(2);
 
     private final int code;
@@ -16,7 +16,7 @@ public enum Role {
         this.code = code;
     }
 
-    /** {@return its number on the wire} */
+    /** {@return the code on the wire} */
     int code() {
         return code;
     }

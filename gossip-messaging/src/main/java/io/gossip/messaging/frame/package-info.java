@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What two members say to each other on one TCP connection: frames and their bytes, as docs/guides/direct-messages.md lays them out.
- * It knows no socket, no peer table and no queue.
+ * The wire format of a messaging connection: the frames and their encoding, as specified in
+ * docs/guides/direct-messages.md. This package does not depend on sockets, peers or queues.
  */
 @NullMarked
 package io.gossip.messaging.frame;

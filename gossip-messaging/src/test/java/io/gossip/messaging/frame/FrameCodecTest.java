@@ -28,28 +28,29 @@ class FrameCodecTest {
     private static final PeerId A = new PeerId("a", 1, 8);
     private static final PeerId B = new PeerId("b", 2, 0);
 
-    private static final Map<String, Frame> MEANINGS = new LinkedHashMap<>();
+    private static final Map<String, Frame> EXPECTED_FRAMES = new LinkedHashMap<>();
 
     static {
-        MEANINGS.put("hello-member", new Hello(Role.MEMBER, "default-cluster", A));
-        MEANINGS.put("hello-subscriber", new Hello(Role.SUBSCRIBER, "c", new PeerId("bärlin", -1, 0)));
-        MEANINGS.put("hello-proxy", new Hello(Role.PROXY, "", new PeerId("p", 7, 0)));
-        MEANINGS.put("data-direct", new Data(A, B, false, 3, 2, Kind.PLAIN, 0, 0, false, Buffer.buffer("hello")));
-        MEANINGS.put(
+        EXPECTED_FRAMES.put("hello-member", new Hello(Role.MEMBER, "default-cluster", A));
+        EXPECTED_FRAMES.put("hello-subscriber", new Hello(Role.SUBSCRIBER, "c", new PeerId("bärlin", -1, 0)));
+        EXPECTED_FRAMES.put("hello-proxy", new Hello(Role.PROXY, "", new PeerId("p", 7, 0)));
+        EXPECTED_FRAMES.put(
+                "data-direct", new Data(A, B, false, 3, 2, Kind.PLAIN, 0, 0, false, Buffer.buffer("hello")));
+        EXPECTED_FRAMES.put(
                 "data-broadcast", new Data(A, null, true, Long.MIN_VALUE, 0, Kind.PLAIN, 0, 0, false, Buffer.buffer()));
-        MEANINGS.put(
+        EXPECTED_FRAMES.put(
                 "data-broadcast-for-subscribers",
                 new Data(A, null, true, 5, 0, Kind.PLAIN, 0, 2, true, Buffer.buffer(new byte[] {0, -1})));
-        MEANINGS.put(
+        EXPECTED_FRAMES.put(
                 "data-broadcast-for-one", new Data(A, B, true, 6, 5, Kind.PLAIN, 0, 0, true, Buffer.buffer("all")));
-        MEANINGS.put("data-request", new Data(A, B, false, 6, 2, Kind.REQUEST, 0, 0, false, Buffer.buffer("?")));
-        MEANINGS.put(
+        EXPECTED_FRAMES.put("data-request", new Data(A, B, false, 6, 2, Kind.REQUEST, 0, 0, false, Buffer.buffer("?")));
+        EXPECTED_FRAMES.put(
                 "data-request-to-all", new Data(A, null, true, 6, 0, Kind.REQUEST, 0, 0, false, Buffer.buffer("?")));
-        MEANINGS.put("data-reply", new Data(B, A, false, 9, 2, Kind.REPLY, 6, 1, false, Buffer.buffer("!")));
-        MEANINGS.put("ack", new Ack(B, A, 0, new long[] {3, 4}));
-        MEANINGS.put("ack-of-nothing", new Ack(B, A, 1, new long[0]));
-        MEANINGS.put("alive", new Alive());
-        MEANINGS.put("goodbye", new Goodbye("the member was closed"));
+        EXPECTED_FRAMES.put("data-reply", new Data(B, A, false, 9, 2, Kind.REPLY, 6, 1, false, Buffer.buffer("!")));
+        EXPECTED_FRAMES.put("ack", new Ack(B, A, 0, new long[] {3, 4}));
+        EXPECTED_FRAMES.put("ack-of-nothing", new Ack(B, A, 1, new long[0]));
+        EXPECTED_FRAMES.put("alive", new Alive());
+        EXPECTED_FRAMES.put("goodbye", new Goodbye("the member was closed"));
     }
 
     static Stream<Map.Entry<String, String>> vectors() throws IOException {
@@ -64,23 +65,23 @@ class FrameCodecTest {
 
     @ParameterizedTest
     @MethodSource("vectors")
-    void eachVectorMeansWhatItShouldAndIsWrittenTheSame(Map.Entry<String, String> vector) throws FrameException {
+    void decodesAndEncodesEachVector(Map.Entry<String, String> vector) throws FrameException {
         Buffer bytes = Buffer.buffer(HexFormat.of().parseHex(vector.getValue()));
-        Frame meaning = Objects.requireNonNull(MEANINGS.get(vector.getKey()), vector.getKey());
+        Frame expected = Objects.requireNonNull(EXPECTED_FRAMES.get(vector.getKey()), vector.getKey());
 
         assertThat(bytes.getInt(0)).isEqualTo(bytes.length() - FrameCodec.LENGTH_BYTES);
-        assertThat(FrameCodec.decode(body(bytes))).isEqualTo(meaning);
-        assertThat(FrameCodec.encode(meaning)).isEqualTo(bytes);
+        assertThat(FrameCodec.decode(body(bytes))).isEqualTo(expected);
+        assertThat(FrameCodec.encode(expected)).isEqualTo(bytes);
     }
 
     @Test
-    void everyMeaningHasAVector() throws IOException {
-        assertThat(vectors().map(Map.Entry::getKey)).containsExactlyInAnyOrderElementsOf(MEANINGS.keySet());
+    void everyExpectedFrameHasVector() throws IOException {
+        assertThat(vectors().map(Map.Entry::getKey)).containsExactlyInAnyOrderElementsOf(EXPECTED_FRAMES.keySet());
     }
 
     @ParameterizedTest
     @MethodSource("vectors")
-    void noFrameMayEndEarly(Map.Entry<String, String> vector) {
+    void rejectsTruncatedFrames(Map.Entry<String, String> vector) {
         Buffer bytes = body(Buffer.buffer(HexFormat.of().parseHex(vector.getValue())));
         int fixed = bytes.length() - payloadBytes(vector.getKey());
         for (int length = 0; length < fixed; length++) {
@@ -92,14 +93,14 @@ class FrameCodecTest {
     }
 
     @Test
-    void refusesBytesBehindTheEnd() {
+    void rejectsTrailingBytes() {
         Buffer bytes = body(FrameCodec.encode(new Alive())).appendByte((byte) 0);
 
         assertThatThrownBy(() -> FrameCodec.decode(bytes)).hasMessageContaining("1 bytes too many");
     }
 
     @Test
-    void randomBytesNeverDoMoreThanBeRefused() {
+    void decodesOrRejectsRandomBytes() {
         long randomSeed = new Random().nextLong();
         Random random = new Random(randomSeed);
         for (int i = 0; i < 200_000; i++) {
@@ -120,7 +121,7 @@ class FrameCodecTest {
     }
 
     @Test
-    void refusesToWriteWhatNobodyCouldRead() {
+    void rejectsFramesThatExceedFormatLimits() {
         PeerId long1 = new PeerId("x".repeat(1_025), 1, 0);
 
         assertThatThrownBy(() -> FrameCodec.encode(new Hello(Role.MEMBER, "c", long1)))
@@ -131,7 +132,7 @@ class FrameCodecTest {
     }
 
     @Test
-    void tellsWhomFramesCanName() {
+    void checksWhetherNodeIdIsEncodable() {
         assertThat(FrameCodec.canName("x".repeat(1_024))).isTrue();
         assertThat(FrameCodec.canName("x".repeat(1_025))).isFalse();
         assertThat(FrameCodec.canName("ä".repeat(513))).isFalse();
@@ -139,7 +140,7 @@ class FrameCodecTest {
     }
 
     private static int payloadBytes(String name) {
-        return MEANINGS.get(name) instanceof Data data ? data.payload().length() : 0;
+        return EXPECTED_FRAMES.get(name) instanceof Data data ? data.payload().length() : 0;
     }
 
     private static Buffer body(Buffer frame) {

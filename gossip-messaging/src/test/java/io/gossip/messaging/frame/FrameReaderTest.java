@@ -17,7 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class FrameReaderTest {
-    private static final int MOST_BYTES = 64 << 10;
+    private static final int MAX_BYTES = 64 << 10;
     private static final PeerId A = new PeerId("a", 1, 8);
     private static final PeerId B = new PeerId("bärlin", 2, 0);
     private static final List<Frame> FRAMES = List.of(
@@ -29,7 +29,7 @@ class FrameReaderTest {
             new Goodbye("enough"));
 
     @Test
-    void readsTheSameWhereverTheBytesAreCutInTwo() throws FrameException {
+    void readsStreamSplitAtAnyOffset() throws FrameException {
         Buffer bytes = encoded(FRAMES);
         for (int cut = 0; cut <= bytes.length(); cut++) {
             assertThat(read(bytes, cut)).as("cut at %s", cut).isEqualTo(FRAMES);
@@ -37,7 +37,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void readsTheSameWhereverTheBytesAreCutInThree() throws FrameException {
+    void readsStreamSplitAtAnyTwoOffsets() throws FrameException {
         Buffer bytes = encoded(FRAMES);
         for (int first = 0; first <= bytes.length(); first++) {
             for (int second = first; second <= bytes.length(); second++) {
@@ -65,7 +65,7 @@ class FrameReaderTest {
             for (int from = 0; from < bytes.length(); ) {
                 int to = Math.min(bytes.length(), from + 1 + random.nextInt(most));
                 reader.add(bytes.getBuffer(from, to));
-                // Who is paused leaves frames there and goes on later.
+                // A paused connection leaves frames in the reader and continues later.
                 drain(reader, read, to < bytes.length() && random.nextInt(4) == 0 ? 1 : Integer.MAX_VALUE);
                 from = to;
             }
@@ -76,32 +76,32 @@ class FrameReaderTest {
     }
 
     @Test
-    void whatWasReadStaysAsItIsWhenMoreComes() throws FrameException {
+    void laterInputDoesNotChangeDecodedFrames() throws FrameException {
         FrameReader reader = new FrameReader();
         Buffer bytes = encoded(List.of(FRAMES.get(1), FRAMES.get(1), FRAMES.get(4)));
         reader.add(bytes.getBuffer(0, 10));
         reader.add(bytes.getBuffer(10, bytes.length() - 5));
-        Frame first = reader.next(MOST_BYTES);
-        Frame second = reader.next(MOST_BYTES);
+        Frame first = reader.next(MAX_BYTES);
+        Frame second = reader.next(MAX_BYTES);
 
         reader.add(bytes.getBuffer(bytes.length() - 5, bytes.length()).appendBuffer(encoded(FRAMES)));
 
-        assertThat(reader.next(MOST_BYTES)).isEqualTo(FRAMES.get(4));
+        assertThat(reader.next(MAX_BYTES)).isEqualTo(FRAMES.get(4));
         assertThat(first).isEqualTo(FRAMES.get(1)).isEqualTo(second);
     }
 
     @Test
-    void refusesALengthBeforeItsBytesCome() {
-        assertThatThrownBy(() -> reader(Buffer.buffer().appendInt(-1)).next(MOST_BYTES))
+    void rejectsInvalidLengthBeforeBodyArrives() {
+        assertThatThrownBy(() -> reader(Buffer.buffer().appendInt(-1)).next(MAX_BYTES))
                 .isInstanceOf(FrameException.class)
                 .hasMessageContaining("a frame of 4294967295 bytes, at most 65536 are allowed");
-        assertThatThrownBy(() -> reader(Buffer.buffer().appendInt(0)).next(MOST_BYTES))
+        assertThatThrownBy(() -> reader(Buffer.buffer().appendInt(0)).next(MAX_BYTES))
                 .isInstanceOf(FrameException.class);
         assertThatThrownBy(() -> reader(Buffer.buffer().appendInt(11)).next(10)).isInstanceOf(FrameException.class);
     }
 
     @Test
-    void tellsPeersApartThatDifferLittle() throws FrameException {
+    void distinguishesSimilarPeerIds() throws FrameException {
         List<Frame> frames = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {
             PeerId source = new PeerId("node-" + i % 300, i % 3, i % 7);
@@ -146,7 +146,7 @@ class FrameReaderTest {
 
     private static void drain(FrameReader reader, List<Frame> into, int most) throws FrameException {
         for (int i = 0; i < most; i++) {
-            Frame frame = reader.next(MOST_BYTES);
+            Frame frame = reader.next(MAX_BYTES);
             if (frame == null) {
                 return;
             }

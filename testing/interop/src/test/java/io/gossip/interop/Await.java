@@ -6,38 +6,38 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for what must become true, looking again and again up to a bound. */
+/** Polls an assertion until it passes or a timeout expires. */
 final class Await {
-    private static final Duration BOUND = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private Await() {}
 
-    /** Something that fails as long as it does not hold. */
-    interface Claim {
+    /** An assertion that throws while its condition does not hold. */
+    interface Assertion {
         void check() throws Exception;
     }
 
-    /** Waits until the claim holds; fails with its last failure after 90 s. */
-    static void until(Claim claim) {
-        until(BOUND, claim);
+    /** Waits until the assertion passes. After 90 s, fails with its last failure. */
+    static void until(Assertion assertion) {
+        until(TIMEOUT, assertion);
     }
 
-    static void until(Duration bound, Claim claim) {
+    static void until(Duration timeout, Assertion assertion) {
         long start = System.nanoTime();
-        Throwable failure = failureOf(claim);
+        Throwable failure = failureOf(assertion);
         while (failure != null) {
-            if (System.nanoTime() - start > bound.toNanos()) {
-                throw new AssertionError("not within " + bound + ": " + failure.getMessage(), failure);
+            if (System.nanoTime() - start > timeout.toNanos()) {
+                throw new AssertionError("not within " + timeout + ": " + failure.getMessage(), failure);
             }
             LockSupport.parkNanos(PAUSE_NANOS);
-            failure = failureOf(claim);
+            failure = failureOf(assertion);
         }
     }
 
-    private static @Nullable Throwable failureOf(Claim claim) {
+    private static @Nullable Throwable failureOf(Assertion assertion) {
         try {
-            claim.check();
+            assertion.check();
             return null;
         } catch (AssertionError | Exception failure) {
             return failure;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The members of one test; whatever it started ends with it. */
+/** The members and other resources of one test, which are all closed when it ends. */
 final class Cluster implements AutoCloseable {
     private final Path rustProgram;
     private final List<Runnable> closers = new ArrayList<>();
@@ -21,29 +21,29 @@ final class Cluster implements AutoCloseable {
 
     RustPeer rust(PeerOptions options) {
         RustPeer peer = RustPeer.start(rustProgram, options);
-        atTheEnd(peer::close);
+        onClose(peer::close);
         return peer;
     }
 
     JavaPeer java(PeerOptions options) {
         JavaPeer peer = JavaPeer.start(options);
-        atTheEnd(peer::close);
+        onClose(peer::close);
         return peer;
     }
 
-    /** A Rust member whose clock and network are the test. */
+    /** Starts a Rust member whose clock and network are controlled by the test. */
     VirtualMember virtualRust(PeerOptions options) {
         VirtualRust member = VirtualRust.start(rustProgram, options);
-        atTheEnd(member::close);
+        onClose(member::close);
         return member;
     }
 
-    /** Remembers how to end something that the test started otherwise. */
-    void atTheEnd(Runnable closer) {
+    /** Registers a cleanup action for a resource that the test started itself. */
+    void onClose(Runnable closer) {
         closers.add(closer);
     }
 
-    /** Waits until each of these takes exactly all of these for live. */
+    /** Waits until each of the peers considers exactly these peers live. */
     static void awaitAllLive(Peer... peers) {
         Await.until(() -> assertAllLive(peers));
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Hands each test an empty {@link Cluster} and closes it; builds the Rust program once per run. */
+/** Provides each test with an empty {@link Cluster} and closes it afterwards. Builds the Rust program once per run. */
 final class ClusterExtension implements ExecutionCondition, ParameterResolver {
     private static final Namespace NAMESPACE = Namespace.create(ClusterExtension.class);
     private static final String NO_CARGO = "The interop tests are SKIPPED: there is no cargo on this machine.";
@@ -19,7 +19,7 @@ final class ClusterExtension implements ExecutionCondition, ParameterResolver {
         if (RustBuild.cargo().isPresent()) {
             return ConditionEvaluationResult.enabled("cargo is here");
         }
-        // Said once, however many classes ask.
+        // Printed once, regardless of the number of test classes.
         context.getRoot().getStore(NAMESPACE).computeIfAbsent("said", key -> {
             System.out.println(NO_CARGO);
             return true;
@@ -39,7 +39,7 @@ final class ClusterExtension implements ExecutionCondition, ParameterResolver {
                 .computeIfAbsent(
                         "program", key -> RustBuild.run(RustBuild.cargo().orElseThrow()), Path.class);
         Cluster cluster = new Cluster(program);
-        context.getStore(NAMESPACE).put("cluster", cluster); // which closes it after the test
+        context.getStore(NAMESPACE).put("cluster", cluster); // the store closes it after the test
         return cluster;
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Deletions are forgotten after the grace period; who missed one must start that member's state anew. */
+/** Tests that tombstones are collected after the grace period, and that a member that missed one is reset. */
 @WithRust
 @Timeout(600)
 class CollectionTest {
@@ -17,9 +17,9 @@ class CollectionTest {
 
     @ParameterizedTest
     @EnumSource
-    void tombstonesAreCollectedEverywhereAndLateJoinersStartBehindThem(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(member("java", setting));
-        RustPeer rust = cluster.rust(member("rust", setting).seedNode(java));
+    void tombstonesAreCollectedOnAllMembersIncludingLateJoiners(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(member("java", variant));
+        RustPeer rust = cluster.rust(member("rust", variant).seedNode(java));
         Cluster.awaitAllLive(java, rust);
         for (Peer writer : List.of(java, rust)) {
             writer.set("stays", "1");
@@ -32,8 +32,8 @@ class CollectionTest {
             }
         }
 
-        JavaPeer lateJava = cluster.java(member("late-java", setting).seedNode(rust));
-        RustPeer lateRust = cluster.rust(member("late-rust", setting).seedNode(java));
+        JavaPeer lateJava = cluster.java(member("late-java", variant).seedNode(rust));
+        RustPeer lateRust = cluster.rust(member("late-rust", variant).seedNode(java));
 
         for (Peer writer : List.of(java, rust)) {
             for (Peer reader : List.of(lateJava, lateRust)) {
@@ -43,7 +43,7 @@ class CollectionTest {
     }
 
     private static void assertCollected(Peer writer, Peer reader) {
-        View.Known known = reader.view().of(writer.identity());
+        View.NodeState known = reader.view().of(writer.identity());
         assertThat(known.entries()).as("%s at %s", writer, reader).containsOnlyKeys("stays");
         assertThat(known.maxVersion()).isEqualTo(3);
         assertThat(known.lastGcVersion()).isEqualTo(3);
@@ -51,32 +51,32 @@ class CollectionTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRustMemberThatMissedADeletionIsReset(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(member("java", setting));
-        RustPeer rust = cluster.rust(member("rust", setting).seedNode(java));
+    void aRustMemberThatMissedADeletionIsReset(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(member("java", variant));
+        RustPeer rust = cluster.rust(member("rust", variant).seedNode(java));
 
         assertResetAfterPause(java, rust);
     }
 
     @ParameterizedTest
     @EnumSource
-    void aJavaMemberThatMissedADeletionIsReset(Setting setting, Cluster cluster) {
-        RustPeer rust = cluster.rust(member("rust", setting));
-        JavaPeer java = cluster.java(member("java", setting).seedNode(rust));
+    void aJavaMemberThatMissedADeletionIsReset(Setting variant, Cluster cluster) {
+        RustPeer rust = cluster.rust(member("rust", variant));
+        JavaPeer java = cluster.java(member("java", variant).seedNode(rust));
 
         assertResetAfterPause(rust, java);
         assertThat(java.stats().resets()).isPositive();
     }
 
-    private static void assertResetAfterPause(Peer writer, Peer sleeper) {
-        Cluster.awaitAllLive(writer, sleeper);
+    private static void assertResetAfterPause(Peer writer, Peer paused) {
+        Cluster.awaitAllLive(writer, paused);
         writer.set("stays", "1");
         writer.set("goes", "2");
         Await.until(
-                () -> assertThat(sleeper.view().of(writer.identity()).entries()).containsOnlyKeys("stays", "goes"));
+                () -> assertThat(paused.view().of(writer.identity()).entries()).containsOnlyKeys("stays", "goes"));
 
-        sleeper.pause();
-        // The answer to a last datagram of the sleeper would bring it the tombstone.
+        paused.pause();
+        // Wait first, because the response to the paused member's last datagram could carry the tombstone.
         long beat = writer.view().of(writer.identity()).heartbeat();
         Await.until(() ->
                 assertThat(writer.view().of(writer.identity()).heartbeat()).isGreaterThan(beat + 5));
@@ -84,18 +84,18 @@ class CollectionTest {
         writer.set("comes", "4");
         Await.until(() ->
                 assertThat(writer.view().of(writer.identity()).lastGcVersion()).isEqualTo(3));
-        sleeper.resume();
+        paused.resume();
 
         Await.until(() -> {
-            View.Known known = sleeper.view().of(writer.identity());
+            View.NodeState known = paused.view().of(writer.identity());
             assertThat(known.entries()).containsOnlyKeys("stays", "comes");
             assertThat(known.lastGcVersion()).isEqualTo(3);
             assertThat(known.maxVersion()).isEqualTo(4);
         });
-        Cluster.awaitAllLive(writer, sleeper);
+        Cluster.awaitAllLive(writer, paused);
     }
 
-    private static PeerOptions member(String nodeId, Setting setting) {
-        return new PeerOptions(nodeId, setting).tombstoneGrace(GRACE);
+    private static PeerOptions member(String nodeId, Setting variant) {
+        return new PeerOptions(nodeId, variant).tombstoneGrace(GRACE);
     }
 }

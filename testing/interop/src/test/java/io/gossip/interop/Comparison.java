@@ -23,35 +23,36 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Compares what a Rust member and one of ours know and say after the same inputs. Equal but for the deviations that were
- * expected: whom one of them concerns, and what of it can still be compared, is kept until the conversation ends.
+ * Compares the state and the output of a Rust member and a Java member after identical inputs. They must be equal
+ * except for expected deviations. The members that a deviation affects, and what can still be compared about them, are
+ * tracked until the conversation ends.
  */
 final class Comparison {
     private final NodeIdentity subject;
     private final Map<Deviation, Integer> seen = new EnumMap<>(Deviation.class);
-    private final Set<NodeIdentity> apart = new HashSet<>(); // states that differ for a reason
-    private final Set<NodeIdentity> reset = new HashSet<>(); // a heartbeat and, with it, a sign of life was lost
-    private final Set<NodeIdentity> hidden = new HashSet<>(); // from the last SYN of Rust, not yet from ours
+    private final Set<NodeIdentity> diverged = new HashSet<>(); // members whose states are expected to differ
+    private final Set<NodeIdentity> reset = new HashSet<>(); // members whose heartbeat chitchat lost in a reset
+    private final Set<NodeIdentity> hidden = new HashSet<>(); // omitted from Rust's last SYN, but not yet from Java's
     private final Set<NodeIdentity> everLive = new HashSet<>();
 
     Comparison(NodeIdentity subject) {
         this.subject = subject;
     }
 
-    /** How often each deviation was met. */
+    /** Returns how often each deviation occurred. */
     Map<Deviation, Integer> seen() {
         return seen;
     }
 
-    /** Whether everything about a member is still to be the same. */
+    /** Returns whether the states of a member are still expected to be equal. */
     boolean covers(NodeIdentity member) {
-        return !apart.contains(member);
+        return !diverged.contains(member);
     }
 
-    /** From now on the states of a member differ, and for this reason. */
+    /** Records that the states of a member differ from now on, because of a deviation. */
     void expect(Deviation deviation, NodeIdentity member) {
         count(deviation);
-        (deviation == Deviation.HEARTBEAT_SURVIVES_RESET ? reset : apart).add(member);
+        (deviation == Deviation.HEARTBEAT_SURVIVES_RESET ? reset : diverged).add(member);
     }
 
     private void count(Deviation deviation) {
@@ -59,11 +60,11 @@ final class Comparison {
     }
 
     void views(View rust, View java) {
-        partWithTheLate(rust.members().keySet(), java.members().keySet());
+        markDivergedAfterReset(rust.members().keySet(), java.members().keySet());
         Set<NodeIdentity> listed = comparable(java.members().keySet());
         assertThat(listed).as("listed").isEqualTo(comparable(rust.members().keySet()));
         for (NodeIdentity member : listed) {
-            View.Known known = java.of(member);
+            View.NodeState known = java.of(member);
             assertThat(known.withoutHeartbeat())
                     .as("state of %s", member)
                     .isEqualTo(rust.of(member).withoutHeartbeat());
@@ -74,24 +75,24 @@ final class Comparison {
         noteLive(java);
     }
 
-    /** To be called often enough that nobody lives and dies unnoticed. */
+    /** Records the live members. Must be called often enough that no member becomes live and dies in between. */
     void noteLive(View java) {
-        everLive.retainAll(java.members().keySet()); // who was forgotten begins anew
+        everLive.retainAll(java.members().keySet()); // a removed member starts afresh
         everLive.addAll(java.live());
     }
 
-    // A lost sign of life makes a member live later, and so the reference hides and removes it at another time.
-    private void partWithTheLate(Set<NodeIdentity> rust, Set<NodeIdentity> java) {
+    // A lost heartbeat makes a member live later, so chitchat also hides and removes it at a different time.
+    private void markDivergedAfterReset(Set<NodeIdentity> rust, Set<NodeIdentity> java) {
         for (NodeIdentity member : reset) {
             if (rust.contains(member) != java.contains(member)) {
-                apart.add(member);
+                diverged.add(member);
             }
         }
     }
 
     private Set<NodeIdentity> comparable(Set<NodeIdentity> members) {
         Set<NodeIdentity> result = new TreeSet<>(members);
-        result.removeAll(apart);
+        result.removeAll(diverged);
         return result;
     }
 
@@ -108,55 +109,55 @@ final class Comparison {
     }
 
     /**
-     * Compares what was sent.
+     * Compares the datagrams that both members sent.
      *
-     * @param known what both know
+     * @param known the state that both members hold
      */
-    void letters(List<Letter> rust, List<Letter> java, View known) {
-        List<Letter> answers = withoutAskingAgain(rust, java);
+    void packets(List<Letter> rust, List<Letter> java, View known) {
+        List<Letter> answers = withoutFollowUpSyn(rust, java);
         assertThat(answers).as("number of datagrams sent").hasSameSizeAs(rust);
         for (int i = 0; i < answers.size(); i++) {
             assertThat(answers.get(i).to()).isEqualTo(rust.get(i).to());
-            letter(rust.get(i), answers.get(i), known);
+            packet(rust.get(i), answers.get(i), known);
         }
     }
 
-    // One SYN more, behind the ACK and to the same member.
-    private List<Letter> withoutAskingAgain(List<Letter> rust, List<Letter> java) {
+    // Removes the additional SYN that Java sends to the same member after an ACK.
+    private List<Letter> withoutFollowUpSyn(List<Letter> rust, List<Letter> java) {
         if (rust.size() != 1 || java.size() != 2) {
             return java;
         }
         Letter more = java.get(1);
-        boolean asksAgain = java.get(0).open().message() instanceof Message.Ack
-                && more.open().message() instanceof Message.Syn
+        boolean asksAgain = java.get(0).decode().message() instanceof Message.Ack
+                && more.decode().message() instanceof Message.Syn
                 && more.to().equals(java.get(0).to());
         if (!asksAgain) {
             return java;
         }
-        count(Deviation.ASKS_AGAIN);
+        count(Deviation.FOLLOW_UP_SYN);
         return java.subList(0, 1);
     }
 
     /** Compares the SYNs of a round. */
     void syns(Letter rust, Letter java, View known) {
-        Set<NodeIdentity> late = byIdentity(digestOf(java.open().message())).keySet();
-        late.removeAll(byIdentity(digestOf(rust.open().message())).keySet());
+        Set<NodeIdentity> late = byIdentity(digestOf(java.decode().message())).keySet();
+        late.removeAll(byIdentity(digestOf(rust.decode().message())).keySet());
         late.retainAll(known.dead());
-        late.removeIf(member -> !hidden.add(member)); // one round, no longer
+        late.removeIf(member -> !hidden.add(member)); // tolerated for one round only
         late.forEach(member -> count(Deviation.HIDDEN_A_ROUND_LATER));
-        late.removeIf(member -> !apart.add(member));
-        letter(rust, java, known);
-        apart.removeAll(late);
+        late.removeIf(member -> !diverged.add(member));
+        packet(rust, java, known);
+        diverged.removeAll(late);
         hidden.retainAll(late);
     }
 
-    private void letter(Letter rust, Letter java, View known) {
-        Envelope theirs = rust.open();
-        Envelope ours = java.open();
-        assertThat(ours.version()).isEqualTo(theirs.version());
-        assertThat(ours.message()).hasSameClassAs(theirs.message());
-        digests(digestOf(theirs.message()), digestOf(ours.message()));
-        deltas(deltaOf(theirs.message()), deltaOf(ours.message()), java.to(), known);
+    private void packet(Letter rust, Letter java, View known) {
+        Envelope expected = rust.decode();
+        Envelope actual = java.decode();
+        assertThat(actual.version()).isEqualTo(expected.version());
+        assertThat(actual.message()).hasSameClassAs(expected.message());
+        digests(digestOf(expected.message()), digestOf(actual.message()));
+        deltas(deltaOf(expected.message()), deltaOf(actual.message()), java.to(), known);
     }
 
     private static Digest digestOf(Message message) {
@@ -172,17 +173,17 @@ final class Comparison {
     }
 
     private void digests(Digest rust, Digest java) {
-        Map<NodeIdentity, NodeDigest> theirs = byIdentity(rust);
-        Map<NodeIdentity, NodeDigest> ours = byIdentity(java);
-        partWithTheLate(theirs.keySet(), ours.keySet());
-        assertThat(comparable(ours.keySet())).as("digest").isEqualTo(comparable(theirs.keySet()));
-        for (NodeIdentity member : comparable(ours.keySet())) {
-            NodeDigest their = Objects.requireNonNull(theirs.get(member));
-            NodeDigest our = Objects.requireNonNull(ours.get(member));
-            heartbeat(member, their.heartbeat(), our.heartbeat());
-            assertThat(new NodeDigest(member, 0, our.lastGcVersion(), our.maxVersion()))
+        Map<NodeIdentity, NodeDigest> expected = byIdentity(rust);
+        Map<NodeIdentity, NodeDigest> actual = byIdentity(java);
+        markDivergedAfterReset(expected.keySet(), actual.keySet());
+        assertThat(comparable(actual.keySet())).as("digest").isEqualTo(comparable(expected.keySet()));
+        for (NodeIdentity member : comparable(actual.keySet())) {
+            NodeDigest expectedEntry = Objects.requireNonNull(expected.get(member));
+            NodeDigest actualEntry = Objects.requireNonNull(actual.get(member));
+            heartbeat(member, expectedEntry.heartbeat(), actualEntry.heartbeat());
+            assertThat(new NodeDigest(member, 0, actualEntry.lastGcVersion(), actualEntry.maxVersion()))
                     .as("digest entry")
-                    .isEqualTo(new NodeDigest(member, 0, their.lastGcVersion(), their.maxVersion()));
+                    .isEqualTo(new NodeDigest(member, 0, expectedEntry.lastGcVersion(), expectedEntry.maxVersion()));
         }
     }
 
@@ -197,28 +198,28 @@ final class Comparison {
     }
 
     private void deltas(Delta rust, Delta java, GossipAddress target, View known) {
-        partWithTheLate(deadIn(rust, target, known), deadIn(java, target, known));
-        List<NodeDelta> theirs = new ArrayList<>();
-        List<NodeDelta> theirLast = new ArrayList<>();
+        markDivergedAfterReset(deadIn(rust, target, known), deadIn(java, target, known));
+        List<NodeDelta> expected = new ArrayList<>();
+        List<NodeDelta> expectedLast = new ArrayList<>();
         for (NodeDelta nodeDelta : rust.nodeDeltas()) {
             if (!covers(nodeDelta.identity())) {
                 continue;
             }
             if (nodeDelta.identity().gossipAddress().equals(target)) {
-                count(Deviation.NOT_TOLD_ABOUT_ITSELF);
+                count(Deviation.DELTA_OMITS_RECIPIENT);
             } else {
-                (isLast(nodeDelta, known) ? theirLast : theirs).add(nodeDelta);
+                (isLast(nodeDelta, known) ? expectedLast : expected).add(nodeDelta);
             }
         }
-        if (!theirs.isEmpty() && !theirLast.isEmpty()) {
+        if (!expected.isEmpty() && !expectedLast.isEmpty()) {
             count(Deviation.DEAD_LAST);
         }
-        theirs.addAll(theirLast);
-        List<NodeDelta> ours = java.nodeDeltas().stream()
+        expected.addAll(expectedLast);
+        List<NodeDelta> actual = java.nodeDeltas().stream()
                 .filter(nodeDelta -> covers(nodeDelta.identity()))
                 .toList();
-        assertThat(ours).as("delta").containsExactlyInAnyOrderElementsOf(theirs);
-        assertThat(urgencies(ours, known)).as("order of the delta").isEqualTo(urgencies(theirs, known));
+        assertThat(actual).as("delta").containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(priorities(actual, known)).as("order of the delta").isEqualTo(priorities(expected, known));
     }
 
     private static Set<NodeIdentity> deadIn(Delta delta, GossipAddress target, View known) {
@@ -233,8 +234,8 @@ final class Comparison {
         return everLive.contains(nodeDelta.identity()) && !known.live().contains(nodeDelta.identity());
     }
 
-    // Equals are in random order, so the order of the members cannot be compared.
-    private List<String> urgencies(List<NodeDelta> nodeDeltas, View known) {
+    // Members of equal priority are shuffled, so only the order of the priorities can be compared.
+    private List<String> priorities(List<NodeDelta> nodeDeltas, View known) {
         return nodeDeltas.stream()
                 .map(nodeDelta -> (isLast(nodeDelta, known) ? "last, " : "")
                         + (nodeDelta.fromVersionExcluded() == 0

@@ -16,15 +16,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ConvergenceTest {
     @ParameterizedTest
     @EnumSource
-    void threeRustAndThreeJavaMembersConvergeInLessThanTenRounds(Setting setting, Cluster cluster) {
-        JavaPeer first = cluster.java(slow("j1", setting));
+    void threeRustAndThreeJavaMembersConverge(Setting variant, Cluster cluster) {
+        JavaPeer first = cluster.java(slow("j1", variant));
         List<Peer> peers = List.of(
                 first,
-                cluster.rust(slow("r1", setting).seedNode(first)),
-                cluster.java(slow("j2", setting).seedNode(first)),
-                cluster.rust(slow("r2", setting).seedNode(first)),
-                cluster.java(slow("j3", setting).seedNode(first)),
-                cluster.rust(slow("r3", setting).seedNode(first)));
+                cluster.rust(slow("r1", variant).seedNode(first)),
+                cluster.java(slow("j2", variant).seedNode(first)),
+                cluster.rust(slow("r2", variant).seedNode(first)),
+                cluster.java(slow("j3", variant).seedNode(first)),
+                cluster.rust(slow("r3", variant).seedNode(first)));
 
         Await.until(() -> {
             Cluster.assertAllLive(peers.toArray(Peer[]::new));
@@ -39,8 +39,8 @@ class ConvergenceTest {
         });
     }
 
-    private static PeerOptions slow(String nodeId, Setting setting) {
-        return new PeerOptions(nodeId, setting)
+    private static PeerOptions slow(String nodeId, Setting variant) {
+        return new PeerOptions(nodeId, variant)
                 .interval(Duration.ofMillis(400))
                 .initialInterval(Duration.ofSeconds(1))
                 .keyValue("name", nodeId);
@@ -48,7 +48,7 @@ class ConvergenceTest {
 
     @ParameterizedTest
     @CsvSource({"V0, V1", "V1, V0"})
-    void membersThatOpenInDifferentVersionsConverge(ProtocolVersion java, ProtocolVersion rust, Cluster cluster) {
+    void membersWithDifferentProtocolVersionsConverge(ProtocolVersion java, ProtocolVersion rust, Cluster cluster) {
         RustPeer asked = cluster.rust(
                 new PeerOptions("asked", Setting.V0_IPV4).protocol(rust).keyValue("from", "Rust"));
         JavaPeer opener = cluster.java(new PeerOptions("opener", Setting.V0_IPV4)
@@ -71,17 +71,17 @@ class ConvergenceTest {
 
     @ParameterizedTest
     @EnumSource
-    void membersOfAnotherClusterStayOut(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(new PeerOptions("java", setting));
-        RustPeer rust = cluster.rust(new PeerOptions("rust", setting).seedNode(java));
+    void rejectsMembersOfAnotherCluster(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(new PeerOptions("java", variant));
+        RustPeer rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
         Cluster.awaitAllLive(java, rust);
 
         RustPeer foreignRust = cluster.rust(
-                new PeerOptions("foreign-rust", setting).clusterId("other").seedNode(java));
+                new PeerOptions("foreign-rust", variant).clusterId("other").seedNode(java));
         JavaPeer foreignJava = cluster.java(
-                new PeerOptions("foreign-java", setting).clusterId("other").seedNode(rust));
+                new PeerOptions("foreign-java", variant).clusterId("other").seedNode(rust));
 
-        // Refused by us, and told so by Rust.
+        // The Java member rejects the foreign Rust member, and the Rust member rejects the foreign Java member.
         Await.until(() -> assertThat(java.stats().badClusters()).isGreaterThan(5));
         Await.until(() -> assertThat(foreignJava.stats().badClusters()).isGreaterThan(5));
         for (Peer alone : List.of(foreignRust, foreignJava)) {

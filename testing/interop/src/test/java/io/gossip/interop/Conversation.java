@@ -23,14 +23,14 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A random conversation of four members, which exist only here, with the twins: handshakes in any order, with numbers
- * near those that the twins hold, so that every line of the table of verdicts is met; own writes, rounds, and rests in
- * which keys are collected and members die.
+ * A random exchange between four simulated members and the twins. It contains handshake messages in any order, with
+ * versions close to those that the twins hold, so that every case of applying a delta occurs. It also contains local
+ * writes, gossip rounds, and idle periods in which tombstones are collected and members die.
  */
 final class Conversation {
     static final Duration INTERVAL = Duration.ofMillis(100);
 
-    // With these, phi is never exactly the threshold, where rounding would decide.
+    // With these values phi never equals the threshold, where rounding would decide the outcome.
     private static final double PHI_THRESHOLD = 7.97;
     private static final Duration INITIAL_INTERVAL = Duration.ofMillis(307);
 
@@ -39,11 +39,11 @@ final class Conversation {
     private static final int SPEAKERS = 4;
     private static final int KEYS = 6;
 
-    // Both kinds collect own tombstones at other moments. So nothing is old enough to be collected but in rests, and in
-    // those everything gets so old that both have collected it.
+    // The two implementations collect their own tombstones at different times. Tombstones therefore expire only during
+    // idle periods, which are long enough for both to collect all of them.
     private static final int GRACE_ROUNDS = 20;
-    private static final int ROUNDS_BETWEEN_RESTS = GRACE_ROUNDS - 2;
-    private static final int REST_ROUNDS = 3 * GRACE_ROUNDS;
+    private static final int ROUNDS_BETWEEN_IDLES = GRACE_ROUNDS - 2;
+    private static final int IDLE_ROUNDS = 3 * GRACE_ROUNDS;
     private static final int DEAD_NODE_GRACE_ROUNDS = 4 * GRACE_ROUNDS;
     private static final int ROUNDS_PER_BEAT = 5;
 
@@ -54,9 +54,10 @@ final class Conversation {
     private final List<NodeIdentity> speakers = new ArrayList<>();
     private final Map<NodeIdentity, Integer> heartbeats = new HashMap<>();
     private final Deque<String> lastSteps = new ArrayDeque<>();
-    private final Set<NodeIdentity> named = new HashSet<>(); // by the seed node, since it was listed
+    private final Set<NodeIdentity> named =
+            new HashSet<>(); // members that the seed node has named since they were listed
     private View known;
-    private int roundsSinceRest;
+    private int roundsSinceIdle;
 
     Conversation(long randomSeed, ProtocolVersion version, Cluster cluster) {
         this.random = new Random(randomSeed);
@@ -91,7 +92,7 @@ final class Conversation {
                 .seedNode(speakers.get(0).gossipAddress());
     }
 
-    /** Has it, comparing after every step; returns what was met. */
+    /** Runs the conversation and compares the twins after each step. Returns the comparison. */
     Comparison run() {
         for (int step = 0; step < STEPS; step++) {
             try {
@@ -114,56 +115,58 @@ final class Conversation {
     }
 
     private void step() {
-        if (roundsSinceRest >= ROUNDS_BETWEEN_RESTS) {
-            rest();
+        if (roundsSinceIdle >= ROUNDS_BETWEEN_IDLES) {
+            idle();
             return;
         }
         NodeIdentity speaker = pick(speakers);
         switch (random.nextInt(16)) {
-            case 0, 1, 2, 3 -> say(speaker, new Message.Syn(digest(speaker), "interop"));
-            case 4, 5, 6, 7 -> say(speaker, new Message.SynAck(digest(speaker), delta(speaker)));
-            case 8, 9, 10 -> say(speaker, new Message.Ack(delta(speaker)));
+            case 0, 1, 2, 3 -> send(speaker, new Message.Syn(digest(speaker), "interop"));
+            case 4, 5, 6, 7 -> send(speaker, new Message.SynAck(digest(speaker), delta(speaker)));
+            case 8, 9, 10 -> send(speaker, new Message.Ack(delta(speaker)));
             case 11, 12, 13 -> write();
             case 14 -> rounds();
             default -> rarely(speaker);
         }
     }
 
-    // Whom no seed node or live member has named is not passed on before it lives: DeviationsTest has that.
+    // A member that no seed node or live member has named is not propagated until it is live. See DeviationsTest.
     private void introduce() {
         NodeIdentity seedNode = speakers.get(0);
         List<NodeDigest> all = speakers.stream()
-                .map(member -> new NodeDigest(member, member.equals(seedNode) ? beat(member) : hearsay(member), 0, 0))
+                .map(member ->
+                        new NodeDigest(member, member.equals(seedNode) ? beat(member) : relayedHeartbeat(member), 0, 0))
                 .toList();
-        say(seedNode, new Message.Syn(Digest.of(all), "interop"));
+        send(seedNode, new Message.Syn(Digest.of(all), "interop"));
         named.addAll(twins.java().view().members().keySet());
     }
 
     private void rarely(NodeIdentity speaker) {
         switch (random.nextInt(4)) {
-            case 0 -> say(speaker, new Message.Syn(digest(speaker), "another cluster"));
-            case 1 -> say(speaker, new Message.BadCluster());
-            default -> rest();
+            case 0 -> send(speaker, new Message.Syn(digest(speaker), "another cluster"));
+            case 1 -> send(speaker, new Message.BadCluster());
+            default -> idle();
         }
     }
 
-    private void say(NodeIdentity speaker, Message message) {
+    private void send(NodeIdentity speaker, Message message) {
         note(speaker.nodeId() + " says " + message);
         ProtocolVersion spoken =
                 random.nextInt(4) > 0 ? version : pick(List.of(ProtocolVersion.V0, ProtocolVersion.V1));
-        Letter letter = Letter.of(speaker.gossipAddress(), twins.identity().gossipAddress(), spoken, message);
+        Letter packet = Letter.of(speaker.gossipAddress(), twins.identity().gossipAddress(), spoken, message);
         if (message instanceof Message.SynAck synAck) {
-            foresee(synAck.delta());
+            expectDeviations(synAck.delta());
         } else if (message instanceof Message.Ack ack) {
-            foresee(ack.delta());
+            expectDeviations(ack.delta());
         }
-        Twins.Answers answers = twins.receive(letter);
-        comparison.letters(answers.rust(), answers.java(), twins.java().view());
+        Twins.Answers answers = twins.receive(packet);
+        comparison.packets(answers.rust(), answers.java(), twins.java().view());
     }
 
-    private void foresee(Delta delta) {
+    private void expectDeviations(Delta delta) {
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
-            View.Known state = known.members().getOrDefault(nodeDelta.identity(), new View.Known(0, 0, 0, Map.of()));
+            View.NodeState state =
+                    known.members().getOrDefault(nodeDelta.identity(), new View.NodeState(0, 0, 0, Map.of()));
             boolean wouldReset = nodeDelta.fromVersionExcluded() == 0
                     && nodeDelta.lastGcVersion() > state.lastGcVersion()
                     && nodeDelta.lastGcVersion() > state.maxVersion();
@@ -187,12 +190,12 @@ final class Conversation {
         for (NodeIdentity member : speakers) {
             if (member.equals(speaker)) {
                 entries.add(entry(member, beat(member)));
-            } else if (mayTellOf(speaker, member) && random.nextBoolean()) {
-                entries.add(entry(member, hearsay(member)));
+            } else if (isTrustedAbout(speaker, member) && random.nextBoolean()) {
+                entries.add(entry(member, relayedHeartbeat(member)));
             }
         }
         if (random.nextBoolean()) {
-            View.Known own = known.of(twins.identity());
+            View.NodeState own = known.of(twins.identity());
             entries.add(new NodeDigest(
                     twins.identity(),
                     1,
@@ -202,15 +205,15 @@ final class Conversation {
         return Digest.of(entries);
     }
 
-    // Others would be strangers, who speak only for themselves: DeviationsTest has that.
-    private boolean mayTellOf(NodeIdentity speaker, NodeIdentity member) {
+    // Any other speaker is an unverified sender, which is trusted only about itself. See DeviationsTest.
+    private boolean isTrustedAbout(NodeIdentity speaker, NodeIdentity member) {
         return speaker.equals(member)
                 || speaker.equals(speakers.get(0))
                 || known.live().contains(speaker);
     }
 
-    /** Late, or up to date, or something new. */
-    private long hearsay(NodeIdentity member) {
+    /** Returns a relayed heartbeat that is stale, current or new. */
+    private long relayedHeartbeat(NodeIdentity member) {
         int latest = heartbeats.getOrDefault(member, 1);
         int heartbeat = latest + random.nextInt(4) - 2;
         if (heartbeat > latest) {
@@ -224,12 +227,12 @@ final class Conversation {
     }
 
     private NodeDigest entry(NodeIdentity member, long heartbeat) {
-        View.Known state = known.members().getOrDefault(member, new View.Known(0, 0, 0, Map.of()));
+        View.NodeState state = known.members().getOrDefault(member, new View.NodeState(0, 0, 0, Map.of()));
         return new NodeDigest(member, heartbeat, near(state.lastGcVersion(), state), near(state.maxVersion(), state));
     }
 
-    /** Mostly a number at which something changes its mind. */
-    private long near(long number, View.Known state) {
+    /** Returns a version that is usually at a boundary where the protocol's decision changes. */
+    private long near(long number, View.NodeState state) {
         long chosen = switch (random.nextInt(8)) {
             case 0, 1, 2 -> number;
             case 3 -> state.maxVersion();
@@ -243,7 +246,7 @@ final class Conversation {
     private Delta delta(NodeIdentity speaker) {
         List<NodeDelta> nodeDeltas = new ArrayList<>();
         for (NodeIdentity member : speakers) {
-            if (mayTellOf(speaker, member) && random.nextInt(3) > 0) {
+            if (isTrustedAbout(speaker, member) && random.nextInt(3) > 0) {
                 nodeDeltas.add(nodeDelta(member));
             }
         }
@@ -251,7 +254,7 @@ final class Conversation {
     }
 
     private NodeDelta nodeDelta(NodeIdentity member) {
-        View.Known state = known.members().getOrDefault(member, new View.Known(0, 0, 0, Map.of()));
+        View.NodeState state = known.members().getOrDefault(member, new View.NodeState(0, 0, 0, Map.of()));
         long from = random.nextInt(3) == 0 ? 0 : near(state.maxVersion(), state);
         List<KeyMutation> mutations = new ArrayList<>();
         long reached = from;
@@ -270,7 +273,7 @@ final class Conversation {
         String key = "k" + random.nextInt(KEYS);
         String value = "v" + random.nextInt(3);
         int kind = random.nextInt(4);
-        // Here the reference writes once more: DeviationsTest has that.
+        // For a key that is already deleted, chitchat writes another version. See DeviationsTest.
         boolean deleted = known.entryOf(twins.identity(), key) != null && known.valueOf(twins.identity(), key) == null;
         note("write " + kind + " " + key + "=" + value);
         switch (kind) {
@@ -292,27 +295,29 @@ final class Conversation {
     }
 
     private void rounds() {
-        int rounds = Math.min(1 + random.nextInt(6), ROUNDS_BETWEEN_RESTS - roundsSinceRest);
+        int rounds = Math.min(1 + random.nextInt(6), ROUNDS_BETWEEN_IDLES - roundsSinceIdle);
         note(rounds + " rounds");
         for (int i = 0; i < rounds; i++) {
-            roundsSinceRest++;
+            roundsSinceIdle++;
             Twins.Answers syns = twins.advance(INTERVAL, 1);
-            // Whom they ask is random, so only what they say can be compared.
+            // The targets are random, so only the contents can be compared.
             if (syns.rust().isEmpty() || syns.java().isEmpty()) {
-                comparison.letters(syns.rust(), syns.java(), known);
+                comparison.packets(syns.rust(), syns.java(), known);
             } else {
                 comparison.syns(syns.rust().get(0), syns.java().get(0), known);
             }
         }
     }
 
-    /** So long that keys are collected; some of the speakers go on beating, the others die or are even forgotten. */
-    private void rest() {
+    /**
+     * Idles until tombstones are collected. Some speakers keep sending heartbeats, and the others die or are removed.
+     */
+    private void idle() {
         List<NodeIdentity> beating =
                 speakers.stream().filter(speaker -> random.nextInt(3) > 0).toList();
         note("rest with " + beating);
-        roundsSinceRest = 0;
-        for (int i = 0; i < REST_ROUNDS / ROUNDS_PER_BEAT; i++) {
+        roundsSinceIdle = 0;
+        for (int i = 0; i < IDLE_ROUNDS / ROUNDS_PER_BEAT; i++) {
             twins.advance(INTERVAL, ROUNDS_PER_BEAT);
             comparison.noteLive(twins.java().view());
             beating.forEach(this::beatAlone);

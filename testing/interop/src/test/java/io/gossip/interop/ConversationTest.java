@@ -11,15 +11,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The same datagrams at the same moments bring a Rust member and one of ours to the same states and answers. */
+/** Tests that identical datagrams at identical times give a Rust and a Java member the same states and responses. */
 @WithRust
 @Timeout(600)
 class ConversationTest {
-    private static final int CONVERSATIONS = 100; // in each version
+    private static final int CONVERSATIONS = 100; // per protocol version
 
     @ParameterizedTest
     @EnumSource(names = {"V0", "V1"})
-    void bothKindsAnswerTheSame(ProtocolVersion version, Cluster cluster) {
+    void bothImplementationsRespondAlike(ProtocolVersion version, Cluster cluster) {
         Map<Deviation, Integer> seen = new EnumMap<>(Deviation.class);
         LongStream randomSeeds = RandomSeeds.of(CONVERSATIONS);
         randomSeeds.forEach(randomSeed -> {
@@ -37,13 +37,13 @@ class ConversationTest {
             }
         });
         System.out.println(version + ": " + seen);
-        // A deviation that no conversation meets any more does not belong on the list of those that are let pass.
+        // A deviation that no longer occurs must be removed from the list of tolerated ones.
         if (Long.getLong("gossip.randomSeed") == null) {
             assertThat(seen)
                     .containsOnlyKeys(
-                            Deviation.NOT_TOLD_ABOUT_ITSELF,
+                            Deviation.DELTA_OMITS_RECIPIENT,
                             Deviation.HIDDEN_A_ROUND_LATER,
-                            Deviation.ASKS_AGAIN,
+                            Deviation.FOLLOW_UP_SYN,
                             Deviation.MISSED_DELETIONS,
                             Deviation.BARE_NODE_OPERATION,
                             Deviation.HEARTBEAT_SURVIVES_RESET,

@@ -1,32 +1,32 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
-/** Where this project means to differ from the reference. Any other difference is a bug, here or there. */
+/** The intentional differences between this library and chitchat. Any other difference is a bug in one of them. */
 enum Deviation {
-    STRANGERS("whoever is neither live nor a seed node speaks only for itself"),
-    HEARSAY_IS_PACED("a heartbeat heard from others is passed on no faster than its member beats"),
-    OWN_STATE("nobody but its owner writes a state"),
-    NOT_TOLD_ABOUT_ITSELF("a delta holds nothing about the member that it is sent to"),
-    RETIRED("while a newer generation lives, the older one counts as dead and is in no delta"),
-    HIDDEN_A_ROUND_LATER("who is scheduled for deletion is decided at the end of a round"),
-    ASKS_AGAIN("an answer that brought news and shows more is followed by another SYN at once"),
-    MISSED_DELETIONS("in the middle of a reset, who has collected less is not listened to"),
-    BARE_NODE_OPERATION("a node operation with nothing behind it empties no state"),
-    HEARTBEAT_SURVIVES_RESET("a reset forgets keys, not the heartbeat"),
+    UNVERIFIED_SENDERS("a sender that is neither live nor a seed node is trusted only about itself"),
+    RELAYED_HEARTBEAT_RATE_LIMIT("a relayed heartbeat advances no faster than its member could increment it"),
+    OWN_STATE("a member's own state cannot be written by others"),
+    DELTA_OMITS_RECIPIENT("a delta omits the state of its recipient"),
+    SUPERSEDED_GENERATION("while a newer generation is live, the older one is dead and is omitted from deltas"),
+    HIDDEN_A_ROUND_LATER("members are scheduled for deletion at the end of a round"),
+    FOLLOW_UP_SYN("a response that brought updates and shows that more exist triggers another SYN"),
+    MISSED_DELETIONS("during a reset, deltas from peers with a lower GC version are ignored"),
+    BARE_NODE_OPERATION("a node operation without further operations does not reset a state"),
+    HEARTBEAT_SURVIVES_RESET("a reset discards the keys but keeps the heartbeat"),
     DELETED_STAYS_DELETED("deleteAfterTtl does not bring a deleted key back"),
     DELETED_ONCE("delete does nothing to a tombstone"),
-    COLLECTED_NOW_AND_THEN("own tombstones are collected at most once per grace period, not in every round"),
+    BATCHED_TOMBSTONE_GC("own tombstones are collected at most once per grace period, not in every round"),
     DEAD_LAST("members that were live and are dead come last in a delta"),
     TOMBSTONE_WITHOUT_VALUE("a tombstone has no value, whatever was sent with it");
 
-    private final String what;
+    private final String description;
 
-    Deviation(String what) {
-        this.what = what;
+    Deviation(String description) {
+        this.description = description;
     }
 
     @Override
     public String toString() {
-        return name() + ": " + what;
+        return name() + ": " + description;
     }
 }

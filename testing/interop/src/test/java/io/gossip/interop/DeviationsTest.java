@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What {@link Conversation} and {@link Script} go round, since a conversation is of no use after it: where both kinds are
- * known to differ, each does what is written of it.
+ * Demonstrates the deviations that {@link Conversation} and {@link Script} avoid, because no comparison is possible
+ * after them. Each test checks the documented behaviour of both implementations.
  */
 @WithRust
 @Timeout(300)
@@ -43,7 +43,7 @@ class DeviationsTest {
                 .seedNode(SEED_NODE.gossipAddress());
     }
 
-    private static void say(Twins twins, NodeIdentity speaker, Message message) {
+    private static void send(Twins twins, NodeIdentity speaker, Message message) {
         twins.receive(
                 Letter.of(speaker.gossipAddress(), twins.identity().gossipAddress(), ProtocolVersion.V0, message));
     }
@@ -60,9 +60,9 @@ class DeviationsTest {
         return new NodeDigest(member, heartbeat, 0, 0);
     }
 
-    /** {@link Deviation#DELETED_ONCE}. */
+    /** Demonstrates {@link Deviation#DELETED_ONCE}. */
     @Test
-    void deletingTwiceIsOneChangeOfOurs(Cluster cluster) {
+    void secondDeleteCreatesVersionOnlyInChitchat(Cluster cluster) {
         Twins twins = twins(cluster);
         twins.write(subject -> {
             subject.set("key", "value");
@@ -74,9 +74,9 @@ class DeviationsTest {
         assertThat(own(twins.java()).maxVersion()).isEqualTo(2);
     }
 
-    /** {@link Deviation#DELETED_STAYS_DELETED}. */
+    /** Demonstrates {@link Deviation#DELETED_STAYS_DELETED}. */
     @Test
-    void deletingLaterWhatIsDeletedMakesItVisibleInTheReferenceOnly(Cluster cluster) {
+    void deleteAfterTtlRevivesDeletedKeyOnlyInChitchat(Cluster cluster) {
         Twins twins = twins(cluster);
         twins.write(subject -> {
             subject.set("key", "value");
@@ -88,9 +88,9 @@ class DeviationsTest {
         assertThat(twins.java().view().valueOf(twins.identity(), "key")).isNull();
     }
 
-    /** {@link Deviation#COLLECTED_NOW_AND_THEN}. */
+    /** Demonstrates {@link Deviation#BATCHED_TOMBSTONE_GC}. */
     @Test
-    void ownTombstonesWaitForTheNextCollectionOfOurs(Cluster cluster) {
+    void javaCollectsOwnTombstonesInBatches(Cluster cluster) {
         Twins twins = twins(cluster);
         deleteOne(twins, "first");
         twins.advance(INTERVAL, 1);
@@ -111,46 +111,46 @@ class DeviationsTest {
         });
     }
 
-    /** {@link Deviation#OWN_STATE}. */
+    /** Demonstrates {@link Deviation#OWN_STATE}. */
     @Test
-    void othersWriteTheStateOfAReferenceMember(Cluster cluster) {
+    void onlyChitchatLetsOthersWriteItsState(Cluster cluster) {
         Twins twins = twins(cluster);
         KeyMutation forged = new KeyMutation("forged", "value", 1, EntryStatus.SET);
-        say(twins, SEED_NODE, ack(new NodeDelta(twins.identity(), 0, 0, List.of(forged), 1)));
+        send(twins, SEED_NODE, ack(new NodeDelta(twins.identity(), 0, 0, List.of(forged), 1)));
 
         assertThat(own(twins.rust()).entries()).containsOnlyKeys("forged");
         assertThat(own(twins.java()).entries()).isEmpty();
     }
 
-    /** {@link Deviation#STRANGERS}. */
+    /** Demonstrates {@link Deviation#UNVERIFIED_SENDERS}. */
     @Test
-    void aStrangerNamesMembersToTheReference(Cluster cluster) {
+    void onlyChitchatLearnsMembersFromUnverifiedSender(Cluster cluster) {
         Twins twins = twins(cluster);
         NodeIdentity invented = new NodeIdentity("invented", 1, GossipAddress.parse("127.0.0.1:7003"));
-        say(twins, OTHER, syn(beat(OTHER, 1), beat(invented, 1)));
+        send(twins, OTHER, syn(beat(OTHER, 1), beat(invented, 1)));
 
         assertThat(twins.rust().view().members()).containsOnlyKeys(twins.identity(), OTHER, invented);
         assertThat(twins.java().view().members()).containsOnlyKeys(twins.identity(), OTHER);
     }
 
-    /** {@link Deviation#HEARSAY_IS_PACED}. */
+    /** Demonstrates {@link Deviation#RELAYED_HEARTBEAT_RATE_LIMIT}. */
     @Test
-    void aHeartbeatThatLeapsByHearsayIsNotPassedOnAtOnce(Cluster cluster) {
+    void javaRateLimitsRelayedHeartbeats(Cluster cluster) {
         Twins twins = twins(cluster);
-        say(twins, SEED_NODE, syn(beat(OTHER, 1)));
-        say(twins, SEED_NODE, syn(beat(OTHER, 500)));
+        send(twins, SEED_NODE, syn(beat(OTHER, 1)));
+        send(twins, SEED_NODE, syn(beat(OTHER, 500)));
 
         assertThat(twins.rust().view().of(OTHER).heartbeat()).isEqualTo(500);
         assertThat(twins.java().view().of(OTHER).heartbeat()).isBetween(2L, 499L);
     }
 
-    /** {@link Deviation#RETIRED}. */
+    /** Demonstrates {@link Deviation#SUPERSEDED_GENERATION}. */
     @Test
-    void anOlderGenerationLivesOnInTheReference(Cluster cluster) {
+    void olderGenerationStaysLiveOnlyInChitchat(Cluster cluster) {
         Twins twins = twins(cluster);
         NodeIdentity older = new NodeIdentity("other", 4, GossipAddress.parse("127.0.0.1:7003"));
         for (int beat = 1; beat <= 4; beat++) {
-            say(twins, SEED_NODE, syn(beat(older, beat), beat(OTHER, beat)));
+            send(twins, SEED_NODE, syn(beat(older, beat), beat(OTHER, beat)));
             twins.advance(INTERVAL, 1);
         }
 
@@ -158,20 +158,20 @@ class DeviationsTest {
         assertThat(twins.java().view().live()).containsExactlyInAnyOrder(twins.identity(), OTHER);
     }
 
-    /** {@link Deviation#TOMBSTONE_WITHOUT_VALUE}. */
+    /** Demonstrates {@link Deviation#TOMBSTONE_WITHOUT_VALUE}. */
     @Test
-    void theReferenceKeepsTheValueOfATombstone(Cluster cluster) {
+    void onlyChitchatKeepsValueOfTombstone(Cluster cluster) {
         Twins twins = twins(cluster);
-        say(twins, OTHER, syn(beat(OTHER, 1)));
+        send(twins, OTHER, syn(beat(OTHER, 1)));
         KeyMutation odd = new KeyMutation("key", "value", 1, EntryStatus.TOMBSTONE);
-        say(twins, OTHER, ack(new NodeDelta(OTHER, 0, 0, List.of(odd), 1)));
+        send(twins, OTHER, ack(new NodeDelta(OTHER, 0, 0, List.of(odd), 1)));
 
         assertThat(twins.rust().view().entryOf(OTHER, "key")).isEqualTo(odd);
         assertThat(twins.java().view().entryOf(OTHER, "key"))
                 .isEqualTo(new KeyMutation("key", "", 1, EntryStatus.TOMBSTONE));
     }
 
-    private static View.Known own(Member member) {
+    private static View.NodeState own(Member member) {
         return member.view().of(member.identity()).withoutHeartbeat();
     }
 }

@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FailureTest {
     @ParameterizedTest
     @EnumSource
-    void everyMemberSeesARustProcessKilled(Setting setting, Cluster cluster) {
-        JavaPeer first = cluster.java(new PeerOptions("j1", setting));
-        JavaPeer second = cluster.java(new PeerOptions("j2", setting).seedNode(first));
-        RustPeer survivor = cluster.rust(new PeerOptions("r1", setting).seedNode(first));
-        RustPeer victim = cluster.rust(new PeerOptions("r2", setting).seedNode(first));
+    void everyMemberSeesARustProcessKilled(Setting variant, Cluster cluster) {
+        JavaPeer first = cluster.java(new PeerOptions("j1", variant));
+        JavaPeer second = cluster.java(new PeerOptions("j2", variant).seedNode(first));
+        RustPeer survivor = cluster.rust(new PeerOptions("r1", variant).seedNode(first));
+        RustPeer victim = cluster.rust(new PeerOptions("r2", variant).seedNode(first));
         Cluster.awaitAllLive(first, second, survivor, victim);
 
         victim.kill();
@@ -29,12 +29,12 @@ class FailureTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyMemberSeesAJavaProcessKilled(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(new PeerOptions("j1", setting));
-        RustPeer first = cluster.rust(new PeerOptions("r1", setting).seedNode(java));
-        RustPeer second = cluster.rust(new PeerOptions("r2", setting).seedNode(java));
-        LoneMember.Running victim = LoneMember.start("victim", setting, java);
-        cluster.atTheEnd(victim.process()::close);
+    void everyMemberSeesAJavaProcessKilled(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(new PeerOptions("j1", variant));
+        RustPeer first = cluster.rust(new PeerOptions("r1", variant).seedNode(java));
+        RustPeer second = cluster.rust(new PeerOptions("r2", variant).seedNode(java));
+        LoneMember.Running victim = LoneMember.start("victim", variant, java);
+        cluster.onClose(victim.process()::close);
         for (Peer peer : List.of(java, first, second)) {
             Await.until(() -> assertThat(peer.view().live()).contains(victim.identity()));
         }
@@ -48,16 +48,16 @@ class FailureTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRestartedRustMemberTakesThePlaceOfItsFormerGeneration(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(new PeerOptions("java", setting));
-        RustPeer witness = cluster.rust(new PeerOptions("witness", setting).seedNode(java));
+    void restartedRustMemberReplacesPreviousGeneration(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(new PeerOptions("java", variant));
+        RustPeer witness = cluster.rust(new PeerOptions("witness", variant).seedNode(java));
         RustPeer former =
-                cluster.rust(new PeerOptions("rust", setting).seedNode(java).keyValue("life", "first"));
+                cluster.rust(new PeerOptions("rust", variant).seedNode(java).keyValue("life", "first"));
         Cluster.awaitAllLive(java, witness, former);
         former.set("old", "forgotten");
 
         former.kill();
-        RustPeer successor = cluster.rust(new PeerOptions("rust", setting)
+        RustPeer successor = cluster.rust(new PeerOptions("rust", variant)
                 .inPlaceOf(former)
                 .generation(2)
                 .seedNode(java)
@@ -68,16 +68,16 @@ class FailureTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRestartedJavaMemberTakesThePlaceOfItsFormerGeneration(Setting setting, Cluster cluster) {
-        RustPeer rust = cluster.rust(new PeerOptions("rust", setting));
-        JavaPeer witness = cluster.java(new PeerOptions("witness", setting).seedNode(rust));
+    void restartedJavaMemberReplacesPreviousGeneration(Setting variant, Cluster cluster) {
+        RustPeer rust = cluster.rust(new PeerOptions("rust", variant));
+        JavaPeer witness = cluster.java(new PeerOptions("witness", variant).seedNode(rust));
         JavaPeer former =
-                cluster.java(new PeerOptions("java", setting).seedNode(rust).keyValue("life", "first"));
+                cluster.java(new PeerOptions("java", variant).seedNode(rust).keyValue("life", "first"));
         Cluster.awaitAllLive(rust, witness, former);
         former.set("old", "forgotten");
 
         former.kill();
-        JavaPeer successor = cluster.java(new PeerOptions("java", setting)
+        JavaPeer successor = cluster.java(new PeerOptions("java", variant)
                 .inPlaceOf(former)
                 .generation(2)
                 .seedNode(rust)
@@ -88,10 +88,10 @@ class FailureTest {
 
     @ParameterizedTest
     @EnumSource
-    void aJavaMemberThatLeavesSaysSoToEveryoneBeforeItIsSilent(Setting setting, Cluster cluster) {
-        JavaPeer stays = cluster.java(new PeerOptions("stays", setting));
-        RustPeer rust = cluster.rust(new PeerOptions("rust", setting).seedNode(stays));
-        JavaPeer leaves = cluster.java(new PeerOptions("leaves", setting).seedNode(stays));
+    void gracefulLeaveOfJavaMemberReachesAllMembers(Setting variant, Cluster cluster) {
+        JavaPeer stays = cluster.java(new PeerOptions("stays", variant));
+        RustPeer rust = cluster.rust(new PeerOptions("rust", variant).seedNode(stays));
+        JavaPeer leaves = cluster.java(new PeerOptions("leaves", variant).seedNode(stays));
         Cluster.awaitAllLive(stays, rust, leaves);
         rust.subscribe("gossip:");
 

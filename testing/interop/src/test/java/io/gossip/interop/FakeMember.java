@@ -12,11 +12,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Only beats: enough to be taken for live by the one member it talks to. */
+/** A member that only sends heartbeats, which is enough for its one target to consider it live. */
 final class FakeMember implements AutoCloseable {
     private static final long BEAT_MILLIS = 30;
 
-    private final Stranger voice;
+    private final Stranger socket;
     private final NodeIdentity identity;
     private final GossipAddress target;
     private final ScheduledExecutorService beats = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -26,9 +26,9 @@ final class FakeMember implements AutoCloseable {
     });
     private long heartbeat;
 
-    /** Returns once {@code peer} takes it for live. */
-    static FakeMember liveAt(Peer peer, Setting setting) {
-        FakeMember fake = new FakeMember(new Stranger(setting), peer.address());
+    /** Starts a fake member and waits until {@code peer} considers it live. */
+    static FakeMember liveAt(Peer peer, Setting variant) {
+        FakeMember fake = new FakeMember(new Stranger(variant), peer.address());
         Future<?> beating = fake.beats.scheduleAtFixedRate(fake::beat, 0, BEAT_MILLIS, TimeUnit.MILLISECONDS);
         Await.until(() -> {
             assertThat(beating).as("the fake member still beats").isNotDone();
@@ -37,9 +37,9 @@ final class FakeMember implements AutoCloseable {
         return fake;
     }
 
-    private FakeMember(Stranger voice, GossipAddress target) {
-        this.voice = voice;
-        this.identity = new NodeIdentity("fake", 1, voice.address());
+    private FakeMember(Stranger socket, GossipAddress target) {
+        this.socket = socket;
+        this.identity = new NodeIdentity("fake", 1, socket.address());
         this.target = target;
     }
 
@@ -47,19 +47,19 @@ final class FakeMember implements AutoCloseable {
         return identity;
     }
 
-    /** The socket it speaks from. */
-    Stranger voice() {
-        return voice;
+    /** Returns the socket from which it sends. */
+    Stranger socket() {
+        return socket;
     }
 
     private void beat() {
         heartbeat++;
-        voice.syn(target, List.of(new NodeDigest(identity, heartbeat, 0, 0)));
+        socket.syn(target, List.of(new NodeDigest(identity, heartbeat, 0, 0)));
     }
 
     @Override
     public void close() {
         beats.shutdownNow();
-        voice.close();
+        socket.close();
     }
 }

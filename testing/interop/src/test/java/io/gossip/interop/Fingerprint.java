@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Equal for equal visible keys and values.
+ * A summary of a member's state that is equal for equal visible keys and values.
  *
- * @param keys how many are visible
- * @param hash 64-bit FNV-1a as the README of chitchat-peer describes it, 16 hex digits
+ * @param keys the number of visible keys
+ * @param hash the 64-bit FNV-1a hash in 16 hex digits, as described in the README of chitchat-peer
  */
 record Fingerprint(long keys, String hash) {
-    /** Of a member that is not known. */
+    /** The fingerprint of an unknown member. */
     static final Fingerprint NONE = new Fingerprint(0, "unknown");
 
     private static final long START = 0xcbf29ce484222325L;

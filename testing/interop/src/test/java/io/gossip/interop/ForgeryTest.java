@@ -15,63 +15,63 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Lies about a Rust member, told to a Java member. */
+/** Tests forged information about a Rust member that is sent to a Java member. */
 @WithRust
 @Timeout(600)
 class ForgeryTest {
-    /** Longer than a silenced member takes to be found dead: phi 12 times a mean gap below 100 ms. */
+    /** Longer than the detection time of a silent member, which is phi 12 times a mean interval below 100 ms. */
     private static final int WATCHED_ROUNDS = 25;
 
-    /** Who lies. */
-    enum Liar {
-        STRANGER,
+    /** The sender of the forged datagram. */
+    enum Forger {
+        UNVERIFIED_SENDER,
         LIVE_MEMBER
     }
 
     @ParameterizedTest
     @CsvSource({
-        "STRANGER,    500,                  V0_IPV4",
-        "STRANGER,    100000,               V1_IPV6",
-        "STRANGER,    9223372036854775808,  V0_IPV6",
-        "STRANGER,    18446744073709551615, V1_IPV4",
-        "LIVE_MEMBER, 500,                  V1_IPV4",
-        "LIVE_MEMBER, 100000,               V0_IPV6",
-        "LIVE_MEMBER, 9223372036854775808,  V1_IPV6",
-        "LIVE_MEMBER, 18446744073709551615, V0_IPV4",
+        "UNVERIFIED_SENDER, 500,                  V0_IPV4",
+        "UNVERIFIED_SENDER, 100000,               V1_IPV6",
+        "UNVERIFIED_SENDER, 9223372036854775808,  V0_IPV6",
+        "UNVERIFIED_SENDER, 18446744073709551615, V1_IPV4",
+        "LIVE_MEMBER,       500,                  V1_IPV4",
+        "LIVE_MEMBER,       100000,               V0_IPV6",
+        "LIVE_MEMBER,       9223372036854775808,  V1_IPV6",
+        "LIVE_MEMBER,       18446744073709551615, V0_IPV4",
     })
-    void aForgedHeartbeatDoesNotSilenceARustMember(Liar liar, String jump, Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(steady("j1", setting));
-        RustPeer rust = cluster.rust(steady("r1", setting).seedNode(java));
-        JavaPeer javaWitness = cluster.java(steady("j2", setting).seedNode(java));
-        RustPeer rustWitness = cluster.rust(steady("r2", setting).seedNode(java));
+    void aForgedHeartbeatDoesNotSilenceARustMember(Forger forger, String jump, Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(steady("j1", variant));
+        RustPeer rust = cluster.rust(steady("r1", variant).seedNode(java));
+        JavaPeer javaWitness = cluster.java(steady("j2", variant).seedNode(java));
+        RustPeer rustWitness = cluster.rust(steady("r2", variant).seedNode(java));
         Peer[] honest = {java, rust, javaWitness, rustWitness};
         Cluster.awaitAllLive(honest);
-        Stranger voice = voiceOf(liar, java, setting, cluster);
+        Stranger socket = socketOf(forger, java, variant, cluster);
 
-        long believed = java.view().of(rust.identity()).heartbeat();
-        long lie = Long.parseUnsignedLong(jump);
-        long forged = Long.compareUnsigned(lie, 1_000_000) < 0 ? believed + lie : lie;
-        voice.synAnswered(java.address(), List.of(new NodeDigest(rust.identity(), forged, 0, 0)));
+        long current = java.view().of(rust.identity()).heartbeat();
+        long value = Long.parseUnsignedLong(jump);
+        long forged = Long.compareUnsigned(value, 1_000_000) < 0 ? current + value : value;
+        socket.synAnswered(java.address(), List.of(new NodeDigest(rust.identity(), forged, 0, 0)));
 
         assertStayLive(java, honest);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"V0_IPV4", "V1_IPV6"})
-    void aForgedDeltaOfAStrangerChangesNothing(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(steady("j1", setting));
-        RustPeer rust = cluster.rust(steady("r1", setting).seedNode(java).keyValue("own", "true"));
-        RustPeer rustWitness = cluster.rust(steady("r2", setting).seedNode(java));
+    void ignoresForgedDeltaFromUnverifiedSender(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(steady("j1", variant));
+        RustPeer rust = cluster.rust(steady("r1", variant).seedNode(java).keyValue("own", "true"));
+        RustPeer rustWitness = cluster.rust(steady("r2", variant).seedNode(java));
         Peer[] honest = {java, rust, rustWitness};
         Cluster.awaitAllLive(honest);
-        Stranger stranger = voiceOf(Liar.STRANGER, java, setting, cluster);
+        Stranger outsider = socketOf(Forger.UNVERIFIED_SENDER, java, variant, cluster);
 
-        stranger.ack(java.address(), resetOf(rust.identity()));
+        outsider.ack(java.address(), resetOf(rust.identity()));
         Await.until(() -> assertThat(java.stats().nodeDeltasIgnored()).isPositive());
 
         assertStayLive(java, honest);
         for (Peer reader : honest) {
-            View.Known known = reader.view().of(rust.identity());
+            View.NodeState known = reader.view().of(rust.identity());
             assertThat(known.entries()).as("at %s", reader).containsOnlyKeys("own");
             assertThat(known.maxVersion()).isEqualTo(1);
             assertThat(known.lastGcVersion()).isZero();
@@ -80,40 +80,40 @@ class ForgeryTest {
 
     @ParameterizedTest
     @EnumSource(names = {"V0_IPV4", "V1_IPV6"})
-    void aForgedDeltaOfALiveMemberDoesNotReachTheOneItIsAbout(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(steady("j1", setting));
-        RustPeer rust = cluster.rust(steady("r1", setting).seedNode(java).keyValue("own", "true"));
+    void forgedDeltaFromLiveMemberDoesNotReachStateOwner(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(steady("j1", variant));
+        RustPeer rust = cluster.rust(steady("r1", variant).seedNode(java).keyValue("own", "true"));
         Cluster.awaitAllLive(java, rust);
-        Stranger member = voiceOf(Liar.LIVE_MEMBER, java, setting, cluster);
+        Stranger member = socketOf(Forger.LIVE_MEMBER, java, variant, cluster);
 
         Await.until(() -> {
-            // Again and again: who was heard once is live, but believed about others only when it was heard twice.
+            // Repeated, because a member is live after one direct heartbeat but trusted about others only after two.
             member.ack(java.address(), resetOf(rust.identity()));
             assertThat(java.view().valueOf(rust.identity(), "own")).isEqualTo("false");
         });
 
         assertStayLive(java, java, rust);
-        View.Known known = rust.view().of(rust.identity());
+        View.NodeState known = rust.view().of(rust.identity());
         assertThat(known.entries()).containsOnlyKeys("own");
         assertThat(known.maxVersion()).isEqualTo(1);
         assertThat(rust.view().valueOf(rust.identity(), "own")).isEqualTo("true");
     }
 
-    private static PeerOptions steady(String nodeId, Setting setting) {
-        return new PeerOptions(nodeId, setting).phiThreshold(12);
+    private static PeerOptions steady(String nodeId, Setting variant) {
+        return new PeerOptions(nodeId, variant).phiThreshold(12);
     }
 
-    private static Stranger voiceOf(Liar liar, Peer listener, Setting setting, Cluster cluster) {
-        return switch (liar) {
-            case STRANGER -> {
-                Stranger stranger = new Stranger(setting);
-                cluster.atTheEnd(stranger::close);
-                yield stranger;
+    private static Stranger socketOf(Forger forger, Peer listener, Setting variant, Cluster cluster) {
+        return switch (forger) {
+            case UNVERIFIED_SENDER -> {
+                Stranger outsider = new Stranger(variant);
+                cluster.onClose(outsider::close);
+                yield outsider;
             }
             case LIVE_MEMBER -> {
-                FakeMember fake = FakeMember.liveAt(listener, setting);
-                cluster.atTheEnd(fake::close);
-                yield fake.voice();
+                FakeMember fake = FakeMember.liveAt(listener, variant);
+                cluster.onClose(fake::close);
+                yield fake.socket();
             }
         };
     }

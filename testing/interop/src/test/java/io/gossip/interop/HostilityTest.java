@@ -25,29 +25,29 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is thrown at a Java member must not come out at the Rust members behind it. */
+/** Tests that malicious input to a Java member does not propagate to Rust members. */
 @WithRust
 @Timeout(600)
 class HostilityTest {
     private static final int BOMBS = 30;
     private static final int INVENTIONS = 100_000;
-    private static final int INVENTIONS_PER_SYN = 800; // what fits a datagram in version 0
+    private static final int INVENTIONS_PER_SYN = 800; // as many as fit in a V0 datagram
 
     @ParameterizedTest
     @EnumSource
-    void aKeyThatStopsRustMembersIsNotPassedOn(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(steady("java", setting));
-        RustPeer rust = cluster.rust(steady("rust", setting).seedNode(java));
+    void doesNotPropagateKeyThatCrashesRustMembers(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(steady("java", variant));
+        RustPeer rust = cluster.rust(steady("rust", variant).seedNode(java));
         Cluster.awaitAllLive(java, rust);
-        FakeMember fake = FakeMember.liveAt(java, setting);
-        cluster.atTheEnd(fake::close);
+        FakeMember fake = FakeMember.liveAt(java, variant);
+        cluster.onClose(fake::close);
         Await.until(() -> assertThat(rust.view().members()).containsKey(fake.identity()));
 
         List<KeyMutation> keys = List.of(
                 new KeyMutation("harmless", "1", 1, EntryStatus.SET),
-                new KeyMutation("\u00e9", "stops the reference", 2, EntryStatus.SET),
+                new KeyMutation("\u00e9", "crashes chitchat", 2, EntryStatus.SET),
                 new KeyMutation("\ud83d\ude00", "this one too", 3, EntryStatus.DELETE_AFTER_TTL));
-        fake.voice().ack(java.address(), new NodeDelta(fake.identity(), 0, 0, keys, 3));
+        fake.socket().ack(java.address(), new NodeDelta(fake.identity(), 0, 0, keys, 3));
 
         Await.until(
                 () -> assertThat(java.view().valueOf(fake.identity(), "\u00e9")).isNotNull());
@@ -63,15 +63,15 @@ class HostilityTest {
 
     @ParameterizedTest
     @EnumSource
-    void aHundredThousandInventedMembersDoNotReachRustMembers(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(steady("java", setting));
-        RustPeer rust = cluster.rust(steady("rust", setting).seedNode(java));
+    void aHundredThousandInventedMembersDoNotReachRustMembers(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(steady("java", variant));
+        RustPeer rust = cluster.rust(steady("rust", variant).seedNode(java));
         Cluster.awaitAllLive(java, rust);
-        Stranger stranger = new Stranger(setting);
-        cluster.atTheEnd(stranger::close);
+        Stranger outsider = new Stranger(variant);
+        cluster.onClose(outsider::close);
 
         for (int first = 0; first < INVENTIONS; first += INVENTIONS_PER_SYN) {
-            stranger.synAnswered(java.address(), inventions(first, setting));
+            outsider.synAnswered(java.address(), inventions(first, variant));
         }
 
         assertThat(java.stats().hearsay()).isEqualTo(10_000);
@@ -82,16 +82,17 @@ class HostilityTest {
         }
     }
 
-    /** No stall of the machine makes it dead to others. */
-    private static PeerOptions steady(String nodeId, Setting setting) {
-        return new PeerOptions(nodeId, setting).phiThreshold(50);
+    /** Returns options with which a machine stall causes no false positive. */
+    private static PeerOptions steady(String nodeId, Setting variant) {
+        return new PeerOptions(nodeId, variant).phiThreshold(50);
     }
 
-    private static List<NodeDigest> inventions(int first, Setting setting) {
+    private static List<NodeDigest> inventions(int first, Setting variant) {
         return IntStream.range(first, first + INVENTIONS_PER_SYN)
                 .mapToObj(i -> {
-                    // Ports that no socket of a test gets: who speaks from the address he tells of is no invention.
-                    GossipAddress address = GossipAddress.parse(setting.host + ":" + (1 + i % 1_000));
+                    // No test socket gets these ports. A member whose address is that of the sender would not count as
+                    // invented.
+                    GossipAddress address = GossipAddress.parse(variant.host + ":" + (1 + i % 1_000));
                     return new NodeDigest(new NodeIdentity("invented" + i, 1, address), 7, 0, 5);
                 })
                 .toList();
@@ -99,16 +100,16 @@ class HostilityTest {
 
     @ParameterizedTest
     @EnumSource
-    void decompressionBombsHarmNobody(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(steady("java", setting));
-        RustPeer rust = cluster.rust(steady("rust", setting).seedNode(java));
+    void rejectsDecompressionBombs(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(steady("java", variant));
+        RustPeer rust = cluster.rust(steady("rust", variant).seedNode(java));
         Cluster.awaitAllLive(java, rust);
-        Stranger stranger = new Stranger(setting);
-        cluster.atTheEnd(stranger::close);
+        Stranger outsider = new Stranger(variant);
+        cluster.onClose(outsider::close);
 
         for (int i = 0; i < BOMBS; i++) {
             int type = i % 3;
-            stranger.send(bomb(type), java.address());
+            outsider.send(bomb(type), java.address());
             long sent = i + 1L;
             Await.until(() -> assertThat(java.stats().refused()).isEqualTo(Map.of(DecodeError.STREAM_TOO_LARGE, sent)));
         }
@@ -117,7 +118,7 @@ class HostilityTest {
         assertKeysStillFlow(java, rust);
     }
 
-    // SYN, SYN-ACK or ACK in version 1: each begins with a stream, here of almost 200 MB in less than 65,507 bytes.
+    // Builds a V1 SYN, SYN-ACK or ACK of at most 65,507 bytes whose stream decompresses to almost 200 MB.
     private static byte[] bomb(int type) {
         byte[] block = Zstd.compress(new byte[65_535]);
         ByteBuffer datagram = ByteBuffer.allocate(65_507).order(ByteOrder.LITTLE_ENDIAN);
@@ -131,29 +132,29 @@ class HostilityTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRustMemberJoinsWhileAStrangerUsesUpTheReplyLimit(Setting setting, Cluster cluster) {
-        JavaPeer java = cluster.java(steady("java", setting).replyLimitBytes(65_536));
-        RustPeer rust = cluster.rust(steady("rust", setting).seedNode(java));
+    void rustMemberJoinsWhileUnverifiedSenderExhaustsReplyLimit(Setting variant, Cluster cluster) {
+        JavaPeer java = cluster.java(steady("java", variant).replyLimitBytes(65_536));
+        RustPeer rust = cluster.rust(steady("rust", variant).seedNode(java));
         Cluster.awaitAllLive(java, rust);
         java.fill("k", 100, 2_000);
-        floodWithEmptySyns(java, setting, cluster);
+        floodWithEmptySyns(java, variant, cluster);
         Await.until(() -> assertThat(java.stats().repliesLimited()).isGreaterThan(100));
 
-        RustPeer joiner = cluster.rust(steady("joiner", setting).seedNode(java));
+        RustPeer joiner = cluster.rust(steady("joiner", variant).seedNode(java));
         Cluster.awaitAllLive(java, rust, joiner);
         Await.until(
                 () -> assertThat(joiner.fingerprintOf(java.identity())).isEqualTo(java.fingerprintOf(java.identity())));
     }
 
-    private static void floodWithEmptySyns(Peer target, Setting setting, Cluster cluster) {
-        Stranger stranger = new Stranger(setting);
+    private static void floodWithEmptySyns(Peer target, Setting variant, Cluster cluster) {
+        Stranger outsider = new Stranger(variant);
         ScheduledExecutorService flood = Executors.newSingleThreadScheduledExecutor();
         Future<?> flooding =
-                flood.scheduleAtFixedRate(() -> stranger.syn(target.address(), List.of()), 0, 1, TimeUnit.MILLISECONDS);
-        cluster.atTheEnd(() -> {
+                flood.scheduleAtFixedRate(() -> outsider.syn(target.address(), List.of()), 0, 1, TimeUnit.MILLISECONDS);
+        cluster.onClose(() -> {
             flooding.cancel(false);
             flood.shutdownNow();
-            stranger.close();
+            outsider.close();
         });
     }
 

@@ -22,9 +22,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** A node of ours on a Vert.x instance of its own. */
+/** A Java member in its own Vert.x instance. */
 final class JavaPeer implements Peer {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
 
     private final Vertx vertx;
     private final GossipNode node;
@@ -39,7 +39,7 @@ final class JavaPeer implements Peer {
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(1)
                 .setWorkerPoolSize(1)
-                .setBlockedThreadCheckInterval(TimeUnit.HOURS.toMillis(1))); // pause() blocks on purpose
+                .setBlockedThreadCheckInterval(TimeUnit.HOURS.toMillis(1))); // pause() blocks deliberately
         GossipNodeOptions nodeOptions = new GossipNodeOptions()
                 .setNodeId(options.nodeId)
                 .setGeneration(options.generation)
@@ -53,15 +53,15 @@ final class JavaPeer implements Peer {
                 .setDeadNodeGraceMillis(options.deadNodeGrace.toMillis())
                 .setPhiThreshold(options.phiThreshold)
                 .setReplyLimitBytes(options.replyLimitBytes)
-                .setLifeLine(false); // the reference has none, and no key that tells of it
+                .setLifeLine(false); // chitchat has neither a life line nor a key for it
         return new JavaPeer(vertx, await(GossipNode.start(vertx, nodeOptions, options.keyValues, new UdpTransport())));
     }
 
     private static <T> T await(Future<T> future) {
         try {
-            return future.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return future.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            throw new AssertionError("no answer of the node", e);
+            throw new AssertionError("the node did not respond", e);
         }
     }
 
@@ -74,12 +74,12 @@ final class JavaPeer implements Peer {
         return await(node.stats());
     }
 
-    /** {@return the version in which it opens handshakes at present} */
+    /** {@return the protocol version in which it currently initiates handshakes} */
     ProtocolVersion initiates() {
         return await(node.withState(ClusterAccess::protocolVersion));
     }
 
-    /** Those who said goodbye. */
+    /** Returns the members that left gracefully. */
     Set<NodeIdentity> left() {
         return await(node.snapshot()).members().stream()
                 .filter(member -> member.state() == MemberState.LEFT)
@@ -154,7 +154,7 @@ final class JavaPeer implements Peer {
 
     private static boolean awaited(CountDownLatch latch) {
         try {
-            return latch.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return latch.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             throw new AssertionError("interrupted", e);
         }
@@ -165,7 +165,7 @@ final class JavaPeer implements Peer {
         await(node.abort());
     }
 
-    /** Says goodbye, then ends. */
+    /** Leaves the cluster gracefully. */
     void leave() {
         await(node.close());
     }

@@ -20,9 +20,9 @@ class KeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatOneKindSetsAndDeletesTheOtherSees(Setting setting, Cluster cluster) {
-        Peer java = cluster.java(new PeerOptions("java", setting));
-        Peer rust = cluster.rust(new PeerOptions("rust", setting).seedNode(java));
+    void replicatesWritesAndDeletesInBothDirections(Setting variant, Cluster cluster) {
+        Peer java = cluster.java(new PeerOptions("java", variant));
+        Peer rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
 
         for (Peer writer : List.of(java, rust)) {
             Peer reader = writer == java ? rust : java;
@@ -43,11 +43,11 @@ class KeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void keysWithATimeToLiveAreSeenUntilItIsOver(Setting setting, Cluster cluster) {
-        Duration grace = Duration.ofSeconds(5); // they must be seen before, also on a busy machine
-        Peer java = cluster.java(new PeerOptions("java", setting).tombstoneGrace(grace));
+    void keysWithTtlAreVisibleUntilTheyExpire(Setting variant, Cluster cluster) {
+        Duration grace = Duration.ofSeconds(5); // long enough to observe them on a busy machine
+        Peer java = cluster.java(new PeerOptions("java", variant).tombstoneGrace(grace));
         Peer rust = cluster.rust(
-                new PeerOptions("rust", setting).tombstoneGrace(grace).seedNode(java));
+                new PeerOptions("rust", variant).tombstoneGrace(grace).seedNode(java));
         Cluster.awaitAllLive(java, rust);
 
         for (Peer writer : List.of(java, rust)) {
@@ -78,9 +78,9 @@ class KeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void anyTextArrivesUnchanged(Setting setting, Cluster cluster) {
-        Peer java = cluster.java(new PeerOptions("java", setting));
-        Peer rust = cluster.rust(new PeerOptions("rust", setting).seedNode(java));
+    void anyTextArrivesUnchanged(Setting variant, Cluster cluster) {
+        Peer java = cluster.java(new PeerOptions("java", variant));
+        Peer rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
 
         for (Peer writer : List.of(java, rust)) {
             Peer reader = writer == java ? rust : java;
@@ -96,21 +96,21 @@ class KeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void twoMegabytesOfKeysGoBothWays(Setting setting, Cluster cluster) {
-        Peer java = cluster.java(new PeerOptions("java", setting));
-        // Seeds that do not know each other stay apart if both late members happen to reach the same one first.
-        Peer rust = cluster.rust(new PeerOptions("rust", setting).seedNode(java));
+    void twoMegabytesOfKeysGoBothWays(Setting variant, Cluster cluster) {
+        Peer java = cluster.java(new PeerOptions("java", variant));
+        // Seed nodes that do not know each other stay separate if both late members reach the same one first.
+        Peer rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
         java.fill("k", 1_000, 2_000);
         rust.fill("k", 1_000, 2_000);
         Peer lateJava = cluster.java(
-                new PeerOptions("late-java", setting).seedNode(java).seedNode(rust));
+                new PeerOptions("late-java", variant).seedNode(java).seedNode(rust));
         Peer lateRust = cluster.rust(
-                new PeerOptions("late-rust", setting).seedNode(java).seedNode(rust));
+                new PeerOptions("late-rust", variant).seedNode(java).seedNode(rust));
 
         for (Peer writer : List.of(java, rust)) {
             Fingerprint written = writer.fingerprintOf(writer.identity());
             assertThat(written.keys())
-                    .as("with the keys in which ours tells what it can")
+                    .as("including the capability keys of a Java member")
                     .isEqualTo(writer == java ? 1_002 : 1_000);
             for (Peer reader : List.of(java, rust, lateJava, lateRust)) {
                 Await.until(

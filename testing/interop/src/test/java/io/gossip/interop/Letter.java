@@ -9,7 +9,7 @@ import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.ProtocolVersion;
 
-/** A datagram on its way. */
+/** A datagram with its source and destination. */
 record Letter(GossipAddress from, GossipAddress to, byte[] datagram) {
     private static final int MAX_STREAM_BYTES = 1 << 24;
 
@@ -17,12 +17,12 @@ record Letter(GossipAddress from, GossipAddress to, byte[] datagram) {
         return new Letter(from, to, codec().encode(new Envelope(version, message)));
     }
 
-    Envelope open() {
+    Envelope decode() {
         Decoded decoded = codec().decode(datagram);
         if (decoded instanceof Envelope envelope) {
             return envelope;
         }
-        throw new AssertionError(from + " sent what cannot be decoded: " + decoded);
+        throw new AssertionError(from + " sent an undecodable datagram: " + decoded);
     }
 
     private static MessageCodec codec() {

@@ -13,10 +13,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A child process that is talked to line by line; its stderr is drained, and its end shown in errors. */
+/** A child process with a line-based protocol. Its stderr is drained, and the last lines are shown in errors. */
 final class LineProcess implements AutoCloseable {
     private static final int SHOWN_LINES = 30;
-    private static final long PATIENCE_SECONDS = 90;
+    private static final long TIMEOUT_SECONDS = 90;
     private static final String END = "\0end";
 
     private final String name;
@@ -35,22 +35,22 @@ final class LineProcess implements AutoCloseable {
         drain("stderr", process.errorReader(StandardCharsets.UTF_8), this::remember);
     }
 
-    /** Sends a line and returns the next one that comes back. */
+    /** Sends a line and returns the next line of output. */
     synchronized String ask(String line) {
         try {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
         } catch (IOException e) {
-            throw new AssertionError(name + " takes no more commands" + errors(), e);
+            throw new AssertionError(name + " no longer accepts commands" + errors(), e);
         }
         return nextLine();
     }
 
     String nextLine() {
         try {
-            String line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            String line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (line == null || line.equals(END)) {
-                throw new AssertionError(name + (line == null ? " is silent" : " has ended") + errors());
+                throw new AssertionError(name + (line == null ? " did not respond" : " has exited") + errors());
             }
             return line;
         } catch (InterruptedException e) {
@@ -70,11 +70,11 @@ final class LineProcess implements AutoCloseable {
         }
     }
 
-    /** SIGKILL; returns when the process is gone. */
+    /** Sends SIGKILL and waits until the process has exited. */
     void kill() {
         process.destroyForcibly();
         try {
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError(name + " survives SIGKILL");
             }
         } catch (InterruptedException e) {
@@ -115,7 +115,7 @@ final class LineProcess implements AutoCloseable {
 
     private String errors() {
         synchronized (lastErrors) {
-            return lastErrors.isEmpty() ? "" : "; it said:\n" + String.join("\n", lastErrors);
+            return lastErrors.isEmpty() ? "" : "; stderr:\n" + String.join("\n", lastErrors);
         }
     }
 }

@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A Java member in a process of its own, for a death without any last act. */
+/** A Java member in a separate process, so that a test can kill it without any shutdown code running. */
 final class LoneMember {
     private LoneMember() {}
 
-    /** Starts a process and returns once its member runs. */
-    static Running start(String nodeId, Setting setting, Peer seedNode) {
+    /** Starts a process and waits until its member is running. */
+    static Running start(String nodeId, Setting variant, Peer seedNode) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classes = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         LineProcess process = new LineProcess(
@@ -24,16 +24,16 @@ final class LoneMember {
                         classes,
                         LoneMember.class.getName(),
                         nodeId,
-                        setting.name(),
+                        variant.name(),
                         seedNode.address().toString()));
         GossipAddress address = GossipAddress.parse(process.nextLine());
         return new Running(new NodeIdentity(nodeId, 1, address), process);
     }
 
-    /** The process and who is in it. */
+    /** The process and the identity of its member. */
     record Running(NodeIdentity identity, LineProcess process) {}
 
-    /** Runs until standard input ends: arguments are node id, setting and seed node. */
+    /** Runs a member until standard input ends. The arguments are the node id, the variant and the seed node. */
     public static void main(String[] arguments) throws IOException {
         PeerOptions options = new PeerOptions(arguments[0], Setting.valueOf(arguments[1]));
         options.seedNodes.add(arguments[2]);

@@ -4,11 +4,11 @@ package io.gossip.interop;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 
-/** One member, whatever it is made of, as a test writes to it and sees it. */
+/** The operations that a test can perform on a member of either implementation. */
 interface Member extends AutoCloseable {
     NodeIdentity identity();
 
-    /** What this member knows now, all at one moment. */
+    /** Returns a consistent snapshot of this member's state. */
     View view();
 
     void set(String key, String value);

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Rust members carry what the members of the event bus say of themselves, and are none. */
+/** Tests that Rust members relay the state of event bus members without taking part in the event bus. */
 @WithRust
 @Timeout(600)
 class MixedEventBusTest {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
 
     private static Vertx join(Cluster cluster, String name, Peer seedNode) {
         GossipNodeOptions options = new GossipNodeOptions()
@@ -29,7 +29,7 @@ class MixedEventBusTest {
         Vertx vertx = await(Vertx.builder()
                 .withClusterManager(new GossipClusterManager(options))
                 .buildClustered());
-        cluster.atTheEnd(() -> await(vertx.close()));
+        cluster.onClose(() -> await(vertx.close()));
         return vertx;
     }
 
@@ -48,7 +48,7 @@ class MixedEventBusTest {
 
     private static <T> T await(Future<T> future) {
         try {
-            return future.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return future.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new AssertionError(e);
         }

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of a member that is older than V1: stands before a real one, and loses every datagram that is not V0 without
- * an answer, as programs do that do not know the version. Passes on all others, and the answers to them. Thread-safe.
+ * A UDP relay that makes a member look like a release that predates protocol V1. It silently drops all incoming
+ * datagrams that are not V0, and forwards the others and their responses. Thread-safe.
  */
 final class OldProgram implements AutoCloseable {
     private static final int VERSION_OFFSET = 2;
@@ -27,7 +27,7 @@ final class OldProgram implements AutoCloseable {
 
     private final DatagramSocket front;
     private volatile @Nullable SocketAddress member;
-    private final Map<SocketAddress, DatagramSocket> askers = new HashMap<>();
+    private final Map<SocketAddress, DatagramSocket> upstreams = new HashMap<>();
     private final AtomicInteger passed = new AtomicInteger();
     private final AtomicInteger lost = new AtomicInteger();
 
@@ -40,8 +40,8 @@ final class OldProgram implements AutoCloseable {
         pump(front, this::asked);
     }
 
-    /** Stands before a member of the loopback from now on. */
-    void standBefore(GossipAddress listening) {
+    /** Starts forwarding to a member on the loopback interface. */
+    void forwardTo(GossipAddress listening) {
         member = new InetSocketAddress(front.getLocalAddress(), listening.port());
     }
 
@@ -49,12 +49,12 @@ final class OldProgram implements AutoCloseable {
         return GossipAddress.parse(Setting.V0_IPV4.host + ":" + front.getLocalPort());
     }
 
-    /** How many datagrams in V0 came in. */
+    /** Returns the number of V0 datagrams that were forwarded. */
     int passed() {
         return passed.get();
     }
 
-    /** How many datagrams in other versions came in. */
+    /** Returns the number of datagrams in other versions that were dropped. */
     int lost() {
         return lost.get();
     }
@@ -72,7 +72,7 @@ final class OldProgram implements AutoCloseable {
                             socket.receive(packet);
                             handler.handle(packet);
                         } catch (IOException e) {
-                            // Closed, or the member is gone: then what is sent to it is lost.
+                            // The socket is closed or the member is gone, so the datagram is dropped.
                         }
                     }
                 },
@@ -93,8 +93,8 @@ final class OldProgram implements AutoCloseable {
         }
     }
 
-    private synchronized DatagramSocket behind(SocketAddress asker) throws IOException {
-        DatagramSocket known = askers.get(asker);
+    private synchronized DatagramSocket behind(SocketAddress client) throws IOException {
+        DatagramSocket known = upstreams.get(client);
         if (known != null) {
             return known;
         }
@@ -102,15 +102,15 @@ final class OldProgram implements AutoCloseable {
             throw new IOException("closed");
         }
         DatagramSocket made = new DatagramSocket(new InetSocketAddress(front.getLocalAddress(), 0));
-        askers.put(asker, made);
-        pump(made, answer -> front.send(new DatagramPacket(answer.getData(), answer.getLength(), asker)));
+        upstreams.put(client, made);
+        pump(made, answer -> front.send(new DatagramPacket(answer.getData(), answer.getLength(), client)));
         return made;
     }
 
     @Override
     public synchronized void close() {
         front.close();
-        List<DatagramSocket> all = new ArrayList<>(askers.values());
+        List<DatagramSocket> all = new ArrayList<>(upstreams.values());
         all.forEach(DatagramSocket::close);
     }
 }

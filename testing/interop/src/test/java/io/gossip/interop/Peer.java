@@ -3,19 +3,19 @@ package io.gossip.interop;
 
 import io.gossip.core.identity.NodeIdentity;
 
-/** A running member with a clock and a socket of its own. */
+/** A running member with a real clock and a real socket. */
 interface Peer extends Member {
-    /** A view for large states: numbers and a hash in place of the keys. */
+    /** Returns the key count and a hash of a member's state, which is cheaper than a view for large states. */
     Fingerprint fingerprintOf(NodeIdentity member);
 
-    /** Sets {@code count} keys to values of {@code bytes} characters that hardly compress. */
+    /** Sets {@code count} keys to poorly compressible values of {@code bytes} characters. */
     void fill(String prefix, int count, int bytes);
 
-    /** Stops all work until {@link #resume()}, as a debugger or a long collection of garbage does. */
+    /** Suspends the member until {@link #resume()}, like a debugger or a long garbage collection pause. */
     void pause();
 
     void resume();
 
-    /** Ends it without a goodbye. */
+    /** Stops the member without a graceful leave. */
     void kill();
 }

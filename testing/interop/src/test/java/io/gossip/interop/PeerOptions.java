@@ -10,33 +10,33 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How to start a member of either kind. */
+/** The options for starting a member of either implementation. */
 final class PeerOptions {
     final String nodeId;
     final List<String> seedNodes = new ArrayList<>();
     final Map<String, String> keyValues = new LinkedHashMap<>();
     String host;
     ProtocolVersion protocol;
-    boolean auto; // only Java members choose
+    boolean auto; // Java members only
 
     @Nullable
-    GossipAddress advertise; // only of Rust members; null: where it listens
+    GossipAddress advertise; // Rust members only; null for the listening address
 
     String clusterId = "interop";
     long generation = 1;
-    int port; // 0: any free one
+    int port; // 0 for any free port
     Duration interval = Duration.ofMillis(100);
     Duration initialInterval = Duration.ofMillis(300);
     Duration tombstoneGrace = Duration.ofHours(1);
     Duration deadNodeGrace = Duration.ofHours(24);
     double phiThreshold = 8;
     boolean virtualTime;
-    long replyLimitBytes = 1024 * 1024; // only Java members have one
+    long replyLimitBytes = 1024 * 1024; // Java members only
 
-    PeerOptions(String nodeId, Setting setting) {
+    PeerOptions(String nodeId, Setting variant) {
         this.nodeId = nodeId;
-        this.host = setting.host;
-        this.protocol = setting.protocol;
+        this.host = variant.host;
+        this.protocol = variant.protocol;
     }
 
     PeerOptions seedNode(Peer peer) {
@@ -79,13 +79,13 @@ final class PeerOptions {
         return this;
     }
 
-    /** At this port; a member in virtual time needs one, though it opens no socket. */
+    /** Sets the port. A member in virtual time needs one, although it opens no socket. */
     PeerOptions port(int value) {
         port = value;
         return this;
     }
 
-    /** At the address of a member that has ended. */
+    /** Reuses the port of a member that has stopped. */
     PeerOptions inPlaceOf(Peer peer) {
         port = peer.address().port();
         return this;

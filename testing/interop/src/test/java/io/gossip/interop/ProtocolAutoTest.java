@@ -7,36 +7,36 @@ import io.gossip.core.wire.ProtocolVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Members of ours that choose the version by whom they find: beside Rust members that read V0 alone, and that read V1. */
+/** Tests automatic protocol version selection with Rust members that read only V0, and with those that read V1. */
 @WithRust
 @Timeout(300)
 class ProtocolAutoTest {
     private static final int ROUNDS = 30;
 
     @Test
-    void opensInV0BesideAnOldMemberInV1BesideARecentOneAndInV2AmongOurs(Cluster cluster) {
+    void selectsHighestVersionThatAllMembersRead(Cluster cluster) {
         OldProgram program = new OldProgram();
-        cluster.atTheEnd(program::close);
+        cluster.onClose(program::close);
         RustPeer old = cluster.rust(options("old").advertise(program.address()));
-        program.standBefore(old.listening());
+        program.forwardTo(old.listening());
         JavaPeer one = cluster.java(options("one").protocolAuto().seedNode(old));
         JavaPeer two = cluster.java(options("two").protocolAuto().seedNode(one));
 
         Cluster.awaitAllLive(old, one, two);
-        // Long enough that each has asked the old member whether it reads V1.
+        // Wait until both Java members have probed whether the old member reads V1.
         long rounds = Math.max(one.stats().rounds(), two.stats().rounds());
         int passed = program.passed();
         Await.until(() -> {
             assertThat(one.stats().rounds()).isGreaterThan(rounds + ROUNDS);
             assertThat(two.stats().rounds()).isGreaterThan(rounds + ROUNDS);
-            assertThat(program.lost()).as("questions in V1").isPositive();
+            assertThat(program.lost()).as("probes in V1").isPositive();
         });
         Await.until(() -> {
             Cluster.assertAllLive(old, one, two);
             assertThat(one.initiates()).isEqualTo(ProtocolVersion.V0);
             assertThat(two.initiates()).isEqualTo(ProtocolVersion.V0);
         });
-        assertThat(program.passed()).as("what it reads").isGreaterThan(passed);
+        assertThat(program.passed()).as("datagrams in V0").isGreaterThan(passed);
         spreads(one, old);
         spreads(old, two);
 
@@ -46,7 +46,7 @@ class ProtocolAutoTest {
             assertThat(two.initiates()).isEqualTo(ProtocolVersion.V2);
         });
 
-        // It opens in V0, and reads V1 like every program of its version.
+        // This member initiates handshakes in V0 but, like every member of its release, reads V1.
         RustPeer recent = cluster.rust(options("recent").seedNode(one));
         Cluster.awaitAllLive(recent, one, two);
         Await.until(() -> {
@@ -58,7 +58,7 @@ class ProtocolAutoTest {
     }
 
     @Test
-    void joinsThroughARustMemberThatIsAskedInV2First(Cluster cluster) {
+    void joinsThroughRustSeedAfterTryingV2(Cluster cluster) {
         RustPeer rust = cluster.rust(options("rust"));
         JavaPeer one = cluster.java(options("one").protocolAuto().seedNode(rust));
         JavaPeer two = cluster.java(options("two").protocolAuto().seedNode(rust));

@@ -4,7 +4,10 @@ package io.gossip.interop;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 
-/** Random seeds of the differential tests: some fixed ones and a fresh one, or only that of {@code -Dgossip.randomSeed}. */
+/**
+ * The random seeds of the differential tests: several fixed ones and a new one, or only the one that is given with
+ * {@code -Dgossip.randomSeed}.
+ */
 final class RandomSeeds {
     private RandomSeeds() {}
 
@@ -17,9 +20,9 @@ final class RandomSeeds {
                 : LongStream.of(given);
     }
 
-    /** How to run one again. */
+    /** Returns the command that repeats a run. */
     static String replay(Class<?> test, long randomSeed) {
-        return "replay with: mvn -Pquick,interop -pl interop -am verify -Dsurefire.failIfNoSpecifiedTests=false -Dtest="
+        return "replay with: mvn -Pquick,interop -pl testing/interop -am verify -Dsurefire.failIfNoSpecifiedTests=false -Dtest="
                 + test.getSimpleName() + " -Dgossip.randomSeed=" + randomSeed;
     }
 }

@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads what the Rust program prints. */
+/** Parses the JSON responses of the Rust program. */
 final class RustAnswers {
     private RustAnswers() {}
 
     static View view(JsonObject answer) {
-        Map<NodeIdentity, View.Known> members = new HashMap<>();
+        Map<NodeIdentity, View.NodeState> members = new HashMap<>();
         objects(answer.getJsonArray("nodes"))
                 .forEach(node -> members.put(identity(node.getJsonObject("id")), known(node)));
         return new View(identities(answer.getJsonArray("live")), identities(answer.getJsonArray("dead")), members);
@@ -47,11 +47,11 @@ final class RustAnswers {
         return objects(ids).map(RustAnswers::identity).collect(Collectors.toUnmodifiableSet());
     }
 
-    private static View.Known known(JsonObject node) {
+    private static View.NodeState known(JsonObject node) {
         JsonObject keys = node.getJsonObject("keys");
         Map<String, KeyMutation> entries = new HashMap<>();
         keys.fieldNames().forEach(key -> entries.put(key, entry(key, keys.getJsonObject(key))));
-        return new View.Known(
+        return new View.NodeState(
                 unsigned(node, "heartbeat"), unsigned(node, "max_version"), unsigned(node, "last_gc_version"), entries);
     }
 
@@ -69,7 +69,7 @@ final class RustAnswers {
         };
     }
 
-    // Above 2^63 the parser yields a BigInteger, whose low 64 bits are what we want.
+    // Above 2^63 the parser returns a BigInteger, whose low 64 bits are the unsigned value.
     private static long unsigned(JsonObject json, String name) {
         return json.getNumber(name).longValue();
     }

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Builds the program around the Rust crate; cargo itself sees to it that nothing is built twice. */
+/** Builds the Rust program that wraps the chitchat crate. Cargo skips the build if it is up to date. */
 final class RustBuild {
-    private static final long PATIENCE_MINUTES = 15;
+    private static final long TIMEOUT_MINUTES = 15;
 
     private RustBuild() {}
 
-    /** The build tool; empty if this machine has none. */
+    /** Returns the path of cargo, or empty if it is not installed. */
     static Optional<Path> cargo() {
         Stream<Path> onPath = Stream.of(
                         Optional.ofNullable(System.getenv("PATH")).orElse("").split(File.pathSeparator))
@@ -29,7 +29,7 @@ final class RustBuild {
                 .findFirst();
     }
 
-    /** Builds and returns the program. */
+    /** Builds the program and returns its path. */
     static Path run(Path cargo) {
         Path source =
                 Path.of(System.getProperty("basedir", "")).toAbsolutePath().resolve("chitchat-peer");
@@ -40,7 +40,7 @@ final class RustBuild {
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
-            boolean ended = build.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES);
+            boolean ended = build.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
             build.destroyForcibly();
             String output = Files.readString(log, StandardCharsets.UTF_8);
             Files.delete(log);

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A node of the published crate in a process of its own. */
+/** A member that runs the published chitchat crate in a separate process. */
 final class RustPeer implements Peer {
     private static final int PORTS_TRIED = 5;
 
@@ -27,7 +27,7 @@ final class RustPeer implements Peer {
         this.process = process;
     }
 
-    /** Starts one; a free port can be taken by somebody else before the process binds it, then another one is tried. */
+    /** Starts a member. Retries with another port if the chosen one is taken before the process binds it. */
     static RustPeer start(Path program, PeerOptions options) {
         for (int tries = 1; ; tries++) {
             GossipAddress address = GossipAddress.parse(
@@ -78,7 +78,7 @@ final class RustPeer implements Peer {
         return Long.toString(duration.toMillis());
     }
 
-    /** {@return where it listens, which need not be where others are told to find it} */
+    /** {@return the listening address, which may differ from the advertised address} */
     GossipAddress listening() {
         return listening;
     }
@@ -98,22 +98,22 @@ final class RustPeer implements Peer {
         return RustAnswers.fingerprint(ask("summary"), member);
     }
 
-    /** Whether the gossip task still runs: a panic ends it but not the process. */
+    /** Returns whether the gossip task is still running. A panic ends the task but not the process. */
     boolean isAlive() {
         return ask("alive").getBoolean("alive");
     }
 
-    /** Opens a handshake now. */
+    /** Initiates a handshake immediately. */
     void gossip(GossipAddress target) {
         ask(new JsonObject().put("cmd", "gossip").put("to", target.toString()));
     }
 
-    /** Listens to keys with a prefix from now on; see {@link #events()}. */
+    /** Subscribes to changes of keys with a prefix. See {@link #events()}. */
     void subscribe(String prefix) {
         ask(new JsonObject().put("cmd", "subscribe").put("prefix", prefix));
     }
 
-    /** What the subscriptions heard since the last call, as {@code node id, key behind the prefix, value}. */
+    /** Returns the events since the last call, each as the node id, the key without its prefix, and the value. */
     List<List<String>> events() {
         JsonArray events = ask("events").getJsonArray("events");
         return RustAnswers.objects(events)
@@ -186,7 +186,7 @@ final class RustPeer implements Peer {
         return ask(new JsonObject().put("cmd", command));
     }
 
-    /** Sends a command and returns the answer to it. */
+    /** Sends a command and returns its response. */
     JsonObject ask(JsonObject command) {
         JsonObject answer = new JsonObject(process.ask(command.encode()));
         if (answer.containsKey("error") && !answer.containsKey("alive")) {

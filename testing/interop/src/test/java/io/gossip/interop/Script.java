@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What shall happen to a cluster: a list of acts that depends on nothing but its random seed, and whose outcome does not
- * depend on when exactly what arrives where.
+ * Generates a list of actions for a cluster from a random seed. The outcome of the actions does not depend on the
+ * timing of datagrams.
  *
- * <p>For the latter it keeps some rules. Collection is the one thing that depends on time: so nothing gets old enough to
- * be collected between two rests, and in a rest everything does; and a key that somebody may be about to collect is not
- * written again before all can hear of it. What has been written spreads before its writer ends.
+ * <p>Only tombstone collection depends on time, so the generator follows three rules. Tombstones expire only during
+ * idle periods, and then all of them do. A key that a member may be about to collect is not written again until all
+ * members can receive the write. Writes spread before their writer is killed.
  */
 final class Script {
     static final int MEMBERS = 5;
@@ -26,14 +26,14 @@ final class Script {
     private static final int KEYS = 5;
     private static final int PHASES = 7;
     private static final int SPREAD_ROUNDS = 20;
-    private static final int MOST_ROUNDS_BETWEEN_RESTS = GRACE_ROUNDS - 12;
+    private static final int MAX_ROUNDS_BETWEEN_IDLES = GRACE_ROUNDS - 12;
     private static final int BULK_KEYS = 40;
     private static final int BULK_BYTES = 3_000;
 
-    /** One thing that happens. */
-    sealed interface Act {}
+    /** One step of a script. */
+    sealed interface Action {}
 
-    /** How a member writes. */
+    /** The type of a write. */
     enum Kind {
         SET,
         SET_WITH_TTL,
@@ -41,31 +41,31 @@ final class Script {
         DELETE_AFTER_TTL
     }
 
-    record Write(int member, Kind kind, String key, String value) implements Act {}
+    record Write(int member, Kind kind, String key, String value) implements Action {}
 
-    /** So many rounds pass; some of the datagrams may get lost in them. */
-    record Rounds(int count, boolean lossy) implements Act {}
+    /** Runs gossip rounds, optionally with packet loss. */
+    record Rounds(int count, boolean lossy) implements Action {}
 
-    /** From now on the members of this side and the others do not hear each other. */
-    record Cut(Set<Integer> side) implements Act {}
+    /** Partitions the members of one side from all others. */
+    record Partition(Set<Integer> side) implements Action {}
 
-    record Heal() implements Act {}
+    record Heal() implements Action {}
 
-    record Kill(int member) implements Act {}
+    record Kill(int member) implements Action {}
 
-    /** Starts a member that was killed, with the next generation. */
-    record Restart(int member) implements Act {}
+    /** Restarts a killed member with the next generation. */
+    record Restart(int member) implements Action {}
 
-    /** Enough rounds for everything to spread and be collected; then all must agree. */
-    record Checkpoint() implements Act {}
+    /** Runs enough rounds for all changes to spread and be collected, and then checks that all members agree. */
+    record Checkpoint() implements Action {}
 
     private final Random random;
-    private final List<Act> acts = new ArrayList<>();
-    private final List<Map<String, Kind>> keys = new ArrayList<>(); // of each member, with their last write
+    private final List<Action> actions = new ArrayList<>();
+    private final List<Map<String, Kind>> keys = new ArrayList<>(); // per member, the last write of each key
     private final List<Set<String>> frozen = new ArrayList<>();
     private final Set<Integer> dead = new HashSet<>();
-    private boolean isCut;
-    private int roundsSinceRest;
+    private boolean isPartitioned;
+    private int roundsSinceIdle;
 
     private Script(long randomSeed) {
         this.random = new Random(randomSeed);
@@ -75,8 +75,8 @@ final class Script {
         }
     }
 
-    /** {@return the acts for a random seed, the last of them a checkpoint} */
-    static List<Act> of(long randomSeed) {
+    /** {@return the actions for a random seed, which end with a checkpoint} */
+    static List<Action> of(long randomSeed) {
         Script script = new Script(randomSeed);
         script.checkpoint();
         for (int i = 0; i < PHASES; i++) {
@@ -84,22 +84,22 @@ final class Script {
         }
         script.heal();
         script.checkpoint();
-        return List.copyOf(script.acts);
+        return List.copyOf(script.actions);
     }
 
     private void phase() {
         writes();
         switch (random.nextInt(7)) {
-            case 0 -> cut();
+            case 0 -> partition();
             case 1 -> heal();
             case 2 -> kill();
             case 3 -> restart();
             case 4 -> bulk();
-            case 5 -> rest();
+            case 5 -> idle();
             default -> {}
         }
         writes();
-        if (!isCut && random.nextInt(3) == 0) {
+        if (!isPartitioned && random.nextInt(3) == 0) {
             checkpoint();
         }
     }
@@ -121,9 +121,9 @@ final class Script {
         Kind last = keys.get(member).get(key);
         boolean deletes = kind == Kind.DELETE || kind == Kind.DELETE_AFTER_TTL;
         if (deletes && last == Kind.DELETE) {
-            return; // the reference writes once more: see Deviation
+            return; // chitchat would write another version; see Deviation
         }
-        acts.add(new Write(member, kind, key, "v" + random.nextInt(3)));
+        actions.add(new Write(member, kind, key, "v" + random.nextInt(3)));
         if (!deletes || last != null) {
             keys.get(member).put(key, kind);
         }
@@ -136,23 +136,23 @@ final class Script {
                 String value = random.ints(BULK_BYTES, '!', '~' + 1)
                         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                         .toString();
-                acts.add(new Write(member, Kind.SET, "bulk" + i, value));
+                actions.add(new Write(member, Kind.SET, "bulk" + i, value));
             }
         }
     }
 
-    private void cut() {
-        if (!isCut) {
+    private void partition() {
+        if (!isPartitioned) {
             rounds(SPREAD_ROUNDS, false);
             List<Integer> all = new ArrayList<>(List.of(0, 1, 2, 3, 4));
             Collections.shuffle(all, random);
-            acts.add(new Cut(new TreeSet<>(all.subList(0, 1 + random.nextInt(2)))));
-            isCut = true;
+            actions.add(new Partition(new TreeSet<>(all.subList(0, 1 + random.nextInt(2)))));
+            isPartitioned = true;
             freeze();
         }
     }
 
-    // Some may collect these while others have not yet heard of what came after.
+    // Some members may collect these keys before others have received later changes.
     private void freeze() {
         for (int i = 0; i < MEMBERS; i++) {
             for (Map.Entry<String, Kind> key : keys.get(i).entrySet()) {
@@ -164,54 +164,54 @@ final class Script {
     }
 
     private void heal() {
-        if (isCut) {
-            acts.add(new Heal());
-            isCut = false;
+        if (isPartitioned) {
+            actions.add(new Heal());
+            isPartitioned = false;
             checkpoint();
         }
     }
 
     private void kill() {
-        if (dead.size() < 2 && !isCut) {
+        if (dead.size() < 2 && !isPartitioned) {
             rounds(SPREAD_ROUNDS, false);
             int member = random.nextInt(MEMBERS);
             if (dead.add(member)) {
-                acts.add(new Kill(member));
+                actions.add(new Kill(member));
             }
         }
     }
 
     private void restart() {
-        if (!dead.isEmpty() && !isCut) {
+        if (!dead.isEmpty() && !isPartitioned) {
             int member = dead.iterator().next();
             dead.remove(member);
             keys.get(member).clear();
-            acts.add(new Restart(member));
+            actions.add(new Restart(member));
             checkpoint();
         }
     }
 
     private void rounds(int count, boolean lossy) {
-        if (roundsSinceRest + count > MOST_ROUNDS_BETWEEN_RESTS) {
-            rest();
+        if (roundsSinceIdle + count > MAX_ROUNDS_BETWEEN_IDLES) {
+            idle();
         }
-        roundsSinceRest += count;
-        acts.add(new Rounds(count, lossy));
+        roundsSinceIdle += count;
+        actions.add(new Rounds(count, lossy));
     }
 
-    private void rest() {
-        acts.add(new Rounds(3 * GRACE_ROUNDS, false));
-        rested();
+    private void idle() {
+        actions.add(new Rounds(3 * GRACE_ROUNDS, false));
+        afterIdle();
     }
 
     private void checkpoint() {
-        acts.add(new Checkpoint());
-        rested();
+        actions.add(new Checkpoint());
+        afterIdle();
         frozen.forEach(Set::clear);
     }
 
-    private void rested() {
-        roundsSinceRest = 0;
+    private void afterIdle() {
+        roundsSinceIdle = 0;
         for (Map<String, Kind> ofMember : keys) {
             ofMember.values().removeIf(kind -> kind != Kind.SET);
         }

@@ -3,7 +3,7 @@ package io.gossip.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.interop.ScriptedCluster.Make;
+import io.gossip.interop.ScriptedCluster.Composition;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The same script brings clusters of Rust members, of ours and of both to the same states and versions. */
+/** Tests that one script leads Rust, Java and mixed clusters to the same states and versions. */
 @WithRust
 @Timeout(600)
 class ScriptTest {
@@ -21,16 +21,17 @@ class ScriptTest {
 
     @ParameterizedTest(name = "random seed {0}")
     @MethodSource("randomSeeds")
-    void clustersOfAnyMakeEndInTheSameStates(long randomSeed, Cluster cluster) {
+    void rustJavaAndMixedClustersReachSameStates(long randomSeed, Cluster cluster) {
         try {
-            List<Script.Act> script = Script.of(randomSeed);
-            List<Map<String, View.Known>> expected =
-                    new ScriptedCluster(Make.ALL_RUST, randomSeed, cluster).perform(script);
-            for (Make make : List.of(Make.ALL_JAVA, Make.MIXED)) {
-                List<Map<String, View.Known>> actual = new ScriptedCluster(make, randomSeed, cluster).perform(script);
+            List<Script.Action> script = Script.of(randomSeed);
+            List<Map<String, View.NodeState>> expected =
+                    new ScriptedCluster(Composition.ALL_RUST, randomSeed, cluster).perform(script);
+            for (Composition composition : List.of(Composition.ALL_JAVA, Composition.MIXED)) {
+                List<Map<String, View.NodeState>> actual =
+                        new ScriptedCluster(composition, randomSeed, cluster).perform(script);
                 for (int i = 0; i < expected.size(); i++) {
                     assertThat(actual.get(i))
-                            .as("%s at checkpoint %s", make, i)
+                            .as("%s at checkpoint %s", composition, i)
                             .containsExactlyInAnyOrderEntriesOf(expected.get(i));
                 }
             }

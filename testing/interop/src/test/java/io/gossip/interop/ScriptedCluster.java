@@ -17,10 +17,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Carries out a {@link Script} with members of either kind; time and network are this class. */
+/** Runs a {@link Script} on members of either implementation, and simulates their clock and network. */
 final class ScriptedCluster {
-    /** Of which kind the members are. */
-    enum Make {
+    /** The implementations that the members use. */
+    enum Composition {
         ALL_RUST,
         ALL_JAVA,
         MIXED;
@@ -29,28 +29,28 @@ final class ScriptedCluster {
             return switch (this) {
                 case ALL_RUST -> true;
                 case ALL_JAVA -> false;
-                case MIXED -> (member + generation) % 2 == 0; // whoever starts again changes its kind
+                case MIXED -> (member + generation) % 2 == 0; // a restart switches the implementation
             };
         }
     }
 
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final int FIRST_PORT = 7_000;
-    private static final int MOST_ROUNDS_TO_AGREE = 300;
-    private static final int MOST_DATAGRAMS_PER_ROUND = 10_000;
+    private static final int MAX_ROUNDS_TO_AGREE = 300;
+    private static final int MAX_DATAGRAMS_PER_ROUND = 10_000;
     private static final double LOSS = 0.1;
 
-    private final Make make;
+    private final Composition composition;
     private final Cluster cluster;
     private final Random random;
     private final VirtualMember[] members = new VirtualMember[Script.MEMBERS]; // null while dead
     private final int[] generations = new int[Script.MEMBERS];
-    private final Deque<Letter> post = new ArrayDeque<>();
-    private final List<Map<String, View.Known>> pictures = new ArrayList<>();
+    private final Deque<Letter> inFlight = new ArrayDeque<>();
+    private final List<Map<String, View.NodeState>> snapshots = new ArrayList<>();
     private Set<Integer> side = Set.of();
 
-    ScriptedCluster(Make make, long randomSeed, Cluster cluster) {
-        this.make = make;
+    ScriptedCluster(Composition composition, long randomSeed, Cluster cluster) {
+        this.composition = composition;
         this.random = new Random(randomSeed);
         this.cluster = cluster;
         for (int i = 0; i < members.length; i++) {
@@ -69,10 +69,10 @@ final class ScriptedCluster {
                 .keyValue("name", "m" + member)
                 .seedNode(address(0))
                 .seedNode(address(1));
-        members[member] = make.isRust(member, generations[member])
+        members[member] = composition.isRust(member, generations[member])
                 ? cluster.virtualRust(options)
                 : VirtualJava.start(options, new Random(random.nextLong()));
-        post.addAll(members[member].advance(Duration.ZERO, 1));
+        inFlight.addAll(members[member].advance(Duration.ZERO, 1));
     }
 
     private static GossipAddress address(int member) {
@@ -80,40 +80,40 @@ final class ScriptedCluster {
     }
 
     /**
-     * Does it all; returns what was seen at the checkpoints: what each knew of each, by their names, without heartbeats
-     * and without what is retired.
+     * Runs the script. Returns, for each checkpoint, every member's copy of every state, without heartbeats and without
+     * the states of superseded generations.
      */
-    List<Map<String, View.Known>> perform(List<Script.Act> script) {
+    List<Map<String, View.NodeState>> perform(List<Script.Action> script) {
         for (int i = 0; i < script.size(); i++) {
             try {
                 perform(script.get(i));
             } catch (AssertionError failure) {
-                throw new AssertionError(make + ", act " + i + ": " + failure.getMessage(), failure);
+                throw new AssertionError(composition + ", act " + i + ": " + failure.getMessage(), failure);
             }
         }
-        return pictures;
+        return snapshots;
     }
 
-    private void perform(Script.Act act) {
-        if (act instanceof Script.Write write) {
+    private void perform(Script.Action action) {
+        if (action instanceof Script.Write write) {
             perform(write, members[write.member()]);
-        } else if (act instanceof Script.Rounds rounds) {
+        } else if (action instanceof Script.Rounds rounds) {
             for (int i = 0; i < rounds.count(); i++) {
                 round(rounds.lossy() ? LOSS : 0);
             }
-        } else if (act instanceof Script.Cut cut) {
-            side = cut.side();
-        } else if (act instanceof Script.Heal) {
+        } else if (action instanceof Script.Partition partition) {
+            side = partition.side();
+        } else if (action instanceof Script.Heal) {
             side = Set.of();
-        } else if (act instanceof Script.Kill kill) {
+        } else if (action instanceof Script.Kill kill) {
             members[kill.member()].close();
             members[kill.member()] = null;
-        } else if (act instanceof Script.Restart restart) {
+        } else if (action instanceof Script.Restart restart) {
             start(restart.member());
-        } else if (act instanceof Script.Checkpoint) {
+        } else if (action instanceof Script.Checkpoint) {
             checkpoint();
         } else {
-            throw new AssertionError("unhandled act: " + act);
+            throw new AssertionError("unhandled act: " + action);
         }
     }
 
@@ -128,16 +128,16 @@ final class ScriptedCluster {
 
     private void round(double loss) {
         for (VirtualMember member : running()) {
-            post.addAll(member.advance(INTERVAL, 1));
+            inFlight.addAll(member.advance(INTERVAL, 1));
         }
-        for (int delivered = 0; !post.isEmpty(); delivered++) {
-            assertThat(delivered).as("datagrams in a round").isLessThan(MOST_DATAGRAMS_PER_ROUND);
-            Letter letter = post.remove();
-            int from = letter.from().port() - FIRST_PORT;
-            int to = letter.to().port() - FIRST_PORT;
+        for (int delivered = 0; !inFlight.isEmpty(); delivered++) {
+            assertThat(delivered).as("datagrams in a round").isLessThan(MAX_DATAGRAMS_PER_ROUND);
+            Letter packet = inFlight.remove();
+            int from = packet.from().port() - FIRST_PORT;
+            int to = packet.to().port() - FIRST_PORT;
             boolean arrives = side.contains(from) == side.contains(to) && members[to] != null;
             if (arrives && random.nextDouble() >= loss) {
-                post.addAll(members[to].receive(letter));
+                inFlight.addAll(members[to].receive(packet));
             }
         }
     }
@@ -158,10 +158,10 @@ final class ScriptedCluster {
         }
         for (int i = 0; ; i++) {
             try {
-                pictures.add(agreedPicture());
+                snapshots.add(agreedSnapshot());
                 return;
             } catch (AssertionError disagreement) {
-                if (i == MOST_ROUNDS_TO_AGREE) {
+                if (i == MAX_ROUNDS_TO_AGREE) {
                     throw disagreement;
                 }
                 round(0);
@@ -169,15 +169,15 @@ final class ScriptedCluster {
         }
     }
 
-    private Map<String, View.Known> agreedPicture() {
+    private Map<String, View.NodeState> agreedSnapshot() {
         Map<NodeIdentity, View> views = new HashMap<>();
         running().forEach(member -> views.put(member.identity(), member.view()));
-        Map<String, View.Known> states = new TreeMap<>();
+        Map<String, View.NodeState> states = new TreeMap<>();
         views.forEach((reader, view) -> {
             assertThat(view.live()).as("live to %s", reader).isEqualTo(views.keySet());
             view.members().forEach((member, known) -> {
                 if (isLatest(member)) {
-                    View.Known owner =
+                    View.NodeState owner =
                             views.containsKey(member) ? views.get(member).of(member) : known;
                     assertThat(known.withoutHeartbeat())
                             .as("%s to %s", member, reader)
@@ -185,13 +185,13 @@ final class ScriptedCluster {
                 }
                 states.put(
                         member + " to " + reader,
-                        isLatest(member) ? known.withoutHeartbeat() : new View.Known(0, 0, 0, Map.of()));
+                        isLatest(member) ? known.withoutHeartbeat() : new View.NodeState(0, 0, 0, Map.of()));
             });
         });
         return states;
     }
 
-    // What is retired is not passed on by ours, so newcomers know of it or not.
+    // Java members do not propagate superseded generations, so a new member may or may not know their state.
     private boolean isLatest(NodeIdentity member) {
         return member.generation() == generations[member.gossipAddress().port() - FIRST_PORT];
     }

@@ -3,7 +3,7 @@ package io.gossip.interop;
 
 import io.gossip.core.wire.ProtocolVersion;
 
-/** In which version handshakes are opened, and over which kind of address. */
+/** A combination of the protocol version for initiating handshakes and an IP version. */
 enum Setting {
     V0_IPV4(ProtocolVersion.V0, "127.0.0.1"),
     V0_IPV6(ProtocolVersion.V0, "[::1]"),

@@ -19,34 +19,34 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** A socket that says whatever a test wants to whomever it wants. Thread-safe. */
+/** A UDP socket that sends arbitrary gossip messages. Thread-safe. */
 final class Stranger implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
     private static final int TYPE_OFFSET = 3;
 
-    private final Setting setting;
+    private final Setting variant;
     private final DatagramSocket socket;
     private final MessageCodec codec = new MessageCodec(1 << 20, new IdentityTable());
 
-    Stranger(Setting setting) {
-        this.setting = setting;
+    Stranger(Setting variant) {
+        this.variant = variant;
         try {
-            socket = new DatagramSocket(new InetSocketAddress(InetAddress.getByName(setting.host), 0));
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket = new DatagramSocket(new InetSocketAddress(InetAddress.getByName(variant.host), 0));
+            socket.setSoTimeout(TIMEOUT_MILLIS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     GossipAddress address() {
-        return GossipAddress.parse(setting.host + ":" + socket.getLocalPort());
+        return GossipAddress.parse(variant.host + ":" + socket.getLocalPort());
     }
 
     void syn(GossipAddress target, List<NodeDigest> digest) {
         send(encode(new Message.Syn(Digest.of(digest), "interop")), target);
     }
 
-    /** Sends a SYN and waits for the answer to it, by when it has been read and done its work. */
+    /** Sends a SYN and waits for the SYN-ACK, which proves that the target has processed it. */
     void synAnswered(GossipAddress target, List<NodeDigest> digest) {
         syn(target, digest);
         DatagramPacket received = new DatagramPacket(new byte[65_535], 65_535);
@@ -74,7 +74,7 @@ final class Stranger implements AutoCloseable {
     }
 
     private synchronized byte[] encode(Message message) {
-        return codec.encode(new Envelope(setting.protocol, message));
+        return codec.encode(new Envelope(variant.protocol, message));
     }
 
     @Override

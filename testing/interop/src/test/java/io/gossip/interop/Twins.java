@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A Rust member and one of ours with the same identity, to which the same happens. */
+/** A Rust member and a Java member that have the same identity and receive the same inputs. */
 record Twins(VirtualMember rust, VirtualMember java) {
-    /** What both did. */
+    /** The datagrams that each of the two sent. */
     record Answers(List<Letter> rust, List<Letter> java) {}
 
-    Answers receive(Letter letter) {
-        return new Answers(rust.receive(letter), java.receive(letter));
+    Answers receive(Letter packet) {
+        return new Answers(rust.receive(packet), java.receive(packet));
     }
 
     Answers advance(Duration step, int times) {

@@ -17,30 +17,30 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member knows.
+ * The cluster state as one member sees it.
  *
- * @param live those it takes for live, itself included
- * @param dead those it lists and does not take for live
- * @param members all it lists
+ * @param live the members that it considers live, including itself
+ * @param dead the listed members that it does not consider live
+ * @param members all listed members
  */
-record View(Set<NodeIdentity> live, Set<NodeIdentity> dead, Map<NodeIdentity, Known> members) {
+record View(Set<NodeIdentity> live, Set<NodeIdentity> dead, Map<NodeIdentity, NodeState> members) {
     static View of(ClusterSnapshot snapshot) {
         Set<NodeIdentity> live = new HashSet<>();
         Set<NodeIdentity> dead = new HashSet<>();
-        Map<NodeIdentity, Known> members = new HashMap<>();
+        Map<NodeIdentity, NodeState> members = new HashMap<>();
         for (MemberSnapshot member : snapshot.members()) {
             (member.state() == MemberState.LIVE ? live : dead).add(member.identity());
-            members.put(member.identity(), Known.of(member.node()));
+            members.put(member.identity(), NodeState.of(member.node()));
         }
         return new View(live, dead, members);
     }
 
     /**
-     * What is known of one member; all numbers unsigned. A member of ours begins with keys that tell what it can. They are left
-     * out here, with their versions, so that the versions of both kinds compare.
+     * The state of one member. All numbers are unsigned. A Java member starts with reserved keys that announce its
+     * capabilities. These keys and their versions are removed, so that the versions of both implementations match.
      */
-    record Known(long heartbeat, long maxVersion, long lastGcVersion, Map<String, KeyMutation> entries) {
-        Known {
+    record NodeState(long heartbeat, long maxVersion, long lastGcVersion, Map<String, KeyMutation> entries) {
+        NodeState {
             for (String reserved : List.of(ReservedKeys.CAN, ReservedKeys.PROTOCOL)) {
                 KeyMutation told = entries.get(reserved);
                 if (told == null) {
@@ -61,34 +61,34 @@ record View(Set<NodeIdentity> live, Set<NodeIdentity> dead, Map<NodeIdentity, Kn
             return version >= own ? version - 1 : version;
         }
 
-        static Known of(NodeSnapshot state) {
+        static NodeState of(NodeSnapshot state) {
             Map<String, KeyMutation> entries = new HashMap<>();
             state.entries().forEach(entry -> entries.put(entry.key(), entry));
-            return new Known(state.heartbeat(), state.maxVersion(), state.lastGcVersion(), entries);
+            return new NodeState(state.heartbeat(), state.maxVersion(), state.lastGcVersion(), entries);
         }
 
-        /** The same with a heartbeat of 0, for comparisons in which it plays no part. */
-        Known withoutHeartbeat() {
-            return new Known(0, maxVersion, lastGcVersion, entries);
+        /** Returns a copy with a heartbeat of 0, for comparisons that ignore the heartbeat. */
+        NodeState withoutHeartbeat() {
+            return new NodeState(0, maxVersion, lastGcVersion, entries);
         }
     }
 
-    /** The value that readers see; null if there is none. */
+    /** Returns the visible value of a key, or null if there is none. */
     @Nullable
     String valueOf(NodeIdentity member, String key) {
         KeyMutation entry = entryOf(member, key);
         return entry == null || entry.status() == EntryStatus.TOMBSTONE ? null : entry.value();
     }
 
-    /** The entry, tombstones included; null if there is none. */
+    /** Returns the entry of a key, which may be a tombstone, or null if there is none. */
     @Nullable
     KeyMutation entryOf(NodeIdentity member, String key) {
-        Known known = members.get(member);
+        NodeState known = members.get(member);
         return known == null ? null : known.entries().get(key);
     }
 
-    Known of(NodeIdentity member) {
-        Known known = members.get(member);
+    NodeState of(NodeIdentity member) {
+        NodeState known = members.get(member);
         if (known == null) {
             throw new AssertionError(member + " is not known, only " + members.keySet());
         }

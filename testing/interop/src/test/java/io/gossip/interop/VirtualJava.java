@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** An engine of ours. */
+/** A Java gossip engine in virtual time. */
 final class VirtualJava implements VirtualMember {
     private final Gossiper gossiper;
     private final Duration interval;
@@ -31,11 +31,11 @@ final class VirtualJava implements VirtualMember {
         this.interval = gossiper.config().gossipInterval();
     }
 
-    /** Starts one and runs its first round; what it sends in it comes with the first answer. */
+    /** Starts a member and runs its first round. The datagrams of that round are returned by the next call. */
     static VirtualJava start(PeerOptions options, Random random) {
         NodeIdentity identity = new NodeIdentity(
                 options.nodeId, options.generation, GossipAddress.parse(options.host + ":" + options.port));
-        // The reference's rule: ours would call a member dead at other moments.
+        // Uses chitchat's detector mode, because the default mode declares members dead at different times.
         DetectorSettings detector = new DetectorSettings(
                 options.phiThreshold,
                 DetectorSettings.DEFAULT.samplingWindow(),
@@ -58,8 +58,8 @@ final class VirtualJava implements VirtualMember {
     }
 
     @Override
-    public List<Letter> receive(Letter letter) {
-        perform(new Input.Received(letter.datagram(), letter.from()));
+    public List<Letter> receive(Letter packet) {
+        perform(new Input.Received(packet.datagram(), packet.from()));
         return drain();
     }
 
@@ -88,9 +88,9 @@ final class VirtualJava implements VirtualMember {
     }
 
     private List<Letter> drain() {
-        List<Letter> letters = List.copyOf(outbox);
+        List<Letter> packets = List.copyOf(outbox);
         outbox.clear();
-        return letters;
+        return packets;
     }
 
     @Override

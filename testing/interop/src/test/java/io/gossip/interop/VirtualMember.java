@@ -4,16 +4,16 @@ package io.gossip.interop;
 import java.time.Duration;
 import java.util.List;
 
-/** A member whose clock and network are the test: what it does depends on nothing else but its random numbers. */
+/** A member whose clock and network are controlled by the test. It is deterministic apart from its random numbers. */
 interface VirtualMember extends Member {
-    /** Lets a datagram arrive; returns what the member sends because of it. */
-    List<Letter> receive(Letter letter);
+    /** Delivers a datagram, and returns the datagrams that the member sends in response. */
+    List<Letter> receive(Letter packet);
 
     /**
-     * Lets time pass; returns what the member sends meanwhile.
+     * Advances the clock, and returns the datagrams that the member sends meanwhile.
      *
-     * @param step at most one gossip interval
-     * @param times how many such steps
+     * @param step the duration of one step, at most one gossip interval
+     * @param times the number of steps
      */
     List<Letter> advance(Duration step, int times);
 }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A node of the published crate, in a process of its own, without clock and network. */
+/** A member that runs the published chitchat crate in a separate process, in virtual time and without a socket. */
 final class VirtualRust implements VirtualMember {
     private static final HexFormat HEX = HexFormat.of();
 
@@ -25,11 +25,11 @@ final class VirtualRust implements VirtualMember {
     }
 
     @Override
-    public List<Letter> receive(Letter letter) {
+    public List<Letter> receive(Letter packet) {
         return sent(new JsonObject()
                 .put("cmd", "receive")
-                .put("from", letter.from().toString())
-                .put("hex", HEX.formatHex(letter.datagram())));
+                .put("from", packet.from().toString())
+                .put("hex", HEX.formatHex(packet.datagram())));
     }
 
     @Override

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to wait before an address is tried again: twice as long after each failure, shortened at random. What is known
- * of an address outlasts the links to it, so that one that is taken up again and again is not tried more often.
+ * Exponential backoff with jitter for each address. The state of an address outlives the links to it, so that
+ * recreating a link does not bypass the backoff.
  *
  * <p>Confined to one event loop.
  */
@@ -18,45 +18,45 @@ public final class Backoffs {
     private static final long FIRST_DELAY_NANOS = 50_000_000;
     private static final int MAX_DOUBLINGS = 20;
 
-    // An attempt may take some seconds to fail, and must still be known for the next of the same row.
-    private static final long LONGEST_ATTEMPT_NANOS = 15_000_000_000L;
+    // An attempt can take seconds to fail, and the failure count must survive until it has.
+    private static final long MAX_ATTEMPT_NANOS = 15_000_000_000L;
 
     private final Supplier<Limits> limits;
     private final RandomGenerator random;
-    private final Map<HostPort, Pause> pauses = new HashMap<>();
+    private final Map<HostPort, Delay> delays = new HashMap<>();
 
-    private record Pause(int failures, long endNanos) {}
+    private record Delay(int failures, long endNanos) {}
 
-    /** Nothing failed yet. */
+    /** Creates a backoff with no recorded failures. */
     public Backoffs(Supplier<Limits> limits, RandomGenerator random) {
         this.limits = limits;
         this.random = random;
     }
 
-    /** An attempt failed, or a connection ended soon. */
+    /** Records a failed attempt or a closed connection. */
     void failed(HostPort address, long nowNanos) {
-        long longest = TimeUnit.MILLISECONDS.toNanos(limits.get().maxReconnectMillis());
-        long memory = longest + LONGEST_ATTEMPT_NANOS;
-        pauses.values().removeIf(pause -> nowNanos - pause.endNanos > memory);
-        Pause former = pauses.get(address);
-        int failures = former == null ? 0 : former.failures;
-        long delay = Math.min(longest, FIRST_DELAY_NANOS << Math.min(failures, MAX_DOUBLINGS));
-        long shortened = delay - (long) (random.nextDouble() * delay / 2);
-        pauses.put(address, new Pause(failures + 1, nowNanos + shortened));
+        long maxDelay = TimeUnit.MILLISECONDS.toNanos(limits.get().maxReconnectMillis());
+        long retention = maxDelay + MAX_ATTEMPT_NANOS;
+        delays.values().removeIf(current -> nowNanos - current.endNanos > retention);
+        Delay previous = delays.get(address);
+        int failures = previous == null ? 0 : previous.failures;
+        long delay = Math.min(maxDelay, FIRST_DELAY_NANOS << Math.min(failures, MAX_DOUBLINGS));
+        long jittered = delay - (long) (random.nextDouble() * delay / 2);
+        delays.put(address, new Delay(failures + 1, nowNanos + jittered));
     }
 
-    /** All is well with an address: its next failure is the first one. */
+    /** Resets the backoff of an address. */
     void forget(HostPort address) {
-        pauses.remove(address);
+        delays.remove(address);
     }
 
-    /** How long an address is to be left alone, ms; 0: it may be tried. */
+    /** Returns the milliseconds until an address may be tried again, or 0 if it may be tried now. */
     long remainingMillis(HostPort address, long nowNanos) {
-        Pause pause = pauses.get(address);
-        return pause == null ? 0 : Math.max(0, (pause.endNanos - nowNanos + 999_999) / 1_000_000);
+        Delay current = delays.get(address);
+        return current == null ? 0 : Math.max(0, (current.endNanos - nowNanos + 999_999) / 1_000_000);
     }
 
     int size() {
-        return pauses.size();
+        return delays.size();
     }
 }

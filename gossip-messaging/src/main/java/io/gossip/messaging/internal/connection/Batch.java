@@ -3,34 +3,33 @@ package io.gossip.messaging.internal.connection;
 
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.gossip.messaging.internal.vertx.VertxInternals;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frames that go to a socket with one write: a call of the system, and waking the reader, cost more than 10 kB do. Short pieces are
- * copied together; long ones stay where they are until the socket takes them.
+ * Collects frames for a single socket write, because a system call and waking the reader cost more than copying 10 kB.
+ * Small buffers are copied together, and large ones are passed on without a copy.
  *
  * <p>Confined to one event loop.
  */
 final class Batch {
-    private static final int MOST_COPIED_BYTES = 4 << 10;
-    private static final int LEAST_ROOM_BYTES = 128;
+    private static final int MAX_COPIED_BYTES = 4 << 10;
+    private static final int MIN_TAIL_BYTES = 128;
 
     private final List<Buffer> pieces = new ArrayList<>();
     private int piecesBytes;
-    private @Nullable Buffer tail; // behind the pieces, and still growing
+    private @Nullable Buffer tail; // follows the pieces, and is still being appended to
     private int lastTailBytes;
 
     int bytes() {
         return piecesBytes + (tail == null ? 0 : tail.length());
     }
 
-    // A frame that cannot be written must not leave its beginning among the others: names of peers were checked before.
+    // A frame that fails to encode must not leave a fragment in the batch. Data and ack frames are encoded in place,
+    // because their peer ids were validated earlier.
     void add(Frame frame) {
         if (frame instanceof Frame.Data data) {
             FrameCodec.appendHead(data, tail());
@@ -42,9 +41,9 @@ final class Batch {
         }
     }
 
-    /** The bytes must not change any more. */
+    /** Adds encoded bytes, which must not be modified afterwards. */
     void add(Buffer bytes) {
-        if (bytes.length() <= MOST_COPIED_BYTES) {
+        if (bytes.length() <= MAX_COPIED_BYTES) {
             tail().appendBuffer(bytes);
         } else {
             endTail();
@@ -52,14 +51,10 @@ final class Batch {
         }
     }
 
-    /** All that was added; the batch is empty then. */
+    /** Returns all added bytes and empties the batch. */
     Buffer take() {
         endTail();
-        Buffer all = pieces.size() == 1
-                ? pieces.get(0)
-                : BufferInternal.buffer(Unpooled.wrappedBuffer(pieces.stream()
-                        .map(piece -> ((BufferInternal) piece).getByteBuf())
-                        .toArray(ByteBuf[]::new)));
+        Buffer all = pieces.size() == 1 ? pieces.get(0) : VertxInternals.concatenate(pieces);
         pieces.clear();
         piecesBytes = 0;
         return all;
@@ -67,7 +62,7 @@ final class Batch {
 
     private Buffer tail() {
         if (tail == null) {
-            tail = Buffer.buffer(Math.max(LEAST_ROOM_BYTES, lastTailBytes)); // the next one is often as long
+            tail = Buffer.buffer(Math.max(MIN_TAIL_BYTES, lastTailBytes)); // batches tend to have similar sizes
         }
         return tail;
     }

@@ -18,33 +18,34 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that carries frames. Each side says hello first. A side that was silent for too long counts as gone:
- * whoever has nothing to say says that it is alive, also while it reads nothing.
+ * A connection that carries frames, with write batching, flow control and keep-alives.
  *
- * <p>Once it is closed, from whichever side, nothing more is read from it or written to it.
+ * <p>Each side sends a hello first. An idle side sends keep-alive frames, even while it has paused reading, and the
+ * connection is closed if nothing arrives within the silence timeout. After either side has closed it, nothing more is
+ * read or written.
  *
  * <p>Confined to the event loop of its socket.
  */
 public final class Connection {
     private static final Buffer ALIVE = FrameCodec.encode(new Frame.Alive());
-    private static final int SIGNS_PER_TIMEOUT = 3;
+    private static final int CHECKS_PER_TIMEOUT = 3;
 
-    // Frames of one turn of the event loop go to the socket together, up to so much.
+    // The frames of one event loop turn are written together, up to this size.
     private static final int BATCH_BYTES = 96 << 10;
 
-    // Vert.x calls a socket full once sixteen messages wait, however small or large.
+    // The queue is measured here in bytes, because Vert.x reports it as full at 16 writes of any size.
     private static final int FULL_BYTES = 256 << 10;
 
-    /** Longest frame before the hello: strangers may not make this member keep more. */
+    /** The maximum frame size before the hello. It limits the memory that an unverified sender can occupy. */
     static final int MAX_HELLO_BYTES = 4096;
 
-    /** How long the other side may take to read the goodbye before the socket is closed by force. */
-    static final long FAREWELL_MILLIS = 1_000;
+    /** How long the other side may take to read the goodbye before the socket is aborted. */
+    static final long LINGER_MILLIS = 1_000;
 
     private final Vertx vertx;
     private final ByteStream socket;
     private final FrameReader reader = new FrameReader();
-    private final Owner owner;
+    private final Listener listener;
     private final Supplier<Limits> limits;
     private final Batch batch = new Batch();
     private TimerHandle aliveTimer = TimerHandle.NONE;
@@ -54,66 +55,66 @@ public final class Connection {
     private Frame.@Nullable Hello hello;
     private boolean reading;
     private boolean paused;
-    private boolean clogged;
+    private boolean awaitingDrain;
     private boolean closed;
-    private boolean heard = true;
-    private boolean spoke;
+    private boolean receivedSinceCheck = true;
+    private boolean sentSinceCheck;
     private int silentChecks;
     private String closeReason = "closed by the other side";
 
-    /** Who uses a connection; called on its event loop. */
-    public interface Owner {
-        /** The other side said hello. To refuse it, close the connection. */
-        void greeted(Connection connection);
+    /** Receives the events of a connection, on its event loop. */
+    public interface Listener {
+        /** Called when the hello arrives. To reject the peer, close the connection. */
+        void helloReceived(Connection connection);
 
-        /** A later frame came; never a hello, alive or goodbye. */
+        /** Called for each data or ack frame. */
         void received(Connection connection, Frame frame);
 
-        /** After the write queue was full, it no longer is. */
+        /** Called when a full write queue has drained. */
         void writable(Connection connection);
 
-        /** Nothing more will come. Called once. */
+        /** Called once, when the connection has closed. */
         void closed(Connection connection, String reason);
     }
 
-    /** Reads from a TCP socket, and writes to it, from now on. */
-    public Connection(Vertx vertx, NetSocket socket, Supplier<Limits> limits, Owner owner) {
-        this(vertx, new TcpStream(socket), limits, owner);
+    /** Creates a connection on a TCP socket and starts reading. */
+    public Connection(Vertx vertx, NetSocket socket, Supplier<Limits> limits, Listener listener) {
+        this(vertx, new TcpStream(socket), limits, listener);
     }
 
-    /** Reads from a stream, and writes to it, from now on. */
-    public Connection(Vertx vertx, ByteStream socket, Supplier<Limits> limits, Owner owner) {
+    /** Creates a connection on a stream and starts reading. */
+    public Connection(Vertx vertx, ByteStream socket, Supplier<Limits> limits, Listener listener) {
         this.vertx = vertx;
         this.socket = socket;
-        this.owner = owner;
+        this.listener = listener;
         this.limits = limits;
-        socket.handler(this::hear);
+        socket.handler(this::onBytes);
         socket.exceptionHandler(failure -> closeReason = "broken: " + failure.getMessage());
         socket.closeHandler(nothing -> ended());
         aliveTimer = nextCheck();
     }
 
-    // One by one: the timeout may be set anew.
+    // A one-shot timer, because the timeout can be reconfigured.
     private TimerHandle nextCheck() {
-        return VertxTimers.setTimer(vertx, limits.get().silenceMillis() / SIGNS_PER_TIMEOUT, this::checkAlive);
+        return VertxTimers.setTimer(vertx, limits.get().silenceMillis() / CHECKS_PER_TIMEOUT, this::checkAlive);
     }
 
-    /** What carries it. */
+    /** Returns the underlying stream. */
     public ByteStream socket() {
         return socket;
     }
 
-    /** Whether the other side said hello. */
-    boolean isGreeted() {
+    /** Returns whether the hello of the other side has arrived. */
+    boolean hasHello() {
         return hello != null;
     }
 
-    /** What the other side said first; not to be asked before. */
+    /** Returns the hello of the other side. Must not be called before it has arrived. */
     public Frame.Hello hello() {
         return Objects.requireNonNull(hello, "no hello yet");
     }
 
-    /** Who is on the other side; not to be asked before it said hello. */
+    /** Returns the id of the other side. Must not be called before its hello has arrived. */
     public PeerId peer() {
         return hello().peer();
     }
@@ -122,12 +123,12 @@ public final class Connection {
         return closed;
     }
 
-    /** Whether what comes is read at all. */
+    /** Returns whether incoming frames are being read. */
     public boolean isReading() {
-        return !paused && !clogged;
+        return !paused && !awaitingDrain;
     }
 
-    /** How many bytes are kept until the other side reads. */
+    /** Returns the number of bytes that are queued for writing. */
     public long waitingBytes() {
         return waitingBytes + batch.bytes();
     }
@@ -143,7 +144,7 @@ public final class Connection {
         }
     }
 
-    /** Sends a whole frame with its length in front. The buffer must not change any more. */
+    /** Sends an encoded frame with its length prefix. The buffer must not be modified afterwards. */
     public void send(Buffer frame) {
         if (!closed) {
             batch.add(frame);
@@ -152,7 +153,7 @@ public final class Connection {
     }
 
     private void added() {
-        spoke = true;
+        sentSinceCheck = true;
         if (batch.bytes() >= BATCH_BYTES) {
             flush();
         } else if (!isFlushDue) {
@@ -181,45 +182,45 @@ public final class Connection {
         waitingBytes -= length;
         if (full && waitingBytes <= FULL_BYTES / 2) {
             full = false;
-            // Not at once: a write may be done before it returns, and the owner would send the same frame again.
+            // Deferred, because a write can complete synchronously and the listener would resend the same frame.
             vertx.runOnContext(nothing -> drained());
         }
     }
 
-    /** Stops reading, so that TCP holds the other side back. */
+    /** Stops reading, so that TCP applies backpressure to the other side. */
     public void pause() {
-        setReading(true, clogged);
+        setReading(true, awaitingDrain);
     }
 
     public void resume() {
-        setReading(false, clogged);
+        setReading(false, awaitingDrain);
     }
 
-    /** Stops reading until the other side has read what is written to it. */
+    /** Stops reading until a full write queue has drained. */
     public void pauseUntilDrained() {
         if (full) {
             setReading(paused, true);
         }
     }
 
-    private void setReading(boolean nowPaused, boolean nowClogged) {
-        boolean before = paused || clogged;
-        boolean after = nowPaused || nowClogged;
+    private void setReading(boolean nowPaused, boolean nowAwaitingDrain) {
+        boolean before = paused || awaitingDrain;
+        boolean after = nowPaused || nowAwaitingDrain;
         paused = nowPaused;
-        clogged = nowClogged;
+        awaitingDrain = nowAwaitingDrain;
         if (closed || before == after) {
             return;
         }
         if (after) {
             socket.pause();
         } else {
-            heard = true;
-            vertx.runOnContext(nothing -> readOn()); // the owner may be in the middle of something
+            receivedSinceCheck = true;
+            vertx.runOnContext(nothing -> resumeReading()); // deferred to avoid re-entering the listener
         }
     }
 
-    // What came before comes first: were more taken from the socket while that is unread, it would pile up here.
-    private void readOn() {
+    // Buffered frames are read before the socket is resumed. Otherwise the buffer could grow without limit.
+    private void resumeReading() {
         read();
         if (!closed && isReading()) {
             socket.resume();
@@ -229,11 +230,11 @@ public final class Connection {
     private void drained() {
         if (!closed && !full) {
             setReading(paused, false);
-            owner.writable(this);
+            listener.writable(this);
         }
     }
 
-    /** Says why, then closes. */
+    /** Sends a goodbye with the reason, and closes the connection. */
     public void close(String reason) {
         if (!closed) {
             Buffer goodbye = FrameCodec.encode(new Frame.Goodbye(Utf8.start(reason, 200)));
@@ -241,37 +242,37 @@ public final class Connection {
             flush();
             finish();
             socket.write(goodbye);
-            hangUp();
+            closeSocket();
         }
     }
 
-    /** Closes if there is an objection against the other side. Returns whether there is. */
-    boolean closeFor(@Nullable String objection) {
-        if (objection != null) {
-            close(objection);
+    /** Closes the connection if there is a reason to reject the peer. Returns whether there is one. */
+    boolean closeIfRejected(@Nullable String rejectionReason) {
+        if (rejectionReason != null) {
+            close(rejectionReason);
         }
-        return objection != null;
+        return rejectionReason != null;
     }
 
-    // A socket closes after all that was written to it, which may be never. A timeout for writes would cut slow readers
-    // and large frames as well.
-    private void hangUp() {
+    // A socket closes only after its pending writes, which may never complete, so a timer aborts it. A general write
+    // timeout would also disconnect slow readers and break large frames.
+    private void closeSocket() {
         socket.close();
-        TimerHandle force = VertxTimers.setTimer(vertx, FAREWELL_MILLIS, socket::abort);
+        TimerHandle force = VertxTimers.setTimer(vertx, LINGER_MILLIS, socket::abort);
         socket.closeHandler(nothing -> force.cancel());
-        socket.resume(); // what still comes is thrown away
+        socket.resume(); // discards any further input
     }
 
     private void finish() {
         closed = true;
         aliveTimer.cancel();
-        // Not at once: the owner may be in the middle of something.
-        vertx.runOnContext(nothing -> owner.closed(this, closeReason));
+        // Deferred to avoid re-entering the listener.
+        vertx.runOnContext(nothing -> listener.closed(this, closeReason));
     }
 
-    private void hear(Buffer bytes) {
+    private void onBytes(Buffer bytes) {
         if (!closed) {
-            heard = true;
+            receivedSinceCheck = true;
             reader.add(bytes);
             read();
         }
@@ -302,20 +303,20 @@ public final class Connection {
         if (frame instanceof Frame.Goodbye goodbye) {
             closeReason = "the other side said: " + goodbye.reason();
             finish();
-            hangUp();
+            closeSocket();
         } else if (hello == null) {
             expectHello(frame);
         } else if (frame instanceof Frame.Hello) {
             close("a second hello");
         } else if (!(frame instanceof Frame.Alive)) {
-            owner.received(this, frame);
+            listener.received(this, frame);
         }
     }
 
     private void expectHello(Frame frame) {
         if (frame instanceof Frame.Hello first) {
             hello = first;
-            owner.greeted(this);
+            listener.helloReceived(this);
         } else {
             close("the first frame must be a hello");
         }
@@ -323,14 +324,14 @@ public final class Connection {
 
     private void checkAlive() {
         aliveTimer = nextCheck();
-        if (!spoke && hello != null && !full) {
+        if (!sentSinceCheck && hello != null && !full) {
             send(ALIVE);
         }
-        spoke = false;
-        boolean excused = hello != null && (heard || paused || clogged);
-        silentChecks = excused ? 0 : silentChecks + 1;
-        heard = false;
-        if (silentChecks >= SIGNS_PER_TIMEOUT) {
+        sentSinceCheck = false;
+        boolean isAlive = hello != null && (receivedSinceCheck || paused || awaitingDrain);
+        silentChecks = isAlive ? 0 : silentChecks + 1;
+        receivedSinceCheck = false;
+        if (silentChecks >= CHECKS_PER_TIMEOUT) {
             close("nothing was heard for too long");
         }
     }

@@ -17,67 +17,68 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the connections of other members. Of several connections that one member made, the latest counts.
+ * Accepts connections from other members. A new connection from a member replaces its previous one.
  *
  * <p>Confined to one event loop.
  */
-public final class ConnectionServer implements Connection.Owner {
+public final class ConnectionServer implements Connection.Listener {
     private final Vertx vertx;
     private final Sockets sockets;
     private final Supplier<Limits> limits;
     private final Supplier<Frame.Hello> ownHello;
-    private final Owner owner;
+    private final Listener listener;
     private final Set<Connection> all = new HashSet<>();
     private final Map<PeerId, Connection> byPeer = new HashMap<>();
 
-    /** Who takes connections; called on its event loop. */
-    public interface Owner {
-        /** Somebody said hello: why it may not stay; null if it may. */
+    /** Receives the events of a server, on its event loop. */
+    public interface Listener {
+        /** Returns the reason to reject a peer that has sent its hello, or null to accept it. */
         @Nullable
-        String objection(Connection connection);
+        String rejectionReason(Connection connection);
 
-        /** Somebody came in. */
-        void entered(Connection connection);
+        /** Called when a connection has been accepted. */
+        void accepted(Connection connection);
 
-        /** A frame came. */
+        /** Called for each data or ack frame. */
         void received(Connection connection, Frame frame);
 
-        /** A connection that had come in is gone; also one whose place another one took. */
-        void left(Connection connection);
+        /** Called when a connection that sent a hello has closed, including one that was replaced. */
+        void disconnected(Connection connection);
     }
 
-    /** Takes nobody yet. */
+    /** Creates a server that is not yet listening. */
     public ConnectionServer(
-            Vertx vertx, Sockets sockets, Supplier<Limits> limits, Supplier<Frame.Hello> ownHello, Owner owner) {
+            Vertx vertx, Sockets sockets, Supplier<Limits> limits, Supplier<Frame.Hello> ownHello, Listener listener) {
         this.vertx = vertx;
         this.sockets = sockets;
         this.limits = limits;
         this.ownHello = ownHello;
-        this.owner = owner;
+        this.listener = listener;
     }
 
-    /** Takes connections from now on. Completes with the port. */
+    /** Starts accepting connections. Completes with the bound port. */
     public Future<Integer> listen(HostPort address) {
-        return sockets.listen(address, this::enter);
+        return sockets.listen(address, this::accept);
     }
 
-    /** The connection of each peer that is accepted; a live view. */
+    /** Returns a live view of the accepted connections, by peer. */
     public Map<PeerId, Connection> connections() {
         return byPeer;
     }
 
-    /** Closes the connections of everybody who may no longer be in. */
-    public void retain(Predicate<PeerId> mayStay, String reason) {
+    /** Closes the connections of all peers that do not match the predicate. */
+    public void retain(Predicate<PeerId> keep, String reason) {
         byPeer.forEach((peer, connection) -> {
-            if (!mayStay.test(peer)) {
+            if (!keep.test(peer)) {
                 connection.close(reason);
             }
         });
     }
 
-    /** Closes the connections of everybody who would not be let in again. */
-    public void reconsider() {
-        List.copyOf(byPeer.values()).forEach(connection -> connection.closeFor(owner.objection(connection)));
+    /** Closes the connections of peers that would now be rejected. */
+    public void revalidate() {
+        List.copyOf(byPeer.values())
+                .forEach(connection -> connection.closeIfRejected(listener.rejectionReason(connection)));
     }
 
     /** Closes all connections. */
@@ -85,7 +86,7 @@ public final class ConnectionServer implements Connection.Owner {
         Set.copyOf(all).forEach(connection -> connection.close(reason));
     }
 
-    private void enter(ByteStream socket) {
+    private void accept(ByteStream socket) {
         if (all.size() >= limits.get().maxConnections()) {
             socket.close();
             return;
@@ -94,26 +95,27 @@ public final class ConnectionServer implements Connection.Owner {
     }
 
     @Override
-    public void greeted(Connection connection) {
-        String objection = owner.objection(connection);
+    public void helloReceived(Connection connection) {
+        String rejectionReason = listener.rejectionReason(connection);
         Frame.Hello own = ownHello.get();
-        if (objection == null || connection.peer().equals(own.peer())) { // who calls itself is to know who answers
+        if (rejectionReason == null
+                || connection.peer().equals(own.peer())) { // lets a proxy detect that it dialed itself
             connection.send(own);
         }
-        if (connection.closeFor(objection)) {
+        if (connection.closeIfRejected(rejectionReason)) {
             return;
         }
-        Connection former = byPeer.put(connection.peer(), connection);
-        if (former != null) {
-            former.close("a newer connection of the same member took its place");
+        Connection previous = byPeer.put(connection.peer(), connection);
+        if (previous != null) {
+            previous.close("a newer connection of the same member took its place");
         }
-        owner.entered(connection);
+        listener.accepted(connection);
     }
 
     @Override
     public void received(Connection connection, Frame frame) {
         if (byPeer.get(connection.peer()) == connection) {
-            owner.received(connection, frame);
+            listener.received(connection, frame);
         }
     }
 
@@ -123,9 +125,9 @@ public final class ConnectionServer implements Connection.Owner {
     @Override
     public void closed(Connection connection, String reason) {
         all.remove(connection);
-        if (connection.isGreeted()) {
+        if (connection.hasHello()) {
             byPeer.remove(connection.peer(), connection);
-            owner.left(connection);
+            listener.disconnected(connection);
         }
     }
 }

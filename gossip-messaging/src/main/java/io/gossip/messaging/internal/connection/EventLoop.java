@@ -7,13 +7,13 @@ import io.vertx.core.Promise;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Does on one event loop what any thread asks for. What is thrown there fails the future. */
+/** Runs tasks from any thread on one event loop. An exception in a task fails its future. */
 public record EventLoop(Context context) {
     public <T> Future<T> call(Supplier<Future<T>> work) {
-        return promised(promise -> work.get().onComplete(promise));
+        return callWithPromise(promise -> work.get().onComplete(promise));
     }
 
-    public <T> Future<T> promised(Consumer<Promise<T>> work) {
+    public <T> Future<T> callWithPromise(Consumer<Promise<T>> work) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(nothing -> {
             try {

@@ -4,17 +4,17 @@ package io.gossip.messaging.internal.connection;
 import io.gossip.messaging.frame.FrameCodec;
 
 /**
- * What is taken, kept and waited for at most: the options that are looked at with each message, as plain numbers.
+ * An immutable copy of the options that are read for every message, as primitive values.
  *
- * @param maxPayloadBytes the largest payload
- * @param maxUnconfirmedMessages for one peer
- * @param maxUnconfirmedBytes for one peer
- * @param dropsOldest whether a message that is too many takes the place of the oldest
- * @param maxIncomingMessages that wait for their reader
- * @param maxIncomingBytes that wait for their reader
- * @param maxConnections taken at a time
- * @param maxReconnectMillis the longest wait between two attempts to connect
- * @param silenceMillis after which a connection counts as broken
+ * @param maxPayloadBytes the maximum payload size
+ * @param maxUnconfirmedMessages the maximum number of unacknowledged messages per peer
+ * @param maxUnconfirmedBytes the maximum size of the unacknowledged messages per peer
+ * @param dropsOldest whether a new message replaces the oldest one in a full queue
+ * @param maxIncomingMessages the maximum number of messages that wait for the application
+ * @param maxIncomingBytes the maximum size of the messages that wait for the application
+ * @param maxConnections the maximum number of concurrent incoming connections
+ * @param maxReconnectMillis the maximum backoff between connection attempts
+ * @param silenceMillis the time without traffic after which a connection is considered broken
  */
 public record Limits(
         int maxPayloadBytes,
@@ -26,7 +26,7 @@ public record Limits(
         int maxConnections,
         long maxReconnectMillis,
         long silenceMillis) {
-    /** The longest frame that a peer may send, without its length. */
+    /** Returns the maximum size of a received frame, without its length prefix. */
     int maxFrameBytes() {
         return maxPayloadBytes + FrameCodec.MAX_OVERHEAD;
     }

@@ -13,47 +13,48 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection that this member made to an address, and makes again, with growing waits, for as long as it is wanted.
- * Each member connects for what it sends, so two that both do have two connections: nobody has to decide which of two
- * made at once is the one.
+ * An outgoing connection to one address, which reconnects with backoff while it is enabled.
+ *
+ * <p>Each member opens its own connection for the messages that it sends. Two members that send to each other therefore
+ * have two connections, and simultaneous connection attempts need no tie-break.
  *
  * <p>Confined to one event loop.
  */
-public final class Link implements Connection.Owner {
+public final class Link implements Connection.Listener {
     private final Vertx vertx;
     private final HostPort address;
     private final Supplier<Future<ByteStream>> connector;
     private final Supplier<Frame.Hello> ownHello;
     private final Supplier<Limits> limits;
     private final Backoffs backoffs;
-    private final Owner owner;
-    private boolean wanted;
+    private final Listener listener;
+    private boolean enabled;
     private boolean connecting;
     private TimerHandle retryTimer = TimerHandle.NONE;
     private long openedNanos;
     private @Nullable Connection connection;
     private @Nullable Connection open;
 
-    /** Who uses a link; called on its event loop. */
-    public interface Owner {
-        /** The other side said hello: why it may not stay; null if it may. */
+    /** Receives the events of a link, on its event loop. */
+    public interface Listener {
+        /** Returns the reason to reject the peer that responded, or null to accept it. */
         @Nullable
-        String objection(Link link, Connection connection);
+        String rejectionReason(Link link, Connection connection);
 
-        /** Frames may be sent. */
+        /** Called when the handshake is complete and frames may be sent. */
         void opened(Link link, Connection connection);
 
-        /** More frames may be sent. */
+        /** Called when a full write queue has drained. */
         void writable(Link link);
 
-        /** A frame came. */
+        /** Called for each data or ack frame. */
         void received(Connection connection, Frame frame);
 
-        /** Frames may not be sent any longer. Called for each attempt that failed as well. */
+        /** Called when the connection has closed, and after each failed connection attempt. */
         void failed(Link link, String reason);
     }
 
-    /** Not wanted yet. */
+    /** Creates a link that does not connect until it is enabled. */
     public Link(
             Vertx vertx,
             HostPort address,
@@ -61,56 +62,56 @@ public final class Link implements Connection.Owner {
             Supplier<Frame.Hello> ownHello,
             Supplier<Limits> limits,
             Backoffs backoffs,
-            Owner owner) {
+            Listener listener) {
         this.vertx = vertx;
         this.address = address;
         this.connector = connector;
         this.ownHello = ownHello;
         this.limits = limits;
         this.backoffs = backoffs;
-        this.owner = owner;
+        this.listener = listener;
     }
 
     public HostPort address() {
         return address;
     }
 
-    /** The connection that frames may be sent on; null if there is none. */
+    /** Returns the established connection, or null if there is none. */
     public @Nullable Connection open() {
         return open;
     }
 
-    /** Connects, and again whenever the connection breaks, until {@link #close}. */
-    public void want() {
-        if (!wanted) {
-            wanted = true;
+    /** Connects, and reconnects after each failure until {@link #stopReconnecting} or {@link #close} is called. */
+    public void enable() {
+        if (!enabled) {
+            enabled = true;
             dial();
         }
     }
 
-    /** Does not connect again until wanted; an open connection stays. */
-    public void rest() {
-        wanted = false;
+    /** Stops reconnecting until the link is enabled again. An open connection stays open. */
+    public void stopReconnecting() {
+        enabled = false;
         retryTimer.cancel();
         retryTimer = TimerHandle.NONE;
     }
 
     public void close(String reason) {
-        rest();
+        stopReconnecting();
         drop(reason);
     }
 
-    /** Closes the connection; if wanted, another one follows. */
+    /** Closes the current connection. An enabled link then reconnects. */
     public void drop(String reason) {
         if (connection != null) {
             connection.close(reason);
         }
     }
 
-    /** Closes an open connection if who answered would not be accepted again. */
-    public void reconsider() {
+    /** Closes the established connection if its peer would now be rejected. */
+    public void revalidate() {
         if (open != null) {
-            open.closeFor(owner.objection(this, open));
+            open.closeIfRejected(listener.rejectionReason(this, open));
         }
     }
 
@@ -139,35 +140,35 @@ public final class Link implements Connection.Owner {
 
     private void connected(ByteStream socket) {
         connecting = false;
-        Connection fresh = new Connection(vertx, socket, limits, this);
-        connection = fresh;
-        if (wanted) {
-            fresh.send(ownHello.get());
+        Connection created = new Connection(vertx, socket, limits, this);
+        connection = created;
+        if (enabled) {
+            created.send(ownHello.get());
         } else {
-            fresh.close("no longer needed");
+            created.close("no longer needed");
         }
     }
 
     @Override
-    public void greeted(Connection greeting) {
-        if (!greeting.closeFor(owner.objection(this, greeting))) {
+    public void helloReceived(Connection candidate) {
+        if (!candidate.closeIfRejected(listener.rejectionReason(this, candidate))) {
             openedNanos = System.nanoTime();
-            open = greeting;
-            owner.opened(this, greeting);
+            open = candidate;
+            listener.opened(this, candidate);
         }
     }
 
     @Override
     public void received(Connection from, Frame frame) {
         if (from == open) {
-            owner.received(from, frame);
+            listener.received(from, frame);
         }
     }
 
     @Override
-    public void writable(Connection free) {
-        if (free == open) {
-            owner.writable(this);
+    public void writable(Connection drained) {
+        if (drained == open) {
+            listener.writable(this);
         }
     }
 
@@ -177,7 +178,7 @@ public final class Link implements Connection.Owner {
             if (open != null
                     && System.nanoTime() - openedNanos
                             > TimeUnit.MILLISECONDS.toNanos(limits.get().maxReconnectMillis())) {
-                backoffs.forget(address); // one that breaks soon is no better than none
+                backoffs.forget(address); // only a connection that lasted resets the backoff
             }
             connection = null;
             open = null;
@@ -187,9 +188,9 @@ public final class Link implements Connection.Owner {
 
     private void lost(String reason) {
         backoffs.failed(address, System.nanoTime());
-        if (wanted) {
+        if (enabled) {
             dial();
         }
-        owner.failed(this, reason);
+        listener.failed(this, reason);
     }
 }

@@ -19,26 +19,29 @@ import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the certificate on the other side of a connection names a node id and shows a trusted key. */
+/** Verifies that the TLS certificate of a peer contains its node id and a trusted public key. */
 public final class PeerCertificate {
     private static final int DNS_NAME = 2;
     private static final int URI_NAME = 6;
 
     private PeerCertificate() {}
 
-    /** Why who is on the other side may not call itself that; null if it may. Without trusted keys, any key will do. */
-    public static @Nullable String objection(ByteStream stream, String nodeId, Set<String> trustedKeys) {
-        X509Certificate own = stream instanceof TcpStream tcp ? certificate(tcp.socket()) : null;
-        if (own == null || !names(own, nodeId)) {
+    /**
+     * Returns the reason to reject a peer that claims a node id, or null to accept it. If there are no trusted keys,
+     * any key is accepted.
+     */
+    public static @Nullable String rejectionReason(ByteStream stream, String nodeId, Set<String> trustedKeys) {
+        X509Certificate leaf = stream instanceof TcpStream tcp ? certificate(tcp.socket()) : null;
+        if (leaf == null || !names(leaf, nodeId)) {
             return "the certificate does not name '" + nodeId + "'";
         }
-        String fingerprint = fingerprint(own.getPublicKey());
+        String fingerprint = fingerprint(leaf.getPublicKey());
         return trustedKeys.isEmpty() || trustedKeys.contains(fingerprint)
                 ? null
                 : "the public key of '" + nodeId + "' is not trusted here, its SHA-256 is " + fingerprint;
     }
 
-    /** The SHA-256 of a public key, in hex. */
+    /** Returns the SHA-256 hash of a public key, in hexadecimal. */
     public static String fingerprint(PublicKey key) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()));
@@ -50,7 +53,7 @@ public final class PeerCertificate {
     private static @Nullable X509Certificate certificate(NetSocket socket) {
         try {
             List<Certificate> chain = socket.peerCertificates();
-            return !chain.isEmpty() && chain.get(0) instanceof X509Certificate own ? own : null;
+            return !chain.isEmpty() && chain.get(0) instanceof X509Certificate leaf ? leaf : null;
         } catch (SSLPeerUnverifiedException noCertificate) {
             return null;
         }

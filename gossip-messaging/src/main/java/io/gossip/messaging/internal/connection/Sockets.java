@@ -8,19 +8,19 @@ import io.vertx.core.Handler;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
 
-/** The means by which a member accepts and opens connections for messages. */
+/** Accepts and opens the byte streams on which messages travel. */
 public interface Sockets {
-    /** The keys for mutual TLS: the member's own, and those that it trusts. */
+    /** The key material for mutual TLS: the member's own key and certificate, and the trusted certificates. */
     record Keys(KeyCertOptions own, TrustOptions trusted) {}
 
-    /** Accepts connections from now on. Completes with the port. */
+    /** Starts accepting connections. Completes with the bound port. */
     Future<Integer> listen(HostPort address, Handler<ByteStream> handler);
 
     /** Connects to another member. */
     Future<ByteStream> connect(HostPort address);
 
-    /** Uses other keys for new connections, if they fit together. */
-    Future<?> renew(Keys keys);
+    /** Uses new key material for future connections. Fails if it is invalid. */
+    Future<?> reloadTls(Keys keys);
 
     /** Stops accepting connections and releases all resources. */
     Future<?> close();

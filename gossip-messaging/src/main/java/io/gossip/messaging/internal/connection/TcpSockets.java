@@ -14,7 +14,7 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import org.jspecify.annotations.Nullable;
 
-/** The TCP server and client of a member. */
+/** Provides streams over TCP, optionally with TLS. */
 public final class TcpSockets implements Sockets {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
@@ -22,9 +22,9 @@ public final class TcpSockets implements Sockets {
     private final NetClient client;
     private final ConnectionSecurity security;
 
-    /** With TLS by keys of its own; if there are none, protected like the other connections of the member. */
-    public TcpSockets(Vertx vertx, @Nullable Keys keys, ConnectionSecurity ofMember) {
-        security = keys == null ? ofMember : ConnectionSecurity.NONE;
+    /** Uses mutual TLS with the given keys. Without keys, secures streams like the member's other connections. */
+    public TcpSockets(Vertx vertx, @Nullable Keys keys, ConnectionSecurity memberSecurity) {
+        security = keys == null ? memberSecurity : ConnectionSecurity.NONE;
         server = vertx.createNetServer(serverOptions(keys));
         client = vertx.createNetClient(clientOptions(keys));
     }
@@ -44,7 +44,7 @@ public final class TcpSockets implements Sockets {
     }
 
     @Override
-    public Future<?> renew(Keys keys) {
+    public Future<?> reloadTls(Keys keys) {
         return server.updateSSLOptions(serverOptions(keys).getSslOptions(), true)
                 .compose(renewed -> client.updateSSLOptions(clientOptions(keys).getSslOptions(), true));
     }
@@ -66,7 +66,7 @@ public final class TcpSockets implements Sockets {
     private static NetClientOptions clientOptions(@Nullable Keys keys) {
         NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
         if (keys != null) {
-            // The node id in the certificate is checked after the hello; host names say nothing here.
+            // Peers are identified by node id, not by host name. The certificate is checked for it after the hello.
             options.setSsl(true).setHostnameVerificationAlgorithm("");
             options.setKeyCertOptions(keys.own()).setTrustOptions(keys.trusted());
         }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.connection;
 
+import io.gossip.messaging.internal.vertx.VertxInternals;
 import io.gossip.transport.ByteStream;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 
 /** A TCP socket as a {@link ByteStream}. */
@@ -46,8 +46,7 @@ public record TcpStream(NetSocket socket) implements ByteStream {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // a channel that cannot be closed is closed already
     public void abort() {
-        ((NetSocketInternal) socket).channelHandlerContext().close();
+        VertxInternals.abort(socket);
     }
 }

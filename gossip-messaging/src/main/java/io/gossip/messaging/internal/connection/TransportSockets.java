@@ -10,7 +10,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
-/** Connections through the {@link StreamTransport} of a member. Confined to one event loop. */
+/** Provides streams through the {@link StreamTransport} of a member. Confined to one event loop. */
 public final class TransportSockets implements Sockets {
     private static final String NO_TLS =
             "tls is set, but messages use the streams of the transport, which have no TLS: call setTls(null)";
@@ -20,7 +20,7 @@ public final class TransportSockets implements Sockets {
     private final GossipAddress member;
     private StreamTransport.@Nullable Listener listener;
 
-    /** Throws {@link IllegalArgumentException} if there are keys, rather than ignore them. */
+    /** Creates the provider. Throws {@link IllegalArgumentException} if TLS keys are given, which it cannot use. */
     public TransportSockets(Vertx vertx, @Nullable Keys keys, StreamTransport transport, GossipAddress member) {
         if (keys != null) {
             throw new IllegalArgumentException(NO_TLS);
@@ -44,7 +44,7 @@ public final class TransportSockets implements Sockets {
     }
 
     @Override
-    public Future<?> renew(Keys keys) {
+    public Future<?> reloadTls(Keys keys) {
         return Future.failedFuture(new IllegalArgumentException(NO_TLS));
     }
 

@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * TCP connections that carry frames: those that others made to this member, and those it makes itself. Knows nobody's place in
- * the cluster, and no message from another. For this module alone.
- */
+/** Incoming and outgoing connections that carry frames, independent of membership and of delivery guarantees. */
 @NullMarked
 package io.gossip.messaging.internal.connection;
 

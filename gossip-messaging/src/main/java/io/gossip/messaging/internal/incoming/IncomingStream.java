@@ -15,64 +15,64 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that wait for their reader, in the order in which they came. A message counts as received when the handler was
+ * The stream of received messages, buffered in arrival order. A message counts as delivered once the handler has been
  * called with it.
  *
- * <p>The methods of the stream may be called from any thread; everything happens on one context, and at once if they are
- * called there.
+ * <p>The {@link ReadStream} methods may be called from any thread. They take effect on the event loop, immediately if
+ * they are called there.
  *
- * @param <T> what the reader sees of a message
+ * @param <T> the type in which the application receives a message
  */
 final class IncomingStream<T> implements ReadStream<T> {
     private final Context context;
-    private final Thread loop = Thread.currentThread(); // where Vert.x may run duplicates of the context as well
-    private final Deque<Frame.Data> waiting = new ArrayDeque<>();
-    private final Consumer<Frame.Data> handedOver;
-    private final Runnable caughtUp;
+    private final Thread loop = Thread.currentThread(); // compared by thread, because Vert.x duplicates contexts
+    private final Deque<Frame.Data> buffered = new ArrayDeque<>();
+    private final Consumer<Frame.Data> onDelivered;
+    private final Runnable onDrained;
     private final Supplier<Limits> limits;
-    private final Function<Frame.Data, T> form;
-    private final IntConsumer counter;
+    private final Function<Frame.Data, T> converter;
+    private final IntConsumer depthListener;
     private @Nullable Handler<T> handler;
     private @Nullable Handler<Throwable> exceptionHandler;
     private @Nullable Handler<Void> endHandler;
     private long demand = Long.MAX_VALUE;
     private long bytes;
-    private volatile int depth; // for readers on other threads
+    private volatile int depth; // read from other threads
     private boolean full;
     private boolean ended;
     private boolean delivering;
 
     /**
-     * An empty stream; made on its event loop.
+     * Creates an empty stream. Must be called on its event loop.
      *
-     * @param form what the reader sees of a message
-     * @param counter told how many more messages wait, or fewer
-     * @param handedOver called after the reader got a message
-     * @param caughtUp called when the stream was full and is half empty again
+     * @param converter converts a frame to the type that the application receives
+     * @param depthListener receives each change in the number of buffered messages
+     * @param onDelivered called after the handler has been given a message
+     * @param onDrained called when a full buffer has become half empty
      */
     IncomingStream(
             Context context,
             Supplier<Limits> limits,
-            Function<Frame.Data, T> form,
-            IntConsumer counter,
-            Consumer<Frame.Data> handedOver,
-            Runnable caughtUp) {
+            Function<Frame.Data, T> converter,
+            IntConsumer depthListener,
+            Consumer<Frame.Data> onDelivered,
+            Runnable onDrained) {
         this.context = context;
-        this.handedOver = handedOver;
-        this.caughtUp = caughtUp;
+        this.onDelivered = onDelivered;
+        this.onDrained = onDrained;
         this.limits = limits;
-        this.form = form;
-        this.counter = counter;
+        this.converter = converter;
+        this.depthListener = depthListener;
     }
 
     @Override
     public IncomingStream<T> handler(@Nullable Handler<T> newHandler) {
-        return later(() -> handler = newHandler);
+        return applyChange(() -> handler = newHandler);
     }
 
     @Override
     public IncomingStream<T> pause() {
-        return later(() -> demand = 0);
+        return applyChange(() -> demand = 0);
     }
 
     @Override
@@ -85,36 +85,36 @@ final class IncomingStream<T> implements ReadStream<T> {
         if (amount < 0) {
             throw new IllegalArgumentException("amount must not be negative, was " + amount);
         }
-        return later(() -> demand = demand + amount < 0 ? Long.MAX_VALUE : demand + amount);
+        return applyChange(() -> demand = demand + amount < 0 ? Long.MAX_VALUE : demand + amount);
     }
 
     @Override
     public IncomingStream<T> exceptionHandler(@Nullable Handler<Throwable> newHandler) {
-        return later(() -> exceptionHandler = newHandler);
+        return applyChange(() -> exceptionHandler = newHandler);
     }
 
     @Override
     public IncomingStream<T> endHandler(@Nullable Handler<Void> newHandler) {
-        return later(() -> {
+        return applyChange(() -> {
             endHandler = newHandler;
             if (ended) {
-                tellEnd();
+                notifyEnd();
             }
         });
     }
 
-    /** Takes a message; on the context. */
+    /** Buffers a message and delivers it if there is demand. Must be called on the event loop. */
     void add(Frame.Data message) {
-        waiting.add(message);
-        counter.accept(1);
-        depth = waiting.size();
+        buffered.add(message);
+        depthListener.accept(1);
+        depth = buffered.size();
         bytes += message.payload().length();
         Limits now = limits.get();
-        full |= waiting.size() >= now.maxIncomingMessages() || bytes >= now.maxIncomingBytes();
+        full |= buffered.size() >= now.maxIncomingMessages() || bytes >= now.maxIncomingBytes();
         deliver();
     }
 
-    /** Whether nothing more should be read for now; on the context. */
+    /** Returns whether the receiver should stop accepting messages. Must be called on the event loop. */
     boolean isFull() {
         return full;
     }
@@ -123,20 +123,20 @@ final class IncomingStream<T> implements ReadStream<T> {
         return depth;
     }
 
-    /** Nothing more will come; on the context. What waits is dropped: nobody was told that it was received. */
+    /** Ends the stream and drops the buffered messages, which are unacknowledged. Must be called on the event loop. */
     void end() {
         if (!ended) {
             ended = true;
-            if (!waiting.isEmpty()) {
-                counter.accept(-waiting.size());
+            if (!buffered.isEmpty()) {
+                depthListener.accept(-buffered.size());
             }
-            waiting.clear();
+            buffered.clear();
             depth = 0;
-            tellEnd();
+            notifyEnd();
         }
     }
 
-    private void tellEnd() {
+    private void notifyEnd() {
         Handler<Void> last = endHandler;
         endHandler = null;
         if (last != null) {
@@ -144,12 +144,12 @@ final class IncomingStream<T> implements ReadStream<T> {
         }
     }
 
-    private IncomingStream<T> later(Runnable change) {
+    private IncomingStream<T> applyChange(Runnable change) {
         if (Thread.currentThread() == loop) {
             change.run();
             if (!delivering
                     && handler != null
-                    && demand > 0) { // never calls the handler from within a call to the stream
+                    && demand > 0) { // deferred, so the handler never runs inside a call to the stream
                 context.runOnContext(nothing -> deliver());
             }
         } else {
@@ -167,45 +167,45 @@ final class IncomingStream<T> implements ReadStream<T> {
         }
         delivering = true;
         try {
-            handOver();
+            deliverBuffered();
         } finally {
             delivering = false;
         }
     }
 
-    private void handOver() {
+    private void deliverBuffered() {
         Handler<T> reader = handler;
         while (reader != null && demand > 0 && !ended) {
-            Frame.Data next = waiting.poll();
+            Frame.Data next = buffered.poll();
             if (next == null) {
                 break;
             }
-            depth = waiting.size();
-            counter.accept(-1);
+            depth = buffered.size();
+            depthListener.accept(-1);
             bytes -= next.payload().length();
             demand -= demand == Long.MAX_VALUE ? 0 : 1;
-            call(reader, form.apply(next));
-            handedOver.accept(next);
+            call(reader, converter.apply(next));
+            onDelivered.accept(next);
             reader = handler;
         }
         if (full
-                && waiting.size() <= limits.get().maxIncomingMessages() / 2
+                && buffered.size() <= limits.get().maxIncomingMessages() / 2
                 && bytes <= limits.get().maxIncomingBytes() / 2) {
             full = false;
-            caughtUp.run();
+            onDrained.run();
         }
     }
 
     private void call(Handler<T> reader, T message) {
         try {
             reader.handle(message);
-        } catch (Throwable failure) { // whatever the application does wrong, it got the message
-            Handler<Throwable> complaints = exceptionHandler;
+        } catch (Throwable failure) { // the message counts as delivered even if the handler fails
+            Handler<Throwable> errorHandler = exceptionHandler;
             context.runOnContext(nothing -> {
-                if (complaints == null) {
+                if (errorHandler == null) {
                     throw new IllegalStateException("the handler of incoming messages failed", failure);
                 }
-                complaints.handle(failure);
+                errorHandler.handle(failure);
             });
         }
     }

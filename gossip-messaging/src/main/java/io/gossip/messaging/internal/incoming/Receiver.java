@@ -24,9 +24,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The incoming half of a member: takes the messages of each sender in order and once, hands them to the application,
- * and confirms each once that is done. What comes before its predecessor is dropped: it will come again. So one number
- * is all that has to be known of a sender, and nothing is lost, doubled or overtaken on whatever way.
+ * The receiving side of a node. It accepts the messages of each sender once and in order, delivers them to the
+ * application, and then acknowledges them.
+ *
+ * <p>A message that arrives before its predecessor is dropped and later retransmitted, as in Go-Back-N. The highest
+ * accepted sequence number of each sender is therefore enough to prevent loss, duplication and reordering on any route.
  *
  * <p>Confined to one event loop.
  */
@@ -37,193 +39,197 @@ public final class Receiver<T> {
     private final Consumer<Frame.Data> replies;
     private final IncomingStream<T> stream;
     private final Map<PeerId, Source> sources = new HashMap<>();
-    private final Set<Connection> held = new HashSet<>();
-    private final List<Source> toConfirm = new ArrayList<>(); // those with something to confirm
+    private final Set<Connection> pausedConnections = new HashSet<>();
+    private final List<Source> pendingAcks = new ArrayList<>(); // the senders with acknowledgements to flush
 
-    /** What is known of one sender: how far it was heard, what still waits for the reader, and where it was heard last. */
+    /**
+     * The state of one sender: its highest accepted sequence number, its undelivered messages and its latest
+     * connection.
+     */
     private static final class Source {
         private final PeerId peer;
-        private final Set<Long> waiting = new HashSet<>();
+        private final Set<Long> undelivered = new HashSet<>();
         private Connection last;
         private long highest;
-        private boolean missedSome;
-        private long[] toConfirm = new long[16];
-        private int countToConfirm;
+        private boolean hasGap;
+        private long[] pendingAcks = new long[16];
+        private int pendingAckCount;
 
         Source(PeerId peer, Connection first) {
             this.peer = peer;
             this.last = first;
         }
 
-        void confirm(long sequence) {
-            if (countToConfirm == toConfirm.length) {
-                toConfirm = Arrays.copyOf(toConfirm, 2 * toConfirm.length);
+        void acknowledge(long sequence) {
+            if (pendingAckCount == pendingAcks.length) {
+                pendingAcks = Arrays.copyOf(pendingAcks, 2 * pendingAcks.length);
             }
-            toConfirm[countToConfirm++] = sequence;
+            pendingAcks[pendingAckCount++] = sequence;
         }
 
-        long[] takeToConfirm() {
-            long[] sequences = Arrays.copyOf(toConfirm, countToConfirm);
-            countToConfirm = 0;
+        long[] takePendingAcks() {
+            long[] sequences = Arrays.copyOf(pendingAcks, pendingAckCount);
+            pendingAckCount = 0;
             return sequences;
         }
     }
 
     /**
-     * Heard nobody yet; made on its event loop.
+     * Creates a receiver. Must be called on its event loop.
      *
-     * @param form what the application sees of a message
-     * @param counter told how many more messages wait for the application, or fewer
-     * @param replies gets the replies to requests
+     * @param converter converts a frame to the type that the application receives
+     * @param depthListener receives each change in the number of messages that wait for the application
+     * @param replies receives the replies to requests
      */
     public Receiver(
             PeerId self,
             Context context,
             Supplier<Limits> limits,
             Counters counters,
-            Function<Frame.Data, T> form,
-            IntConsumer counter,
+            Function<Frame.Data, T> converter,
+            IntConsumer depthListener,
             Consumer<Frame.Data> replies) {
         this.self = self;
         this.context = context;
         this.counters = counters;
         this.replies = replies;
-        stream = new IncomingStream<>(context, limits, form, counter, this::handedOver, this::readOn);
+        stream =
+                new IncomingStream<>(context, limits, converter, depthListener, this::onDelivered, this::resumeSenders);
     }
 
     public ReadStream<T> stream() {
         return stream;
     }
 
-    /** How many messages wait for the application; from any thread. */
+    /** Returns the number of messages that wait for the application. May be called from any thread. */
     public int depth() {
         return stream.depth();
     }
 
     /**
-     * A message came.
+     * Handles a received message.
      *
-     * @param isShared whether the connection carries messages of others as well, so that it must not be held back:
-     *     acknowledgements share it, and relays that pause each other stand still
+     * @param isShared whether the connection leads to a proxy. Such a connection is never paused, because it also
+     *     carries acknowledgements, and members that relay messages could deadlock
      */
     public void received(Connection from, Frame.Data data, boolean isShared) {
         Source source = sources.computeIfAbsent(data.source(), peer -> new Source(peer, from));
         source.last = from;
-        boolean isUnread = from.isWriteQueueFull();
-        if (isUnread && !isShared) { // who does not read confirmations must not make this member keep more of them
+        boolean acksBackedUp = from.isWriteQueueFull();
+        if (acksBackedUp && !isShared) { // bounds the acknowledgements queued for a peer that does not read
             from.pauseUntilDrained();
         }
         if (data.sequence() <= source.highest) {
-            repeated(source, data, isUnread);
+            onDuplicate(source, data, acksBackedUp);
         } else if (data.previous() > source.highest) {
-            missed(source);
+            onGap(source);
         } else if (data.kind() == Frame.Kind.REPLY) {
-            take(source, data);
+            accept(source, data);
             counters.increment(Count.ACKS_SENT);
-            confirm(source, data.sequence());
+            acknowledge(source, data.sequence());
             replies.accept(data);
         } else if (isShared && stream.isFull()) {
-            source.missedSome = true; // asked for when there is room
+            source.hasGap = true; // requested again when the buffer has drained
         } else {
-            take(source, data);
-            source.waiting.add(data.sequence());
+            accept(source, data);
+            source.undelivered.add(data.sequence());
             stream.add(data);
-            hold(from, isShared);
+            pauseIfFull(from, isShared);
         }
     }
 
-    private void take(Source source, Frame.Data data) {
+    private void accept(Source source, Frame.Data data) {
         source.highest = data.sequence();
-        source.missedSome = false;
+        source.hasGap = false;
         counters.increment(Count.DATA_RECEIVED);
     }
 
-    private void repeated(Source source, Frame.Data data, boolean isUnread) {
+    private void onDuplicate(Source source, Frame.Data data, boolean acksBackedUp) {
         counters.increment(Count.REPEATED);
-        if (!isUnread && !source.waiting.contains(data.sequence())) {
-            confirm(source, data.sequence());
+        if (!acksBackedUp && !source.undelivered.contains(data.sequence())) {
+            acknowledge(source, data.sequence());
         }
     }
 
-    // Asked once for each gap; should that be lost as well, the sender notices after a while.
-    private void missed(Source source) {
-        if (!source.missedSome && !stream.isFull()) {
-            askAgain(source);
+    // Retransmission is requested once per gap. If the request is lost, the sender's resend timer recovers.
+    private void onGap(Source source) {
+        if (!source.hasGap && !stream.isFull()) {
+            requestRetransmission(source);
         }
-        source.missedSome = true;
+        source.hasGap = true;
     }
 
-    private void askAgain(Source source) {
+    private void requestRetransmission(Source source) {
         source.last.send(new Frame.Ack(self, source.peer, 0, new long[0]));
     }
 
-    /** Somebody who sends came. */
-    public void entered(Connection connection, boolean isShared) {
-        hold(connection, isShared);
+    /** Handles a new connection, and pauses it if the buffer is full. */
+    public void accepted(Connection connection, boolean isShared) {
+        pauseIfFull(connection, isShared);
     }
 
-    private void hold(Connection connection, boolean isShared) {
+    private void pauseIfFull(Connection connection, boolean isShared) {
         if (stream.isFull() && !isShared) {
-            held.add(connection);
+            pausedConnections.add(connection);
             connection.pause();
         }
     }
 
-    /** Somebody who sends is gone. */
+    /** Forgets a closed connection. */
     public void closed(Connection connection) {
-        held.remove(connection);
+        pausedConnections.remove(connection);
     }
 
-    /** Forgets all senders but those. */
+    /** Discards the state of all senders that do not match the predicate. */
     public void retain(Predicate<PeerId> mayStillSend) {
         sources.keySet().removeIf(peer -> !mayStillSend.test(peer));
     }
 
-    /** Nothing more will come. */
+    /** Ends the incoming stream. */
     public void close() {
         stream.end();
     }
 
-    private void handedOver(Frame.Data message) {
+    private void onDelivered(Frame.Data message) {
         Source source = sources.get(message.source());
         if (source != null) {
-            source.waiting.remove(message.sequence());
+            source.undelivered.remove(message.sequence());
             counters.increment(Count.ACKS_SENT);
-            confirm(source, message.sequence());
+            acknowledge(source, message.sequence());
         }
     }
 
-    private void readOn() {
-        List<Connection> all = new ArrayList<>(held);
-        held.clear();
+    private void resumeSenders() {
+        List<Connection> all = new ArrayList<>(pausedConnections);
+        pausedConnections.clear();
         all.forEach(Connection::resume);
         for (Source source : sources.values()) {
-            if (source.missedSome) {
-                askAgain(source);
+            if (source.hasGap) {
+                requestRetransmission(source);
             }
         }
     }
 
-    // All that is confirmed in one turn of the event loop goes into one frame.
-    private void confirm(Source source, long sequence) {
-        if (toConfirm.isEmpty()) {
-            context.runOnContext(nothing -> sendConfirmations());
+    // The acknowledgements of one event loop turn are batched into one frame per sender.
+    private void acknowledge(Source source, long sequence) {
+        if (pendingAcks.isEmpty()) {
+            context.runOnContext(nothing -> flushAcks());
         }
-        if (source.countToConfirm == 0) {
-            toConfirm.add(source);
+        if (source.pendingAckCount == 0) {
+            pendingAcks.add(source);
         }
-        source.confirm(sequence);
-        if (source.countToConfirm == FrameCodec.MAX_ACKED) {
-            source.last.send(new Frame.Ack(self, source.peer, 0, source.takeToConfirm()));
+        source.acknowledge(sequence);
+        if (source.pendingAckCount == FrameCodec.MAX_ACKED) {
+            source.last.send(new Frame.Ack(self, source.peer, 0, source.takePendingAcks()));
         }
     }
 
-    private void sendConfirmations() {
-        for (Source source : toConfirm) {
-            if (source.countToConfirm > 0) {
-                source.last.send(new Frame.Ack(self, source.peer, 0, source.takeToConfirm()));
+    private void flushAcks() {
+        for (Source source : pendingAcks) {
+            if (source.pendingAckCount > 0) {
+                source.last.send(new Frame.Ack(self, source.peer, 0, source.takePendingAcks()));
             }
         }
-        toConfirm.clear();
+        pendingAcks.clear();
     }
 }

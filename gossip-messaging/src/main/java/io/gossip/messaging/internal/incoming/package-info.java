@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Messages of others, in order and once, on their way to the application. For this module alone. */
+/** Ordered, deduplicated delivery of received messages to the application. */
 @NullMarked
 package io.gossip.messaging.internal.incoming;
 

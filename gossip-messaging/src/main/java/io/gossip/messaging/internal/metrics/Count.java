@@ -5,29 +5,29 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What is counted, each with the meter that shows it. */
+/** The messaging counters, each with the name, tag and description of its meter. */
 public enum Count {
-    DATA_SENT("gossip.messages", "direction", "sent", "Messages taken for sending, once for each receiver"),
-    DATA_RECEIVED("gossip.messages", "direction", "received", "Messages that came, repetitions not counted"),
+    DATA_SENT("gossip.messages", "direction", "sent", "Messages accepted for sending, counted once per receiver"),
+    DATA_RECEIVED("gossip.messages", "direction", "received", "Messages received, excluding duplicates"),
     ACKS_SENT("gossip.acks", "direction", "sent", "Messages acknowledged to their senders"),
-    ACKS_RECEIVED("gossip.acks", "direction", "received", "Own messages acknowledged"),
-    REPEATED("gossip.messages.repeated", "direction", "received", "Messages that came once more"),
-    RESENT("gossip.messages.repeated", "direction", "sent", "Messages sent once more"),
-    REFUSED("gossip.messages.lost", "reason", "refused", "Messages not taken: full queue, or too large"),
-    GIVEN_UP("gossip.messages.lost", "reason", "given up", "Messages no longer waited for"),
+    ACKS_RECEIVED("gossip.acks", "direction", "received", "Sent messages that were acknowledged"),
+    REPEATED("gossip.messages.repeated", "direction", "received", "Duplicate messages received"),
+    RESENT("gossip.messages.repeated", "direction", "sent", "Messages retransmitted"),
+    REFUSED("gossip.messages.lost", "reason", "refused", "Messages rejected as too large or by a full queue"),
+    GIVEN_UP("gossip.messages.lost", "reason", "given up", "Messages that failed without an acknowledgement"),
 
-    FORWARDED("gossip.proxy.frames", "outcome", "forwarded", "Frames passed on"),
-    DROPPED("gossip.proxy.frames", "outcome", "dropped", "Frames not passed on"),
+    FORWARDED("gossip.proxy.frames", "outcome", "forwarded", "Frames forwarded"),
+    DROPPED("gossip.proxy.frames", "outcome", "dropped", "Frames dropped"),
     CONNECTIONS_CUT(
             "gossip.proxy.connections.cut",
             "reason",
             "slow reader",
-            "Connections closed because too much waited there");
+            "Connections closed because too much data was queued");
 
-    /** What a member counts that talks. */
+    /** The counters of a message node. */
     public static final Set<Count> OF_NODE = Collections.unmodifiableSet(EnumSet.range(DATA_SENT, GIVEN_UP));
 
-    /** What a proxy counts. */
+    /** The counters of a proxy. */
     public static final Set<Count> OF_PROXY = Collections.unmodifiableSet(EnumSet.range(FORWARDED, CONNECTIONS_CUT));
 
     final String meter;

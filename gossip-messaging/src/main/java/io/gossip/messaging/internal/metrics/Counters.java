@@ -7,32 +7,32 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What was counted since the start; read from any thread. */
+/** The values of an endpoint's counters. They may be read from any thread. */
 public final class Counters {
     private final Map<Count, LongAdder> sums = new EnumMap<>(Count.class);
 
-    /** All are 0. */
+    /** Creates counters that are all 0. */
     public Counters() {
         Arrays.stream(Count.values()).forEach(count -> sums.put(count, new LongAdder()));
     }
 
-    public void increment(Count what) {
-        add(what, 1);
+    public void increment(Count type) {
+        add(type, 1);
     }
 
-    public void add(Count what, long more) {
-        adder(what).add(more);
+    public void add(Count type, long amount) {
+        adder(type).add(amount);
     }
 
-    public long sum(Count what) {
-        return adder(what).sum();
+    public long sum(Count type) {
+        return adder(type).sum();
     }
 
-    private LongAdder adder(Count what) {
-        return Objects.requireNonNull(sums.get(what));
+    private LongAdder adder(Count type) {
+        return Objects.requireNonNull(sums.get(type));
     }
 
-    /** Every message that was taken is confirmed, given up, or neither yet. */
+    /** Returns the number of sent messages that are neither acknowledged nor failed. */
     public long unconfirmed() {
         return sum(Count.DATA_SENT) - sum(Count.ACKS_RECEIVED) - sum(Count.GIVEN_UP);
     }

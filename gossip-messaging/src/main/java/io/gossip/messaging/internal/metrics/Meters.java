@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The meters of one member's talk, or of a proxy. They read counters that are there anyway.
+ * The Micrometer meters of a node or proxy. They read counters that are maintained with or without Micrometer.
  *
- * <p>The only class of this module that touches Micrometer, apart from the signatures by which a registry comes in.
+ * <p>This is the only class in the module that calls Micrometer. Others only pass a registry along.
  */
 public final class Meters {
     private final MeterRegistry registry;
     private final Tags tags;
     private final List<Meter> meters = new ArrayList<>();
 
-    /** Registers one for each count. */
+    /** Registers a meter for each of the given counters. */
     public Meters(MeterRegistry registry, String clusterId, String nodeId, Counters counters, Set<Count> counts) {
         this.registry = registry;
         tags = Tags.of("cluster", clusterId, "node", nodeId);
@@ -33,7 +33,7 @@ public final class Meters {
         }
     }
 
-    /** Registers one for messages that wait. */
+    /** Registers a gauge for the depth of a queue. */
     public void queue(String channel, String description, Supplier<Number> depth) {
         meters.add(Gauge.builder("gossip.messages.queue", depth)
                 .description(description)
@@ -41,7 +41,7 @@ public final class Meters {
                 .register(registry));
     }
 
-    /** Removes them all. */
+    /** Removes all meters from the registry. */
     public void close() {
         meters.forEach(registry::remove);
         meters.clear();

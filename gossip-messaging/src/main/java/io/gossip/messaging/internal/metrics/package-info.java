@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** What is counted, and the Micrometer meters that show it. For this module alone. */
+/** The messaging counters and the Micrometer meters that expose them. */
 @NullMarked
 package io.gossip.messaging.internal.metrics;
 

@@ -13,17 +13,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message on its way: how many have not confirmed it yet, and for whom it was given up. Each receiver does one of the two, and does it
- * once: the ledger that says so no longer has the message.
+ * A message in flight, with the number of outstanding acknowledgements and the receivers for which it failed. It is
+ * acknowledged or failed exactly once per receiver, because either event removes it from that receiver's queue.
  */
 public final class OutgoingMessage {
     private final Frame.Data data;
     private final Set<PeerId> receivers;
     private final Promise<OutgoingMessage> outcome = Promise.promise();
     private int missing;
-    private Map<PeerId, RuntimeException> failed = Map.of(); // a map of its own when there is the first
+    private Map<PeerId, RuntimeException> failed = Map.of(); // replaced by a mutable map at the first failure
 
-    /** A message with what its frames have in common. */
+    /** Creates a message from the fields that all of its frames share. */
     public OutgoingMessage(Frame.Data data, Set<PeerId> receivers) {
         this.data = data;
         this.receivers = receivers;
@@ -34,7 +34,7 @@ public final class OutgoingMessage {
         return data.sequence();
     }
 
-    /** How much room it takes. */
+    /** Returns the size that counts against the queue limit. */
     public int bytes() {
         return data.payload().length() + FrameCodec.MIN_DATA_BYTES;
     }
@@ -48,10 +48,10 @@ public final class OutgoingMessage {
     }
 
     /**
-     * What is said to one, or to all.
+     * Builds a frame for this message.
      *
-     * @param target whom it is for; null for all
-     * @param previous what the receiver must have got before
+     * @param target the receiver, or null for all members
+     * @param previous the sequence number that the receiver must have accepted first
      */
     public Frame.Data frame(@Nullable PeerId target, long previous) {
         return new Frame.Data(
@@ -67,7 +67,7 @@ public final class OutgoingMessage {
                 data.payload());
     }
 
-    /** Completes with this message when nobody is missing any longer; never fails. */
+    /** Returns a future that completes with this message when no receiver is outstanding. It never fails. */
     public Future<OutgoingMessage> outcome() {
         return outcome.future();
     }
@@ -76,34 +76,36 @@ public final class OutgoingMessage {
         return missing;
     }
 
-    public void confirm() {
+    public void acknowledge() {
         missing--;
         settle();
     }
 
-    /** Another one is not waited for any longer. */
-    public void giveUp(PeerId peer, RuntimeException why) {
+    /** Records that the message failed for one receiver. */
+    public void giveUp(PeerId peer, RuntimeException cause) {
         if (failed.isEmpty()) {
             failed = new HashMap<>();
         }
-        failed.put(peer, why);
+        failed.put(peer, cause);
         missing--;
         settle();
     }
 
-    /** Completes the outcome if nobody is missing; to be called once by itself when a message is for nobody. */
+    /**
+     * Completes the outcome if no receiver is outstanding. The sender calls it once, in case there are no receivers.
+     */
     public void settle() {
         if (missing == 0) {
             outcome.tryComplete(this);
         }
     }
 
-    /** For whom it was given up, and why. */
+    /** Returns the receivers for which the message failed, with the causes. */
     public Map<PeerId, RuntimeException> failed() {
         return failed;
     }
 
-    /** Once nobody is missing: who confirmed it. */
+    /** Returns the receivers that acknowledged the message. Valid only after the outcome has completed. */
     public Set<PeerId> confirmed() {
         if (failed.isEmpty()) {
             return receivers;

@@ -13,41 +13,42 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One way to one or more peers. It keeps no message: the ledgers of its peers do, and how far each was sent.
+ * Transmits messages on one link to the peers that are routed through it. The messages and the transmission progress
+ * are stored in the queues of those peers.
  *
  * <p>Confined to one event loop.
  */
 public final class Path {
     private final Link link;
-    private final Owner owner;
-    private final Set<PeerId> busy = new LinkedHashSet<>(); // those that something may have to be sent to
-    private final List<PeerLedger> candidates = new ArrayList<>(); // of next() alone
+    private final MessageSource source;
+    private final Set<PeerId> busy = new LinkedHashSet<>(); // the peers that may have messages to transmit
+    private final List<PeerLedger> candidates = new ArrayList<>(); // reused by next() to avoid allocation
     private Set<PeerId> peers = Set.of();
 
-    /** Who knows what is to be sent. */
-    public interface Owner {
-        /** What a peer has not confirmed; null if there never was anything. */
+    /** Supplies the messages to transmit. */
+    public interface MessageSource {
+        /** Returns the queue of a peer, or null if it has none. */
         @Nullable
-        PeerLedger ledger(PeerId peer);
+        PeerLedger queue(PeerId peer);
 
-        /** Whether a message with that predecessor may be told to everybody with one frame. */
-        boolean mayGoToAll(OutgoingMessage message, long previous);
+        /** Returns whether one frame with this predecessor is valid for all receivers of a broadcast. */
+        boolean canShareFrame(OutgoingMessage message, long previous);
 
-        /** That one frame. */
-        Buffer frameForAll(OutgoingMessage message, long previous);
+        /** Returns the encoded broadcast frame without a target. */
+        Buffer broadcastFrame(OutgoingMessage message, long previous);
     }
 
-    /** A way to nobody yet. */
-    public Path(Link link, Owner owner) {
+    /** Creates a path without peers. */
+    public Path(Link link, MessageSource source) {
         this.link = link;
-        this.owner = owner;
+        this.source = source;
     }
 
     public Link link() {
         return link;
     }
 
-    /** Other peers are reached this way from now on; to those that are new here everything unconfirmed is sent. */
+    /** Sets the peers that are routed through this path, and retransmits all unacknowledged messages to new ones. */
     public void setPeers(Set<PeerId> newPeers) {
         Set<PeerId> added = new LinkedHashSet<>(newPeers);
         added.removeAll(peers);
@@ -57,43 +58,43 @@ public final class Path {
         drain();
     }
 
-    /** There is more for a peer, to be sent when told to {@link #proceed}. */
+    /** Notes that a peer has messages to transmit at the next {@link #transmit}. */
     public void add(PeerId peer) {
         busy.add(peer);
     }
 
-    /** Sends what is to be sent. */
-    public void proceed() {
+    /** Transmits the pending messages, and connects if necessary. */
+    public void transmit() {
         if (!busy.isEmpty()) {
-            link.want();
+            link.enable();
             drain();
         }
     }
 
-    /** Sends everything again that one of the peers has not confirmed. */
-    public void startOver() {
+    /** Retransmits the unacknowledged messages of all peers on this path. */
+    public void retransmitAll() {
         peers.forEach(this::rewind);
         drain();
     }
 
-    /** Sends everything again that a peer has not confirmed. */
-    public void startOver(PeerId peer) {
+    /** Retransmits the unacknowledged messages of one peer. */
+    public void retransmitAll(PeerId peer) {
         rewind(peer);
         drain();
     }
 
     private void rewind(PeerId peer) {
-        PeerLedger ledger = owner.ledger(peer);
-        if (ledger != null) {
-            ledger.rewind();
-            if (ledger.size() > 0) {
+        PeerLedger queue = source.queue(peer);
+        if (queue != null) {
+            queue.rewind();
+            if (queue.size() > 0) {
                 busy.add(peer);
-                link.want();
+                link.enable();
             }
         }
     }
 
-    /** Sends as much as the link takes, oldest first. */
+    /** Transmits messages, oldest first, until the write queue of the connection is full. */
     public void drain() {
         Connection open = link.open();
         while (open != null && !open.isWriteQueueFull() && !busy.isEmpty()) {
@@ -104,22 +105,22 @@ public final class Path {
         }
     }
 
-    /** Who is to get the oldest of all messages that are to be sent; who is to get nothing is no longer busy. */
+    /** Returns the queues whose next message is the oldest, and removes idle peers from the busy set. */
     private List<PeerLedger> next() {
         List<PeerLedger> next = candidates;
         next.clear();
         long oldest = Long.MAX_VALUE;
         for (Iterator<PeerId> some = busy.iterator(); some.hasNext(); ) {
-            PeerLedger ledger = owner.ledger(some.next());
-            OutgoingMessage message = ledger == null ? null : ledger.next();
-            if (ledger == null || message == null) {
+            PeerLedger queue = source.queue(some.next());
+            OutgoingMessage message = queue == null ? null : queue.next();
+            if (queue == null || message == null) {
                 some.remove();
             } else if (message.sequence() <= oldest) {
                 if (message.sequence() < oldest) {
                     oldest = message.sequence();
                     next.clear();
                 }
-                next.add(ledger);
+                next.add(queue);
             }
         }
         return next;
@@ -130,30 +131,30 @@ public final class Path {
         if (message == null) {
             return;
         }
-        long previous = to.get(0).before(message.sequence());
-        if (to.size() > 1 && owner.mayGoToAll(message, previous)) {
-            open.send(owner.frameForAll(message, previous));
+        long previous = to.get(0).predecessorOf(message.sequence());
+        if (to.size() > 1 && source.canShareFrame(message, previous)) {
+            open.send(source.broadcastFrame(message, previous));
         } else {
-            to.forEach(ledger -> send(message, ledger, open));
+            to.forEach(queue -> send(message, queue, open));
         }
-        to.forEach(ledger -> ledger.sent(message.sequence()));
+        to.forEach(queue -> queue.sent(message.sequence()));
     }
 
-    // Who hears of a broadcast itself need not be named, so that all of them may share a frame.
-    private void send(OutgoingMessage message, PeerLedger ledger, Connection open) {
-        long previous = ledger.before(message.sequence());
-        if (message.isBroadcast() && open.peer().equals(ledger.peer())) {
-            open.send(owner.frameForAll(message, previous));
+    // A broadcast needs no target on a direct connection, so all direct receivers can share one encoded frame.
+    private void send(OutgoingMessage message, PeerLedger queue, Connection open) {
+        long previous = queue.predecessorOf(message.sequence());
+        if (message.isBroadcast() && open.peer().equals(queue.peer())) {
+            open.send(source.broadcastFrame(message, previous));
         } else {
-            open.send(message.frame(ledger.peer(), previous));
+            open.send(message.frame(queue.peer(), previous));
         }
     }
 
-    /** Whether any of the peers has something to confirm. */
-    public boolean hasWork() {
+    /** Returns whether any peer on this path has unacknowledged messages. */
+    public boolean hasUnacknowledged() {
         return peers.stream().anyMatch(peer -> {
-            PeerLedger ledger = owner.ledger(peer);
-            return ledger != null && ledger.size() > 0;
+            PeerLedger queue = source.queue(peer);
+            return queue != null && queue.size() > 0;
         });
     }
 }

@@ -12,38 +12,45 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that one peer has not confirmed yet, in order, within its own bounds: a slow peer takes room from nobody. */
+/**
+ * The unacknowledged messages for one peer, in sequence order. Each peer has its own limits, so a slow peer does not
+ * affect the others.
+ *
+ * <p>A send window limits the messages in flight. It grows by one with each acknowledgement, and is halved when
+ * messages must be retransmitted.
+ */
 public final class PeerLedger {
-    private static final int FIRST_WINDOW = 1_024;
-    private static final int LEAST_WINDOW = 16;
-    private static final int LARGEST_WINDOW = 1 << 16;
+    private static final int INITIAL_WINDOW = 1_024;
+    private static final int MIN_WINDOW = 16;
+    private static final int MAX_WINDOW = 1 << 16;
 
     private final PeerId peer;
     private final Supplier<Limits> limits;
     private final TreeMap<Long, OutgoingMessage> unconfirmed = new TreeMap<>();
     private long bytes;
-    private long lastConfirmed;
+    private long lastAcknowledged;
     private long lastSent;
-    private int onTheirWay;
-    private int window = FIRST_WINDOW;
+    private int inFlight;
+    private int window = INITIAL_WINDOW;
     private int ticksWithoutProgress;
     private int maxPayloadBytes = Integer.MAX_VALUE;
 
-    /** Of somebody who was sent nothing yet. */
+    /** Creates an empty queue for a peer. */
     public PeerLedger(PeerId peer, Supplier<Limits> limits) {
         this.peer = peer;
         this.limits = limits;
     }
 
-    /** From now on no larger payload gets there. Returns what is larger, and no longer waited for. */
+    /** Sets the largest payload that can reach the peer. Removes and returns the messages that exceed it. */
     public List<OutgoingMessage> setMaxPayloadBytes(int value) {
-        boolean isLess = value < maxPayloadBytes;
+        boolean isLowered = value < maxPayloadBytes;
         maxPayloadBytes = value;
-        if (!isLess) {
+        if (!isLowered) {
             return List.of();
         }
-        List<OutgoingMessage> tooLarge =
-                unconfirmed.values().stream().filter(message -> !takes(message)).toList();
+        List<OutgoingMessage> tooLarge = unconfirmed.values().stream()
+                .filter(message -> !accepts(message))
+                .toList();
         tooLarge.forEach(message -> remove(message.sequence()));
         return tooLarge;
     }
@@ -52,13 +59,13 @@ public final class PeerLedger {
         return maxPayloadBytes;
     }
 
-    /** Whether a message is small enough to get there. */
-    public boolean takes(OutgoingMessage message) {
+    /** Returns whether a message is small enough to reach the peer. */
+    public boolean accepts(OutgoingMessage message) {
         return message.payloadBytes() <= maxPayloadBytes;
     }
 
-    /** Whether a message of that many bytes fits; one message always fits an empty ledger. */
-    public boolean hasRoomFor(int messageBytes) {
+    /** Returns whether a message of this size fits. An empty queue accepts a message of any size. */
+    public boolean hasCapacityFor(int messageBytes) {
         Limits now = limits.get();
         return unconfirmed.isEmpty()
                 || (unconfirmed.size() < now.maxUnconfirmedMessages()
@@ -73,10 +80,10 @@ public final class PeerLedger {
         bytes += message.bytes();
     }
 
-    /** Removes the oldest messages until one of that many bytes fits. Returns them. */
-    public List<OutgoingMessage> makeRoomFor(int messageBytes) {
+    /** Removes and returns the oldest messages until a message of this size fits. */
+    public List<OutgoingMessage> evictFor(int messageBytes) {
         List<OutgoingMessage> dropped = List.of();
-        while (!hasRoomFor(messageBytes)) {
+        while (!hasCapacityFor(messageBytes)) {
             OutgoingMessage oldest = unconfirmed.firstEntry().getValue();
             remove(oldest.sequence());
             dropped = dropped.isEmpty() ? new ArrayList<>() : dropped;
@@ -85,8 +92,8 @@ public final class PeerLedger {
         return dropped;
     }
 
-    /** The peer confirmed a message. Returns whether it was waited for. */
-    public boolean confirm(long sequence) {
+    /** Removes a message that the peer acknowledged. Returns whether it was in the queue. */
+    public boolean acknowledge(long sequence) {
         boolean oldest = !unconfirmed.isEmpty() && unconfirmed.firstKey() == sequence;
         OutgoingMessage message = remove(sequence);
         if (message == null) {
@@ -95,14 +102,15 @@ public final class PeerLedger {
         if (oldest) {
             ticksWithoutProgress = 0;
         }
-        window = Math.min(LARGEST_WINDOW, window + 1);
-        lastConfirmed = Math.max(lastConfirmed, sequence);
-        message.confirm();
+        window = Math.min(MAX_WINDOW, window + 1);
+        lastAcknowledged = Math.max(lastAcknowledged, sequence);
+        message.acknowledge();
         return true;
     }
 
     /**
-     * Counts time: whether the oldest message has waited for that many ticks since it was sent. Starts over when it says so.
+     * Counts one timer tick, and returns whether the oldest message has been in flight for the given number of ticks.
+     * If so, the count restarts.
      */
     public boolean isStalled(int ticks) {
         if (unconfirmed.isEmpty() || lastSent < unconfirmed.firstKey() || ++ticksWithoutProgress < ticks) {
@@ -116,46 +124,46 @@ public final class PeerLedger {
         return peer;
     }
 
-    /** What is to be sent next; null if there is nothing, or enough is on its way. */
+    /** Returns the next message to transmit, or null if there is none or the send window is full. */
     public @Nullable OutgoingMessage next() {
-        if (onTheirWay >= window) {
+        if (inFlight >= window) {
             return null;
         }
         Map.Entry<Long, OutgoingMessage> next = unconfirmed.higherEntry(lastSent);
         return next == null ? null : next.getValue();
     }
 
-    /** A message is on its way. */
+    /** Records that a message was transmitted. */
     public void sent(long sequence) {
         lastSent = sequence;
-        onTheirWay++;
+        inFlight++;
     }
 
-    /** All is to be sent again from the oldest on. */
+    /** Restarts transmission at the oldest message. */
     public void rewind() {
         lastSent = 0;
-        onTheirWay = 0;
+        inFlight = 0;
     }
 
-    /** All is to be sent again, and less at a time: the peer, or the way there, did not take it all. */
-    public int slowDown() {
-        int again = onTheirWay;
-        window = Math.max(LEAST_WINDOW, window / 2);
+    /** Halves the send window after a loss and restarts transmission. Returns how many messages were in flight. */
+    public int shrinkWindow() {
+        int again = inFlight;
+        window = Math.max(MIN_WINDOW, window / 2);
         rewind();
         return again;
     }
 
-    /** What the peer must have got before it takes a message; 0 if there is nothing to wait for. */
-    public long before(long sequence) {
+    /** Returns the sequence number that the peer must have accepted before this one, or 0 if there is none. */
+    public long predecessorOf(long sequence) {
         Long lower = unconfirmed.lowerKey(sequence);
-        return lower != null ? lower : lastConfirmed < sequence ? lastConfirmed : 0;
+        return lower != null ? lower : lastAcknowledged < sequence ? lastAcknowledged : 0;
     }
 
     public boolean holds(OutgoingMessage message) {
         return unconfirmed.containsKey(message.sequence());
     }
 
-    /** Removes everything. Returns it. */
+    /** Removes and returns all messages. */
     public List<OutgoingMessage> removeAll() {
         List<OutgoingMessage> all = new ArrayList<>(unconfirmed.values());
         unconfirmed.clear();
@@ -164,7 +172,7 @@ public final class PeerLedger {
         return all;
     }
 
-    /** In order of their sequences; a live view. */
+    /** Returns a live view of the messages, in sequence order. */
     public Collection<OutgoingMessage> messages() {
         return Collections.unmodifiableCollection(unconfirmed.values());
     }
@@ -182,7 +190,7 @@ public final class PeerLedger {
         if (message != null) {
             bytes -= message.bytes();
             if (sequence <= lastSent) {
-                onTheirWay--;
+                inFlight--;
             }
         }
         return message;

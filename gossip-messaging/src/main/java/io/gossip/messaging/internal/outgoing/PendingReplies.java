@@ -14,7 +14,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Requests that wait for replies. Confined to one event loop. */
+/** The requests that are waiting for replies. Confined to one event loop. */
 public final class PendingReplies {
     private final Vertx vertx;
     private final Map<Long, Pending> bySequence = new HashMap<>();
@@ -46,16 +46,16 @@ public final class PendingReplies {
         }
     }
 
-    /** Waits for nothing yet. */
+    /** Creates an instance with no pending requests. */
     public PendingReplies(Vertx vertx) {
         this.vertx = vertx;
     }
 
     /**
-     * Waits for replies to a request.
+     * Waits for the replies to a request.
      *
-     * @param asked from whom; what became of the request itself ends the wait for those whom it did not reach
-     * @return the replies, when all have replied or cannot any longer, and at the latest after the timeout; never fails
+     * @param asked the receivers of the request; those for which it fails are not waited for
+     * @return the replies, once each receiver has replied or failed, or when the timeout expires; never fails
      */
     public Future<Map<PeerId, Buffer>> await(OutgoingMessage request, Set<PeerId> asked, Duration timeout) {
         Pending pending = new Pending(request.sequence(), asked, timeout);
@@ -68,7 +68,7 @@ public final class PendingReplies {
         return pending.outcome.future();
     }
 
-    /** A reply came. */
+    /** Records a reply. Duplicate and late replies are ignored. */
     public void received(PeerId from, long replyTo, Buffer payload) {
         Pending pending = bySequence.get(replyTo);
         if (pending != null && pending.missing.remove(from)) {
@@ -77,7 +77,7 @@ public final class PendingReplies {
         }
     }
 
-    /** Nothing is waited for any longer. */
+    /** Completes all pending requests with the replies received so far. */
     public void close() {
         Set.copyOf(bySequence.values()).forEach(pending -> {
             pending.timer.cancel();

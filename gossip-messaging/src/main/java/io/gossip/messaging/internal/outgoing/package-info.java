@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Messages on their way to others, until each of those has confirmed them. For this module alone. */
+/** The queueing and retransmission of outgoing messages, and the matching of replies to requests. */
 @NullMarked
 package io.gossip.messaging.internal.outgoing;
 

@@ -11,69 +11,70 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What answers at which address. Whoever is connected with takes one connection of this member at a time, so of two
- * addresses that lead to the same one only one can be of use: as long as it is connected, the other one is only a
- * second name for it. Which connection stays is for the other side to say: then both agree, in whatever order hello and
- * goodbye arrive.
+ * Tracks which peer responded at which address, in order to detect addresses that are aliases of one proxy.
+ *
+ * <p>A peer accepts only one connection from this member at a time, so only one of its addresses is usable. While that
+ * address is connected, the others resolve to it. The remote side decides which connection survives, so both sides
+ * agree regardless of the order in which hello and goodbye arrive.
  *
  * <p>Confined to one event loop.
  */
 public final class AddressBook {
-    private final Map<HostPort, PeerId> answered = new HashMap<>(); // kept when the connection ends
+    private final Map<HostPort, PeerId> answered = new HashMap<>(); // kept after the connection closes
     private final Map<PeerId, Set<HostPort>> open = new HashMap<>();
 
-    /** A connection to an address may be used. Returns whether that is news. */
-    public boolean opened(HostPort address, PeerId who) {
-        boolean isNews = !isOpen(address) || !who.equals(answered.get(address));
-        answered(address, who);
-        open.computeIfAbsent(who, none -> new LinkedHashSet<>()).add(address);
-        return isNews;
+    /** Records an established connection to an address. Returns whether anything changed. */
+    public boolean opened(HostPort address, PeerId peer) {
+        boolean changed = !isOpen(address) || !peer.equals(answered.get(address));
+        answered(address, peer);
+        open.computeIfAbsent(peer, none -> new LinkedHashSet<>()).add(address);
+        return changed;
     }
 
-    /** Somebody answered at an address, but the connection may not be used. */
-    public void answered(HostPort address, PeerId who) {
+    /** Records that a peer responded at an address, although the connection is not usable. */
+    public void answered(HostPort address, PeerId peer) {
         failed(address);
-        answered.put(address, who);
+        answered.put(address, peer);
     }
 
-    /** There is no connection to an address, or no longer. Returns whether that is news. */
+    /** Records that an address is not connected. Returns whether anything changed. */
     public boolean failed(HostPort address) {
-        PeerId who = answered.get(address);
-        Set<HostPort> connected = who == null ? null : open.get(who);
+        PeerId peer = answered.get(address);
+        Set<HostPort> connected = peer == null ? null : open.get(peer);
         if (connected == null || !connected.remove(address)) {
             return false;
         }
         if (connected.isEmpty()) {
-            open.remove(who);
+            open.remove(peer);
         }
         return true;
     }
 
     public boolean isOpen(HostPort address) {
-        return sameAs(address).contains(address);
+        return connectedAliases(address).contains(address);
     }
 
-    /** The address to use for another one: the one that who answered there last is connected at, if any. */
+    /** Returns the connected alias of an address, or the address itself if it is connected or has no such alias. */
     public HostPort preferred(HostPort address) {
-        Set<HostPort> connected = sameAs(address);
+        Set<HostPort> connected = connectedAliases(address);
         return connected.isEmpty() || connected.contains(address)
                 ? address
                 : connected.iterator().next();
     }
 
-    /** The addresses to use for those, in the same order, each once. */
+    /** Resolves each address to its connected alias, keeping the order and removing duplicates. */
     public List<HostPort> preferred(List<HostPort> addresses) {
         return addresses.stream().map(this::preferred).distinct().toList();
     }
 
-    /** Where who answered there last is connected at. */
-    private Set<HostPort> sameAs(HostPort address) {
-        PeerId who = answered.get(address);
-        return who == null ? Set.of() : open.getOrDefault(who, Set.of());
+    /** Returns the connected addresses of the peer that last responded at this address. */
+    private Set<HostPort> connectedAliases(HostPort address) {
+        PeerId peer = answered.get(address);
+        return peer == null ? Set.of() : open.getOrDefault(peer, Set.of());
     }
 
-    /** Forgets what answered at addresses that nobody names any longer. */
-    public void retain(Predicate<HostPort> isNamed) {
-        answered.keySet().removeIf(address -> !isOpen(address) && !isNamed.test(address));
+    /** Forgets the addresses that are neither connected nor advertised. */
+    public void retain(Predicate<HostPort> isAdvertised) {
+        answered.keySet().removeIf(address -> !isOpen(address) && !isAdvertised.test(address));
     }
 }

@@ -11,45 +11,46 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a member says about itself under the key {@value #KEY}, as JSON: {@code {"address":"host:port","run":number,
- * "proxy":bool,"proxies":["host:port"…],"maxPayload":bytes}}; all but {@code address} may be missing, other fields are
- * ignored. What senders must know of a receiver stands here and not in the hello: through a proxy the two never greet
- * each other.
+ * The messaging settings that a member publishes under the key {@value #KEY}.
  *
- * @param address where it answers
- * @param run a number that tells this talk of the member from an earlier one; 0 for a proxy
- * @param isProxy whether it is a proxy
- * @param proxies through which it is reached; empty: directly
- * @param maxPayloadBytes the largest payload that it takes or passes on; {@link #NOT_SAID} if it does not say
+ * <p>The value is JSON: {@code {"address":"host:port","run":number,"proxy":bool,"proxies":["host:port"…],
+ * "maxPayload":bytes}}. Only {@code address} is required, and unknown fields are ignored. These settings are not part
+ * of the hello, because members that communicate through a proxy never exchange one.
+ *
+ * @param address the address at which the member accepts connections
+ * @param run the id that distinguishes this messaging session from earlier ones; 0 for a proxy
+ * @param isProxy whether the member is a proxy
+ * @param proxies the proxies through which it is reached; empty for direct connections
+ * @param maxPayloadBytes the largest payload that it accepts or forwards; {@link #UNLIMITED} if it advertises none
  */
 public record Advertisement(HostPort address, long run, boolean isProxy, List<HostPort> proxies, int maxPayloadBytes) {
     /** The reserved key. */
     public static final String KEY = "gossip:messages";
 
-    /** Stands for the largest payload of a member that does not tell. */
-    public static final int NOT_SAID = Integer.MAX_VALUE;
+    /** The maximum payload size of a member that advertises no limit. */
+    public static final int UNLIMITED = Integer.MAX_VALUE;
 
-    /** More proxies than that are ignored: a peer must not make others connect all over the place. */
+    /** Further proxies are ignored, so that a peer cannot make others open arbitrarily many connections. */
     private static final int MAX_PROXIES = 8;
 
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
     /**
-     * The address that others are to connect to.
+     * Returns the address to advertise.
      *
-     * @param wanted as configured
-     * @param port where the member listens, if that leaves it open
-     * @throws IllegalArgumentException if nobody could connect there
+     * @param configured the configured address
+     * @param port the bound port, which replaces a configured port of 0
+     * @throws IllegalArgumentException if the host is a wildcard
      */
-    public static HostPort address(HostPort wanted, int port) {
-        if (WILDCARDS.contains(wanted.host())) {
-            throw new IllegalArgumentException(
-                    "nobody can connect to '" + wanted + "', set advertiseAddress to an address of this host");
+    public static HostPort address(HostPort configured, int port) {
+        if (WILDCARDS.contains(configured.host())) {
+            throw new IllegalArgumentException("Cannot advertise the wildcard address '" + configured
+                    + "': set advertiseAddress to an address of this host");
         }
-        return wanted.port() == 0 ? new HostPort(wanted.host(), port) : wanted;
+        return configured.port() == 0 ? new HostPort(configured.host(), port) : configured;
     }
 
-    /** As the value of the key. */
+    /** Returns the JSON text that is stored under the key. */
     public String toText() {
         JsonObject json = new JsonObject().put("address", address.toString());
         if (run != 0) {
@@ -66,7 +67,7 @@ public record Advertisement(HostPort address, long run, boolean isProxy, List<Ho
         return json.put("maxPayload", maxPayloadBytes).encode();
     }
 
-    /** Reads what another member wrote, whatever that is; empty if it is no advertisement. */
+    /** Parses untrusted text from another member. Returns empty if it is not a valid advertisement. */
     public static Optional<Advertisement> parse(String text) {
         try {
             return Json.decodeValue(text) instanceof JsonObject json ? Optional.of(read(json)) : Optional.empty();
@@ -84,8 +85,8 @@ public record Advertisement(HostPort address, long run, boolean isProxy, List<Ho
                 .map(Advertisement::connectable)
                 .distinct()
                 .toList();
-        long most = valueOr(json, "maxPayload", Number.class, NOT_SAID).longValue();
-        int maxPayloadBytes = (int) Math.min(NOT_SAID, Math.max(0, most));
+        long limit = valueOr(json, "maxPayload", Number.class, UNLIMITED).longValue();
+        int maxPayloadBytes = (int) Math.min(UNLIMITED, Math.max(0, limit));
         return new Advertisement(address, run, isProxy, proxies, maxPayloadBytes);
     }
 
@@ -96,7 +97,7 @@ public record Advertisement(HostPort address, long run, boolean isProxy, List<Ho
                 return address;
             }
         }
-        throw new IllegalArgumentException("nobody can connect to " + text);
+        throw new IllegalArgumentException("Not a connectable address: " + text);
     }
 
     private static <T> T valueOr(JsonObject json, String name, Class<T> type, T otherwise) {

@@ -7,16 +7,18 @@ import io.gossip.messaging.frame.PeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another member that takes messages.
+ * Another member that advertises a messaging address.
  *
- * @param identity who it is
- * @param says what it advertises
- * @param http where it answers HTTP; null if it does not say
+ * @param identity the identity of the member
+ * @param advertisement its messaging settings
+ * @param http its HTTP address; null if it advertises none
  */
 public record Contact(
-        NodeIdentity identity, Advertisement says, @Nullable HttpAddress http) {
-    /** How messages name it. */
+        NodeIdentity identity,
+        Advertisement advertisement,
+        @Nullable HttpAddress http) {
+    /** Returns the id of this peer in messages. */
     public PeerId id() {
-        return PeerId.of(identity, says.run());
+        return PeerId.of(identity, advertisement.run());
     }
 }

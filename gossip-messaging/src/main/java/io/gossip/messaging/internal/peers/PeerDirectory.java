@@ -18,39 +18,39 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Who takes messages, according to one picture of the cluster. This member itself is not among them. */
+/** The other members that accept messages, according to one snapshot of the cluster. */
 public final class PeerDirectory {
-    /** Nobody. */
+    /** The directory without peers. */
     public static final PeerDirectory EMPTY = new PeerDirectory();
 
     private final Map<PeerId, Contact> live = new LinkedHashMap<>();
-    private final Map<PeerId, MemberState> known = new HashMap<>(); // run 0: whichever talk
+    private final Map<PeerId, MemberState> known = new HashMap<>(); // keyed with run 0, which stands for any session
     private final Map<PeerId, Long> runs = new HashMap<>();
     private final Map<String, PeerId> liveByNodeId = new HashMap<>();
-    private Set<PeerId> talking = Set.of();
-    private final Set<HostPort> named = new HashSet<>();
-    private int maxPayloadBytesOfProxies = Advertisement.NOT_SAID;
+    private Set<PeerId> receivers = Set.of();
+    private final Set<HostPort> advertisedAddresses = new HashSet<>();
+    private int maxPayloadBytesOfProxies = Advertisement.UNLIMITED;
 
     private PeerDirectory() {}
 
-    /** Who takes messages, according to a picture. */
-    public static PeerDirectory of(ClusterPicture picture) {
+    /** Builds the directory from a snapshot of the cluster. */
+    public static PeerDirectory of(ClusterPicture snapshot) {
         PeerDirectory directory = new PeerDirectory();
-        NodeIdentity self = picture.self();
-        for (MemberPicture member : picture.members()) {
+        NodeIdentity self = snapshot.self();
+        for (MemberPicture member : snapshot.members()) {
             if (!member.identity().equals(self)
                     && FrameCodec.canName(member.identity().nodeId())) {
                 directory.add(member);
             }
         }
-        directory.talking = directory.live.values().stream()
-                .filter(peer -> !peer.says().isProxy())
+        directory.receivers = directory.live.values().stream()
+                .filter(peer -> !peer.advertisement().isProxy())
                 .map(Contact::id)
                 .collect(Collectors.toUnmodifiableSet());
         return directory;
     }
 
-    // Members come in identity order, so of several live generations the greatest is the one found by node id.
+    // Members are sorted by identity, so the lookup by node id finds the highest live generation.
     private void add(MemberPicture member) {
         PeerId anyRun = PeerId.of(member.identity(), 0);
         known.put(anyRun, member.state());
@@ -60,8 +60,8 @@ public final class PeerDirectory {
                 Contact peer = new Contact(member.identity(), advertisement, http(member));
                 live.put(peer.id(), peer);
                 liveByNodeId.put(peer.id().nodeId(), peer.id());
-                named.add(advertisement.address());
-                named.addAll(advertisement.proxies());
+                advertisedAddresses.add(advertisement.address());
+                advertisedAddresses.addAll(advertisement.proxies());
                 if (advertisement.isProxy()) {
                     maxPayloadBytesOfProxies = Math.min(maxPayloadBytesOfProxies, advertisement.maxPayloadBytes());
                 }
@@ -73,22 +73,25 @@ public final class PeerDirectory {
         return member.value(ReservedKeys.HTTP).flatMap(HttpAddress::parse).orElse(null);
     }
 
-    /** All that are live and advertise where they answer, proxies included; a live view. */
+    /** Returns all live peers, including proxies. The caller must not modify the map. */
     public Map<PeerId, Contact> live() {
         return live;
     }
 
-    /** All that are live and are no proxies: who gets what is for all. Immutable. */
-    public Set<PeerId> talking() {
-        return talking;
+    /** Returns the immutable set of live peers that are not proxies. They are the receivers of a broadcast. */
+    public Set<PeerId> receivers() {
+        return receivers;
     }
 
-    /** Whether it is live and takes messages. */
+    /** Returns whether a peer is live and accepts messages. */
     public boolean isLive(PeerId peer) {
         return live.containsKey(peer);
     }
 
-    /** Whether it is silent but may come back; not so for one that left, was removed or talks anew. */
+    /**
+     * Returns whether a peer is unreachable but may recover. It cannot if it left, was removed or started a new
+     * session.
+     */
     public boolean mayReturn(PeerId peer) {
         PeerId member = new PeerId(peer.nodeId(), peer.generation(), 0);
         MemberState state = known.get(member);
@@ -98,23 +101,23 @@ public final class PeerDirectory {
                 && !liveByNodeId.containsKey(peer.nodeId());
     }
 
-    /** Whether a live member says that it, or a proxy of its, is at an address. */
-    public boolean isNamed(HostPort address) {
-        return named.contains(address);
+    /** Returns whether a live member advertises an address, as its own or as that of a proxy. */
+    public boolean isAdvertised(HostPort address) {
+        return advertisedAddresses.contains(address);
     }
 
-    /** The largest payload that a peer takes, in bytes. */
+    /** Returns the largest payload that a peer accepts, in bytes. */
     public int maxPayloadBytes(PeerId peer) {
         Contact known = live.get(peer);
-        return known == null ? Advertisement.NOT_SAID : known.says().maxPayloadBytes();
+        return known == null ? Advertisement.UNLIMITED : known.advertisement().maxPayloadBytes();
     }
 
-    /** The largest payload that every proxy passes on, in bytes: what is for somebody behind proxies may meet each of them. */
+    /** Returns the smallest payload limit of all proxies, in bytes. A proxied message may pass through any of them. */
     public int maxPayloadBytesOfProxies() {
         return maxPayloadBytesOfProxies;
     }
 
-    /** Of several runs that are live the latest; null if there is none. */
+    /** Returns the live peer with a node id and the highest generation, or null if there is none. */
     public @Nullable PeerId liveByNodeId(String nodeId) {
         return liveByNodeId.get(nodeId);
     }

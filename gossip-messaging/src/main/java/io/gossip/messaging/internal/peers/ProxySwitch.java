@@ -10,45 +10,44 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Decides where a proxy passes a frame on to.
+ * Decides to which peers a proxy forwards a frame.
  *
- * <p>All proxies of a cluster are connected with each other. So what came from another proxy goes to no third one:
- * nothing can run in circles, and one step between proxies is enough. No message has to be remembered for that, so one
- * that is sent again passes. The number of hops is counted all the same, for the case that somebody else's proxy thinks
- * otherwise.
+ * <p>The proxies of a cluster form a full mesh, so a frame from one proxy is never forwarded to another. This rules out
+ * routing loops without any record of past messages, and retransmissions therefore pass. The hop limit only guards
+ * against other implementations that do not follow this rule.
  */
 public final class ProxySwitch {
-    /** A frame that was passed on more often is dropped. */
+    /** A frame that has already been forwarded this many times is dropped. */
     static final int MAX_HOPS = 4;
 
     private ProxySwitch() {}
 
     /**
-     * Where a frame goes.
+     * Returns the peers to which a frame is forwarded.
      *
-     * @param from who brought it
-     * @param others everybody else connected here, each once
+     * @param from the peer from which the proxy received it
+     * @param others the peers that are connected to the proxy, without duplicates
      */
     public static List<PeerId> next(
-            Frame frame, PeerId from, Role cameFrom, Collection<PeerId> others, Function<PeerId, Role> roleOf) {
+            Frame frame, PeerId from, Role fromRole, Collection<PeerId> others, Function<PeerId, Role> roleOf) {
         if (frame instanceof Frame.Data data && data.hops() < MAX_HOPS) {
             PeerId target = data.target();
             return target == null
-                    ? everybody(data, from, cameFrom, others, roleOf)
-                    : towards(target, from, cameFrom, others, roleOf);
+                    ? broadcastTargets(data, from, fromRole, others, roleOf)
+                    : unicastTargets(target, from, fromRole, others, roleOf);
         }
         if (frame instanceof Frame.Ack ack && ack.hops() < MAX_HOPS) {
-            return towards(ack.sender(), from, cameFrom, others, roleOf);
+            return unicastTargets(ack.sender(), from, fromRole, others, roleOf);
         }
         return List.of();
     }
 
-    private static List<PeerId> everybody(
-            Frame.Data data, PeerId from, Role cameFrom, Collection<PeerId> others, Function<PeerId, Role> roleOf) {
+    private static List<PeerId> broadcastTargets(
+            Frame.Data data, PeerId from, Role fromRole, Collection<PeerId> others, Function<PeerId, Role> roleOf) {
         List<PeerId> next = new ArrayList<>();
         for (PeerId other : others) {
             boolean wanted = switch (roleOf.apply(other)) {
-                case PROXY -> cameFrom != Role.PROXY;
+                case PROXY -> fromRole != Role.PROXY;
                 case SUBSCRIBER -> true;
                 case MEMBER -> !data.subscribersOnly();
             };
@@ -59,12 +58,12 @@ public final class ProxySwitch {
         return next;
     }
 
-    private static List<PeerId> towards(
-            PeerId target, PeerId from, Role cameFrom, Collection<PeerId> others, Function<PeerId, Role> roleOf) {
+    private static List<PeerId> unicastTargets(
+            PeerId target, PeerId from, Role fromRole, Collection<PeerId> others, Function<PeerId, Role> roleOf) {
         if (others.contains(target)) {
             return target.equals(from) ? List.of() : List.of(target);
         }
-        if (cameFrom == Role.PROXY) {
+        if (fromRole == Role.PROXY) {
             return List.of();
         }
         return others.stream()

@@ -12,67 +12,70 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which way messages go to each peer, and which proxies to stay connected with.
+ * The next hop for each peer, and the proxies to stay connected to.
  *
- * <p>What this member was told to subscribe to comes first, then the proxies it names itself; else each peer is reached
- * directly, or through the first reachable of the proxies that the peer names.
+ * <p>This member's {@code subscribe} option takes precedence, followed by its {@code proxies} option. Without either, a
+ * peer is reached directly, or through the first reachable proxy that the peer advertises.
  *
- * @param ways the peers by the address that messages to them are sent to
- * @param standing addresses to be connected with even if there is nothing to send: messages of others arrive there
+ * @param peersByNextHop the peers, grouped by the address to which their messages are sent
+ * @param persistentAddresses the addresses that stay connected while idle, because messages arrive from there
  */
-public record Routes(Map<HostPort, Set<PeerId>> ways, Set<HostPort> standing) {
+public record Routes(Map<HostPort, Set<PeerId>> peersByNextHop, Set<HostPort> persistentAddresses) {
     /**
-     * The routes of a member that is no proxy.
+     * Computes the routes of a member that is not a proxy.
      *
-     * @param told proxies it was told to use, the preferred one first; empty: none
+     * @param configured the proxies that it is configured to use, in order of preference; may be empty
      * @param peers all live peers
-     * @param addresses which addresses answer, and which are second names of others
+     * @param addresses the connected addresses and their aliases
      */
-    public static Routes ofMember(List<HostPort> told, Collection<Contact> peers, AddressBook addresses) {
-        Map<HostPort, Set<PeerId>> ways = new LinkedHashMap<>();
-        List<HostPort> own = addresses.preferred(told);
-        Set<HostPort> standing = new LinkedHashSet<>(own);
+    public static Routes ofMember(List<HostPort> configured, Collection<Contact> peers, AddressBook addresses) {
+        Map<HostPort, Set<PeerId>> peersByNextHop = new LinkedHashMap<>();
+        List<HostPort> own = addresses.preferred(configured);
+        Set<HostPort> persistentAddresses = new LinkedHashSet<>(own);
         for (Contact peer : peers) {
-            if (peer.says().isProxy()) {
+            if (peer.advertisement().isProxy()) {
                 continue;
             }
             List<HostPort> proxies =
-                    own.isEmpty() ? addresses.preferred(peer.says().proxies()) : own;
+                    own.isEmpty() ? addresses.preferred(peer.advertisement().proxies()) : own;
             Optional<HostPort> reachable =
                     proxies.stream().filter(addresses::isOpen).findFirst();
-            HostPort way = proxies.isEmpty() ? peer.says().address() : reachable.orElse(proxies.get(0));
-            ways.computeIfAbsent(way, none -> new LinkedHashSet<>()).add(peer.id());
-            standing.addAll(upTo(reachable, proxies));
+            HostPort nextHop = proxies.isEmpty() ? peer.advertisement().address() : reachable.orElse(proxies.get(0));
+            peersByNextHop
+                    .computeIfAbsent(nextHop, none -> new LinkedHashSet<>())
+                    .add(peer.id());
+            persistentAddresses.addAll(upTo(reachable, proxies));
         }
-        return new Routes(ways, standing);
+        return new Routes(peersByNextHop, persistentAddresses);
     }
 
     /**
-     * The routes of a proxy: it sends nothing of its own, but stays connected with the proxies of peers that do not name
-     * it.
+     * Computes the routes of a proxy. It sends no messages of its own, but stays connected to the other proxies,
+     * including those that are listed by peers that do not list this one.
      *
-     * @param self where it answers
+     * @param self the advertised address of the proxy
      * @param peers all live peers
-     * @param addresses which addresses are second names of others, this proxy's own included
+     * @param addresses the known aliases, including those of this proxy
      */
     public static Routes ofProxy(HostPort self, Collection<Contact> peers, AddressBook addresses) {
-        Set<HostPort> standing = new LinkedHashSet<>();
+        Set<HostPort> persistentAddresses = new LinkedHashSet<>();
         for (Contact peer : peers) {
-            if (peer.says().isProxy()) {
-                standing.add(addresses.preferred(peer.says().address()));
+            if (peer.advertisement().isProxy()) {
+                persistentAddresses.add(addresses.preferred(peer.advertisement().address()));
             } else {
-                List<HostPort> proxies = addresses.preferred(peer.says().proxies());
-                standing.addAll(proxies.contains(self) ? List.of() : proxies);
+                List<HostPort> proxies =
+                        addresses.preferred(peer.advertisement().proxies());
+                persistentAddresses.addAll(proxies.contains(self) ? List.of() : proxies);
             }
         }
-        standing.remove(self);
-        return new Routes(Map.of(), standing);
+        persistentAddresses.remove(self);
+        return new Routes(Map.of(), persistentAddresses);
     }
 
-    // Those before the first reachable one are tried as well, so that the preferred one is used again once it answers.
+    // Proxies before the first reachable one are retried, so that traffic returns to a preferred proxy that recovers.
     private static List<HostPort> upTo(Optional<HostPort> reachable, List<HostPort> proxies) {
         return reachable
-                .map(way -> proxies.subList(0, proxies.indexOf(way) + 1))
+                .map(nextHop -> proxies.subList(0, proxies.indexOf(nextHop) + 1))
                 .orElse(proxies);
     }
 }

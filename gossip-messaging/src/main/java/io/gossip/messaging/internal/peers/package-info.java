@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Who takes messages, at which addresses, and which way leads there. Decides from values alone: opens no connection. For this module alone. */
+/** Peer discovery and routing decisions, computed from values without any I/O. */
 @NullMarked
 package io.gossip.messaging.internal.peers;
 

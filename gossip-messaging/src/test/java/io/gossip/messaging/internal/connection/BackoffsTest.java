@@ -16,8 +16,8 @@ class BackoffsTest {
             new Backoffs(() -> new Limits(1, 1, 1, false, 1, 1, 1, LONGEST_MILLIS, 1), new SplittableRandom(1));
 
     @Test
-    void eachFailureDoublesTheWaitUpToTheLongest() {
-        long nowNanos = -1_000; // the clock may be anywhere
+    void doublesDelayUpToMaximum() {
+        long nowNanos = -1_000; // nanoTime may be negative
         long[] longest = {50, 100, 200, 400, 800, 1_600, 3_200, 5_000, 5_000, 5_000};
         for (long expected : longest) {
             backoffs.failed(ADDRESS, nowNanos);
@@ -32,7 +32,7 @@ class BackoffsTest {
     }
 
     @Test
-    void whatLastedStartsOver() {
+    void restartsAtInitialDelayAfterReset() {
         for (int i = 0; i < 8; i++) {
             backoffs.failed(ADDRESS, 0);
         }
@@ -44,7 +44,7 @@ class BackoffsTest {
     }
 
     @Test
-    void addressesThatAreTriedNoMoreAreForgotten() {
+    void evictsUnusedAddresses() {
         for (int i = 1; i <= 1_000; i++) {
             backoffs.failed(new HostPort("10.0.0.1", i), 0);
         }

@@ -18,7 +18,7 @@ class BatchTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 100, 4_097, 15_000})
-    void shortAndLongFramesAreReadAsTheyWereAddedWhereverTheyAreCut(int pieceBytes) throws FrameException {
+    void preservesSmallAndLargeFramesAcrossSplits(int pieceBytes) throws FrameException {
         List<Frame> sent = new ArrayList<>();
         for (int length : List.of(10_000, 0, 10, 4_096, 4_097, 20_000, 1)) {
             Buffer payload = Buffer.buffer(Character.toString('a' + sent.size()).repeat(length));
@@ -34,7 +34,7 @@ class BatchTest {
         List<Frame> read = new ArrayList<>();
         for (int at = 0; at < length; at += pieceBytes) {
             reader.add(bytes.getBuffer(at, Math.min(length, at + pieceBytes)));
-            if (at / pieceBytes % 3 == 0) { // who is paused gets more before it reads
+            if (at / pieceBytes % 3 == 0) { // a paused connection receives more bytes before it reads
                 readAll(reader, read);
             }
         }

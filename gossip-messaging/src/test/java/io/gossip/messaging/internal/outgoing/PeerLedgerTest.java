@@ -23,13 +23,13 @@ class PeerLedgerTest {
             new PeerLedger(PEER, () -> new Limits(1_000, MAX_MESSAGES, MAX_BYTES, true, 1, 1, 1, 1, 1));
 
     @Test
-    void makingRoomKeepsMessagesAndBytesWithinTheirBounds() {
+    void evictionKeepsQueueWithinLimits() {
         List<OutgoingMessage> all = new ArrayList<>();
         List<OutgoingMessage> dropped = new ArrayList<>();
         for (int i = 1; i <= 10_000; i++) {
             OutgoingMessage message = message(i, i % 3 == 0 ? 5_000 : 10);
             all.add(message);
-            dropped.addAll(ledger.makeRoomFor(message.bytes()));
+            dropped.addAll(ledger.evictFor(message.bytes()));
             ledger.add(message);
 
             assertThat(ledger.size()).isLessThanOrEqualTo(MAX_MESSAGES);
@@ -41,18 +41,18 @@ class PeerLedgerTest {
     }
 
     @Test
-    void oneMessageLargerThanTheBoundFitsAlone() {
+    void emptyQueueAcceptsOversizedMessage() {
         OutgoingMessage large = message(1, 2 * MAX_BYTES);
 
-        assertThat(ledger.hasRoomFor(large.bytes())).isTrue();
+        assertThat(ledger.hasCapacityFor(large.bytes())).isTrue();
         ledger.add(large);
-        assertThat(ledger.hasRoomFor(1)).isFalse();
-        assertThat(ledger.makeRoomFor(1)).containsExactly(large);
+        assertThat(ledger.hasCapacityFor(1)).isFalse();
+        assertThat(ledger.evictFor(1)).containsExactly(large);
         assertThat(ledger.bytes()).isZero();
     }
 
     @Test
-    void aSmallerLimitGivesUpWhatIsLargerAndKeepsTheChainOfTheRest() {
+    void loweredLimitRemovesLargeMessagesAndRelinksPredecessors() {
         for (int i = 1; i <= 4; i++) {
             ledger.add(message(i, i == 2 ? 5_000 : 10));
             ledger.sent(i);
@@ -63,9 +63,9 @@ class PeerLedgerTest {
 
         ledger.rewind();
         assertThat(Objects.requireNonNull(ledger.next()).sequence()).isEqualTo(1);
-        assertThat(ledger.before(3)).isEqualTo(1);
-        assertThat(ledger.takes(message(5, 1_001))).isFalse();
-        assertThat(ledger.takes(message(5, 1_000))).isTrue();
+        assertThat(ledger.predecessorOf(3)).isEqualTo(1);
+        assertThat(ledger.accepts(message(5, 1_001))).isFalse();
+        assertThat(ledger.accepts(message(5, 1_000))).isTrue();
     }
 
     private static OutgoingMessage message(long sequence, int bytes) {

@@ -14,72 +14,72 @@ class AddressBookTest {
     private static final HostPort OTHER = HostPort.parse("address", "10.0.0.2:1");
     private static final PeerId PROXY = new PeerId("proxy", 1, 0);
 
-    private final AddressBook reach = new AddressBook();
+    private final AddressBook aliases = new AddressBook();
 
     @Test
-    void anAddressThatNobodyAnsweredAtStandsForItself() {
-        assertThat(reach.preferred(NAME)).isEqualTo(NAME);
-        assertThat(reach.isOpen(NAME)).isFalse();
-        assertThat(reach.failed(NAME)).isFalse();
+    void unknownAddressResolvesToItself() {
+        assertThat(aliases.preferred(NAME)).isEqualTo(NAME);
+        assertThat(aliases.isOpen(NAME)).isFalse();
+        assertThat(aliases.failed(NAME)).isFalse();
     }
 
     @Test
-    void whicheverConnectionTheProxyEndsTheOtherAddressIsUsedForBoth() {
-        assertThat(reach.opened(NUMBER, PROXY)).isTrue();
-        assertThat(reach.opened(NAME, PROXY)).isTrue();
-        assertThat(reach.preferred(NUMBER))
+    void aliasesResolveToSurvivingConnection() {
+        assertThat(aliases.opened(NUMBER, PROXY)).isTrue();
+        assertThat(aliases.opened(NAME, PROXY)).isTrue();
+        assertThat(aliases.preferred(NUMBER))
                 .as("not known yet which of the two ends")
                 .isEqualTo(NUMBER);
 
-        assertThat(reach.failed(NUMBER)).isTrue();
+        assertThat(aliases.failed(NUMBER)).isTrue();
 
-        assertThat(reach.preferred(List.of(NUMBER, NAME, OTHER))).containsExactly(NAME, OTHER);
+        assertThat(aliases.preferred(List.of(NUMBER, NAME, OTHER))).containsExactly(NAME, OTHER);
     }
 
     @Test
-    void theEndOfTheFirstMayBeToldBeforeTheSecondAnswers() {
-        reach.opened(NUMBER, PROXY);
-        reach.failed(NUMBER);
-        assertThat(reach.preferred(NUMBER)).isEqualTo(NUMBER);
+    void handlesCloseBeforeSecondHello() {
+        aliases.opened(NUMBER, PROXY);
+        aliases.failed(NUMBER);
+        assertThat(aliases.preferred(NUMBER)).isEqualTo(NUMBER);
 
-        reach.opened(NAME, PROXY);
+        aliases.opened(NAME, PROXY);
 
-        assertThat(reach.preferred(NUMBER)).isEqualTo(NAME);
+        assertThat(aliases.preferred(NUMBER)).isEqualTo(NAME);
     }
 
     @Test
     void bothAreTriedAgainWhenTheOneInUseFails() {
-        reach.opened(NUMBER, PROXY);
-        reach.opened(NAME, PROXY);
-        reach.failed(NUMBER);
+        aliases.opened(NUMBER, PROXY);
+        aliases.opened(NAME, PROXY);
+        aliases.failed(NUMBER);
 
-        reach.failed(NAME);
+        aliases.failed(NAME);
 
-        assertThat(reach.preferred(List.of(NUMBER, NAME))).containsExactly(NUMBER, NAME);
+        assertThat(aliases.preferred(List.of(NUMBER, NAME))).containsExactly(NUMBER, NAME);
     }
 
     @Test
-    void aNameThatLeadsElsewhereNowIsNoSecondNameAnyLonger() {
-        reach.opened(NUMBER, PROXY);
-        reach.answered(NAME, PROXY);
-        assertThat(reach.preferred(NAME)).isEqualTo(NUMBER);
+    void addressOfAnotherPeerIsNoLongerAlias() {
+        aliases.opened(NUMBER, PROXY);
+        aliases.answered(NAME, PROXY);
+        assertThat(aliases.preferred(NAME)).isEqualTo(NUMBER);
 
-        reach.opened(NAME, new PeerId("proxy", 2, 0));
+        aliases.opened(NAME, new PeerId("proxy", 2, 0));
 
-        assertThat(reach.preferred(List.of(NAME, NUMBER))).containsExactly(NAME, NUMBER);
-        assertThat(reach.opened(NAME, new PeerId("proxy", 2, 0)))
+        assertThat(aliases.preferred(List.of(NAME, NUMBER))).containsExactly(NAME, NUMBER);
+        assertThat(aliases.opened(NAME, new PeerId("proxy", 2, 0)))
                 .as("nothing new")
                 .isFalse();
     }
 
     @Test
-    void whatNobodyNamesIsForgotten() {
-        reach.opened(NUMBER, PROXY);
-        reach.answered(NAME, PROXY);
+    void forgetsUnadvertisedAddresses() {
+        aliases.opened(NUMBER, PROXY);
+        aliases.answered(NAME, PROXY);
 
-        reach.retain(OTHER::equals);
+        aliases.retain(OTHER::equals);
 
-        assertThat(reach.preferred(NAME)).isEqualTo(NAME);
-        assertThat(reach.isOpen(NUMBER)).as("in use").isTrue();
+        assertThat(aliases.preferred(NAME)).isEqualTo(NAME);
+        assertThat(aliases.isOpen(NUMBER)).as("in use").isTrue();
     }
 }

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members may write what they like under the key. */
+/** Tests the parsing of advertisements, which are untrusted input. */
 class AdvertisementTest {
     @Test
-    void readsWhatItWrites() {
+    void roundTripsThroughText() {
         HostPort address = Advertisement.address(new HostPort("::1", 0), 7_000);
         List<HostPort> proxies = List.of(new HostPort("10.0.0.1", 1), new HostPort("proxy.example", 2));
         Advertisement advertisement = new Advertisement(address, 1L << 52, false, proxies, 10);
@@ -28,9 +28,9 @@ class AdvertisementTest {
     }
 
     @Test
-    void whatIsMissingOrNullOrUnknownDoesNotMatter() {
+    void ignoresMissingNullAndUnknownFields() {
         Advertisement plain =
-                new Advertisement(new HostPort("10.0.0.1", 1), 0, false, List.of(), Advertisement.NOT_SAID);
+                new Advertisement(new HostPort("10.0.0.1", 1), 0, false, List.of(), Advertisement.UNLIMITED);
 
         assertThat(Advertisement.parse("{\"address\":\"10.0.0.1:1\"}")).contains(plain);
         assertThat(Advertisement.parse("{\"address\":\"10.0.0.1:1\",\"run\":null,\"proxy\":null,\"proxies\":null,"
@@ -71,14 +71,14 @@ class AdvertisementTest {
                 "{\"address\":\"10.0.0.1:1\",\"maxPayload\":\"large\"}",
                 "{\"address\":\"10.0.0.1:1\"} trailing"
             })
-    void whatIsNoAdvertisementIsNone(String text) {
+    void rejectsMalformedText(String text) {
         assertThat(Advertisement.parse(text)).isEmpty();
     }
 
     @Test
-    void numbersOutOfRangeAreCutToIt() {
-        assertThat(maxPayload("1e99")).isEqualTo(Advertisement.NOT_SAID);
-        assertThat(maxPayload("4294967297")).isEqualTo(Advertisement.NOT_SAID);
+    void clampsPayloadLimit() {
+        assertThat(maxPayload("1e99")).isEqualTo(Advertisement.UNLIMITED);
+        assertThat(maxPayload("4294967297")).isEqualTo(Advertisement.UNLIMITED);
         assertThat(maxPayload("-1")).isZero();
     }
 
@@ -89,7 +89,7 @@ class AdvertisementTest {
     }
 
     @Test
-    void nobodyMakesOthersConnectAllOverThePlace() {
+    void limitsNumberOfProxies() {
         JsonArray many = new JsonArray();
         IntStream.range(0, 1_000).forEach(i -> many.add("10.0.0.1:" + (1 + i / 2)));
         String text = new JsonObject()
@@ -103,7 +103,7 @@ class AdvertisementTest {
     }
 
     @Test
-    void nothingThrowsPastTheReader() {
+    void neverThrowsOnMutatedInput() {
         long randomSeed = new Random().nextLong();
         System.out.println("AdvertisementTest: random seed " + randomSeed);
         Random random = new Random(randomSeed);

@@ -32,18 +32,18 @@ class ProxySwitchTest {
     }
 
     @Test
-    void aBroadcastOfASubscriberGoesToEverybodyElse() {
+    void forwardsSubscriberBroadcastToAllOthers() {
         assertThat(next(data(SUBSCRIBER, null, 0, false), SUBSCRIBER))
                 .containsExactlyInAnyOrder(MEMBER, PROXY, OTHER_PROXY);
     }
 
     @Test
-    void aBroadcastOfAMemberThatReachesTheOthersItselfGoesToSubscribersAndProxies() {
+    void forwardsSubscribersOnlyBroadcastToSubscribersAndProxies() {
         assertThat(next(data(MEMBER, null, 0, true), MEMBER)).containsExactlyInAnyOrder(SUBSCRIBER, PROXY, OTHER_PROXY);
     }
 
     @Test
-    void whatCameFromAProxyGoesToNoProxy() {
+    void neverForwardsFromProxyToProxy() {
         assertThat(next(data(FAR, null, 1, false), PROXY)).containsExactlyInAnyOrder(MEMBER, SUBSCRIBER);
         assertThat(next(data(FAR, new PeerId("elsewhere", 1, 0), 1, false), PROXY))
                 .isEmpty();
@@ -61,14 +61,14 @@ class ProxySwitchTest {
     }
 
     @Test
-    void anAcknowledgementGoesTowardsWhoSentTheMessage() {
+    void forwardsAcknowledgementTowardsSender() {
         assertThat(next(new Frame.Ack(FAR, MEMBER, 0, new long[] {1}), PROXY)).containsExactly(MEMBER);
         assertThat(next(new Frame.Ack(MEMBER, FAR, 0, new long[] {1}), MEMBER))
                 .containsExactlyInAnyOrder(PROXY, OTHER_PROXY);
     }
 
     @Test
-    void whatWasPassedOnTooOftenEndsHere() {
+    void dropsFrameAtHopLimit() {
         assertThat(next(data(FAR, null, ProxySwitch.MAX_HOPS, false), PROXY)).isEmpty();
         assertThat(next(new Frame.Ack(FAR, MEMBER, ProxySwitch.MAX_HOPS, new long[] {1}), PROXY))
                 .isEmpty();

@@ -23,99 +23,103 @@ class RoutesTest {
     void reachesAPeerDirectlyAndOneBehindProxiesThroughTheFirstReachable() {
         Routes routes = Routes.ofMember(List.of(), List.of(PLAIN, BEHIND, FIRST, SECOND), open(SECOND, P2));
 
-        assertThat(routes.ways())
-                .isEqualTo(Map.of(PLAIN.says().address(), Set.of(PLAIN.id()), P2, Set.of(BEHIND.id())));
-        assertThat(routes.standing()).as("the preferred one is still tried").containsExactly(P1, P2);
+        assertThat(routes.peersByNextHop())
+                .isEqualTo(Map.of(PLAIN.advertisement().address(), Set.of(PLAIN.id()), P2, Set.of(BEHIND.id())));
+        assertThat(routes.persistentAddresses())
+                .as("the preferred one is still tried")
+                .containsExactly(P1, P2);
     }
 
     @Test
     void staysWithThePreferredProxyOnceItAnswers() {
         Routes routes = Routes.ofMember(List.of(), List.of(BEHIND), open(FIRST, P1, SECOND, P2));
 
-        assertThat(routes.ways()).isEqualTo(Map.of(P1, Set.of(BEHIND.id())));
-        assertThat(routes.standing()).containsExactly(P1);
+        assertThat(routes.peersByNextHop()).isEqualTo(Map.of(P1, Set.of(BEHIND.id())));
+        assertThat(routes.persistentAddresses()).containsExactly(P1);
     }
 
     @Test
     void triesAllProxiesWhileNoneAnswers() {
         Routes routes = Routes.ofMember(List.of(), List.of(BEHIND), new AddressBook());
 
-        assertThat(routes.ways()).isEqualTo(Map.of(P1, Set.of(BEHIND.id())));
-        assertThat(routes.standing()).containsExactly(P1, P2);
+        assertThat(routes.peersByNextHop()).isEqualTo(Map.of(P1, Set.of(BEHIND.id())));
+        assertThat(routes.persistentAddresses()).containsExactly(P1, P2);
     }
 
     @Test
-    void reachesEverybodyThroughItsOwnProxies() {
+    void routesAllPeersThroughOwnProxies() {
         Routes routes = Routes.ofMember(List.of(P1, P2), List.of(PLAIN, BEHIND, FIRST), open(SECOND, P2));
 
-        assertThat(routes.ways()).isEqualTo(Map.of(P2, Set.of(PLAIN.id(), BEHIND.id())));
-        assertThat(routes.standing()).as("listens at all of its own").containsExactly(P1, P2);
+        assertThat(routes.peersByNextHop()).isEqualTo(Map.of(P2, Set.of(PLAIN.id(), BEHIND.id())));
+        assertThat(routes.persistentAddresses()).as("listens at all of its own").containsExactly(P1, P2);
     }
 
     @Test
     void isConnectedWithItsOwnProxiesEvenWhenAlone() {
-        assertThat(Routes.ofMember(List.of(P1), List.of(), open(FIRST, P1)).standing())
+        assertThat(Routes.ofMember(List.of(P1), List.of(), open(FIRST, P1)).persistentAddresses())
                 .containsExactly(P1);
     }
 
     @Test
     void aProxyConnectsToTheOtherProxiesButNotToItself() {
         assertThat(Routes.ofProxy(P1, List.of(PLAIN, BEHIND, FIRST, SECOND), new AddressBook())
-                        .standing())
+                        .persistentAddresses())
                 .containsExactly(P2);
-        assertThat(Routes.ofProxy(P1, List.of(PLAIN), new AddressBook()).standing())
+        assertThat(Routes.ofProxy(P1, List.of(PLAIN), new AddressBook()).persistentAddresses())
                 .isEmpty();
     }
 
     @Test
-    void twoNamesOfOneProxyAreOneWay() {
+    void mergesAliasesIntoOneRoute() {
         HostPort name = HostPort.parse("proxy", "p1.example:1");
         Contact byName = peer("by name", 3, false, name);
-        AddressBook reach = open(FIRST, name, FIRST, P1);
-        reach.failed(name); // as the proxy keeps only the latest
+        AddressBook aliases = open(FIRST, name, FIRST, P1);
+        aliases.failed(name); // because the proxy keeps only the newest connection
 
-        Routes routes = Routes.ofMember(List.of(), List.of(BEHIND, byName), reach);
+        Routes routes = Routes.ofMember(List.of(), List.of(BEHIND, byName), aliases);
 
-        assertThat(routes.ways()).isEqualTo(Map.of(P1, Set.of(BEHIND.id(), byName.id())));
-        assertThat(routes.standing()).containsExactly(P1);
-        assertThat(Routes.ofMember(List.of(name, P1), List.of(), reach).standing())
+        assertThat(routes.peersByNextHop()).isEqualTo(Map.of(P1, Set.of(BEHIND.id(), byName.id())));
+        assertThat(routes.persistentAddresses()).containsExactly(P1);
+        assertThat(Routes.ofMember(List.of(name, P1), List.of(), aliases).persistentAddresses())
                 .containsExactly(P1);
-        assertThat(Routes.ofProxy(P2, List.of(byName, FIRST), reach).standing()).containsExactly(P1);
+        assertThat(Routes.ofProxy(P2, List.of(byName, FIRST), aliases).persistentAddresses())
+                .containsExactly(P1);
     }
 
     @Test
-    void aProxyDoesNotDialWhatItFoundToBeItself() {
+    void proxyDoesNotConnectToItsOwnAlias() {
         HostPort name = HostPort.parse("proxy", "p1.example:1");
-        AddressBook reach = open(FIRST, P1);
-        reach.answered(name, FIRST.id());
+        AddressBook aliases = open(FIRST, P1);
+        aliases.answered(name, FIRST.id());
 
-        assertThat(Routes.ofProxy(P1, List.of(peer("by name", 3, false, name)), reach)
-                        .standing())
+        assertThat(Routes.ofProxy(P1, List.of(peer("by name", 3, false, name)), aliases)
+                        .persistentAddresses())
                 .isEmpty();
     }
 
     private static AddressBook open(Contact first, HostPort at) {
-        AddressBook reach = new AddressBook();
-        reach.opened(at, first.id());
-        return reach;
+        AddressBook aliases = new AddressBook();
+        aliases.opened(at, first.id());
+        return aliases;
     }
 
     private static AddressBook open(Contact first, HostPort at, Contact second, HostPort secondAt) {
-        AddressBook reach = open(first, at);
-        reach.opened(secondAt, second.id());
-        return reach;
+        AddressBook aliases = open(first, at);
+        aliases.opened(secondAt, second.id());
+        return aliases;
     }
 
     private static Contact peer(String nodeId, int port, boolean isProxy, HostPort... proxies) {
         NodeIdentity identity = new NodeIdentity(nodeId, 1, GossipAddress.parse("10.0.1.1:" + port));
         return new Contact(
                 identity,
-                new Advertisement(new HostPort("10.0.1.1", port), 1, isProxy, List.of(proxies), Advertisement.NOT_SAID),
+                new Advertisement(
+                        new HostPort("10.0.1.1", port), 1, isProxy, List.of(proxies), Advertisement.UNLIMITED),
                 null);
     }
 
     private static Contact proxy(String nodeId, HostPort address) {
         NodeIdentity identity = new NodeIdentity(nodeId, 1, GossipAddress.parse("10.0.1.9:9"));
-        return new Contact(identity, new Advertisement(address, 0, true, List.of(), Advertisement.NOT_SAID), null);
+        return new Contact(identity, new Advertisement(address, 0, true, List.of(), Advertisement.UNLIMITED), null);
     }
 }
