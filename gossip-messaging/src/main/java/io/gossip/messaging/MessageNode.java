@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 public final class MessageNode {
     private static final Logger LOG = Loggers.of(MessageNode.class);
 
-    private final Deployment<NodeEndpoint> deployment;
-    private final Messenger messenger;
+    private final EndpointDeployment<NodeEndpoint> deployment;
+    private final SendOperations messenger;
 
-    private MessageNode(Deployment<NodeEndpoint> deployment) {
+    private MessageNode(EndpointDeployment<NodeEndpoint> deployment) {
         this.deployment = deployment;
         this.messenger = deployment.endpoint().messenger();
     }
@@ -63,7 +63,7 @@ public final class MessageNode {
      */
     public static Future<MessageNode> start(
             Vertx vertx, MessageNodeOptions options, @Nullable MeterRegistry registry, ChannelMetrics channels) {
-        Metering metering = new Metering(registry, channels);
+        MetricsSetup metering = new MetricsSetup(registry, channels);
         return start(vertx, options, metering, metering.gossip(options.gossip(), null));
     }
 
@@ -79,25 +79,26 @@ public final class MessageNode {
             Transport transport,
             @Nullable MeterRegistry registry,
             ChannelMetrics channels) {
-        Metering metering = new Metering(registry, channels);
+        MetricsSetup metering = new MetricsSetup(registry, channels);
         return start(vertx, options, metering, metering.gossip(options.gossip(), transport));
     }
 
     /** Starts a member with a verticle that was created from the gossip options and is not yet deployed. */
     static Future<MessageNode> start(
-            Vertx vertx, MessageNodeOptions options, Metering metering, GossipVerticle verticle) {
+            Vertx vertx, MessageNodeOptions options, MetricsSetup metering, GossipVerticle verticle) {
         String prefix = options.gossip().getAddressPrefix();
-        return Deployment.start(vertx, verticle, prefix, endpoint(options.messaging(), metering))
+        return EndpointDeployment.start(vertx, verticle, prefix, endpoint(options.messaging(), metering))
                 .map(MessageNode::new);
     }
 
     private static Future<MessageNode> join(
-            Vertx vertx, String addressPrefix, MessagingOptions options, Metering metering) {
-        return Deployment.join(vertx, addressPrefix, endpoint(options, metering))
+            Vertx vertx, String addressPrefix, MessagingOptions options, MetricsSetup metering) {
+        return EndpointDeployment.join(vertx, addressPrefix, endpoint(options, metering))
                 .map(MessageNode::new);
     }
 
-    private static Function<Endpoint.Environment, NodeEndpoint> endpoint(MessagingOptions options, Metering metering) {
+    private static Function<MessagingEndpoint.Environment, NodeEndpoint> endpoint(
+            MessagingOptions options, MetricsSetup metering) {
         MessagingOptions copy = new MessagingOptions(options);
         return environment -> new NodeEndpoint(environment, copy, metering);
     }
@@ -107,7 +108,7 @@ public final class MessageNode {
      * MeterRegistry, ChannelMetrics)}.
      */
     public static Future<MessageNode> join(Vertx vertx, String addressPrefix, MessagingOptions options) {
-        return join(vertx, addressPrefix, options, Metering.NONE);
+        return join(vertx, addressPrefix, options, MetricsSetup.NONE);
     }
 
     /**
@@ -116,7 +117,7 @@ public final class MessageNode {
      */
     public static Future<MessageNode> join(
             Vertx vertx, String addressPrefix, MessagingOptions options, @Nullable MeterRegistry registry) {
-        return join(vertx, addressPrefix, options, new Metering(registry));
+        return join(vertx, addressPrefix, options, new MetricsSetup(registry));
     }
 
     /**
@@ -135,7 +136,7 @@ public final class MessageNode {
             MessagingOptions options,
             @Nullable MeterRegistry registry,
             ChannelMetrics channels) {
-        return join(vertx, addressPrefix, options, new Metering(registry, channels));
+        return join(vertx, addressPrefix, options, new MetricsSetup(registry, channels));
     }
 
     /**

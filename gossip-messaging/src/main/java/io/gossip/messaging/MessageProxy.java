@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class MessageProxy {
     private static final Logger LOG = Loggers.of(MessageProxy.class);
 
-    private final Deployment<ProxyEndpoint> deployment;
+    private final EndpointDeployment<ProxyEndpoint> deployment;
 
-    private MessageProxy(Deployment<ProxyEndpoint> deployment) {
+    private MessageProxy(EndpointDeployment<ProxyEndpoint> deployment) {
         this.deployment = deployment;
     }
 
@@ -33,7 +33,7 @@ public final class MessageProxy {
      * MeterRegistry)}.
      */
     public static Future<MessageProxy> start(Vertx vertx, MessageNodeOptions options) {
-        return start(vertx, options, null, Metering.NONE);
+        return start(vertx, options, null, MetricsSetup.NONE);
     }
 
     /**
@@ -45,7 +45,7 @@ public final class MessageProxy {
      */
     public static Future<MessageProxy> start(
             Vertx vertx, MessageNodeOptions options, @Nullable MeterRegistry registry) {
-        return start(vertx, options, null, new Metering(registry));
+        return start(vertx, options, null, new MetricsSetup(registry));
     }
 
     /**
@@ -56,18 +56,19 @@ public final class MessageProxy {
      */
     public static Future<MessageProxy> start(
             Vertx vertx, MessageNodeOptions options, Transport transport, @Nullable MeterRegistry registry) {
-        return start(vertx, options, transport, new Metering(registry));
+        return start(vertx, options, transport, new MetricsSetup(registry));
     }
 
     private static Future<MessageProxy> start(
-            Vertx vertx, MessageNodeOptions options, @Nullable Transport transport, Metering metering) {
+            Vertx vertx, MessageNodeOptions options, @Nullable Transport transport, MetricsSetup metering) {
         String prefix = options.gossip().getAddressPrefix();
         GossipVerticle verticle = metering.gossip(options.gossip(), transport);
-        return Deployment.start(vertx, verticle, prefix, endpoint(options.messaging(), metering))
+        return EndpointDeployment.start(vertx, verticle, prefix, endpoint(options.messaging(), metering))
                 .map(MessageProxy::new);
     }
 
-    private static Function<Endpoint.Environment, ProxyEndpoint> endpoint(MessagingOptions options, Metering metering) {
+    private static Function<MessagingEndpoint.Environment, ProxyEndpoint> endpoint(
+            MessagingOptions options, MetricsSetup metering) {
         MessagingOptions copy = new MessagingOptions(options);
         return environment -> new ProxyEndpoint(environment, copy, metering);
     }
@@ -88,7 +89,7 @@ public final class MessageProxy {
      */
     public static Future<MessageProxy> join(
             Vertx vertx, String addressPrefix, MessagingOptions options, @Nullable MeterRegistry registry) {
-        return Deployment.join(vertx, addressPrefix, endpoint(options, new Metering(registry)))
+        return EndpointDeployment.join(vertx, addressPrefix, endpoint(options, new MetricsSetup(registry)))
                 .map(MessageProxy::new);
     }
 

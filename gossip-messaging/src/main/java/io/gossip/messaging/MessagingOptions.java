@@ -4,7 +4,7 @@ package io.gossip.messaging;
 import static io.gossip.messaging.MessagingOptionTable.*;
 
 import io.gossip.config.internal.value.OptionValues;
-import io.gossip.messaging.internal.connection.Limits;
+import io.gossip.messaging.internal.connection.MessagingLimits;
 import io.gossip.transport.option.Option;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -345,8 +345,8 @@ public class MessagingOptions {
         return set(TLS, value);
     }
 
-    Limits limits() {
-        return new Limits(
+    MessagingLimits limits() {
+        return new MessagingLimits(
                 getMaxPayloadBytes(),
                 getMaxUnconfirmedMessages(),
                 getMaxUnconfirmedBytes(),

@@ -5,15 +5,15 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.messaging.DeliveryException.Reason;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.internal.connection.Connection;
-import io.gossip.messaging.internal.connection.Link;
-import io.gossip.messaging.internal.incoming.Receiver;
-import io.gossip.messaging.internal.metrics.Count;
-import io.gossip.messaging.internal.metrics.Meters;
+import io.gossip.messaging.internal.connection.FrameConnection;
+import io.gossip.messaging.internal.connection.ReconnectingLink;
+import io.gossip.messaging.internal.incoming.ReliableReceiver;
+import io.gossip.messaging.internal.metrics.CounterType;
+import io.gossip.messaging.internal.metrics.MessagingMeters;
 import io.gossip.messaging.internal.outgoing.PendingReplies;
-import io.gossip.messaging.internal.peers.Contact;
+import io.gossip.messaging.internal.peers.AdvertisedPeer;
+import io.gossip.messaging.internal.peers.MessageRoutes;
 import io.gossip.messaging.internal.peers.PeerDirectory;
-import io.gossip.messaging.internal.peers.Routes;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.VertxTimers;
@@ -29,23 +29,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoint behind a {@link MessageNode}. It connects cluster membership to the sender and the receiver. */
-final class NodeEndpoint extends Endpoint implements PeerWatch {
+final class NodeEndpoint extends MessagingEndpoint implements PeerWatch {
     private final PendingReplies replies;
-    private final Sender sender;
-    private final Messenger messenger;
-    private final Receiver<IncomingMessage> receiver;
+    private final ReliableSender sender;
+    private final SendOperations messenger;
+    private final ReliableReceiver<IncomingMessage> receiver;
     private final Map<PeerId, TimerHandle> deadTimers = new HashMap<>();
     private volatile Map<PeerId, Peer> peers = Map.of();
     private volatile @Nullable Handler<Map<PeerId, Peer>> peersHandler;
     private TimerHandle resendTimer = TimerHandle.NONE;
 
-    NodeEndpoint(Environment environment, MessagingOptions options, Metering metering) {
+    NodeEndpoint(Environment environment, MessagingOptions options, MetricsSetup metering) {
         super(environment, options, metering, false);
         ChannelMetrics channels = metering.channels();
         replies = new PendingReplies(vertx);
-        sender = new Sender(this, channels);
-        messenger = new Messenger(this, sender, replies);
-        receiver = new Receiver<>(
+        sender = new ReliableSender(this, channels);
+        messenger = new SendOperations(this, sender, replies);
+        receiver = new ReliableReceiver<>(
                 self,
                 environment.context(),
                 this::limits,
@@ -56,7 +56,7 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
     }
 
     @Override
-    void opened(@Nullable Meters meters) {
+    void opened(@Nullable MessagingMeters meters) {
         if (meters != null) {
             meters.queue("outgoing", "Messages that are not yet acknowledged", counters::unconfirmed);
             meters.queue("incoming", "Received messages that wait for the application", receiver::depth);
@@ -66,7 +66,7 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
 
     private void scheduleResends() {
         resendTimer.cancel();
-        long ticks = Math.max(1, options.getResendDelay().toMillis() / Sender.RESEND_TICKS);
+        long ticks = Math.max(1, options.getResendDelay().toMillis() / ReliableSender.RESEND_TICKS);
         resendTimer = VertxTimers.setPeriodic(vertx, ticks, timer -> sender.resendStalled());
     }
 
@@ -81,7 +81,7 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
         receiver.close();
     }
 
-    Messenger messenger() {
+    SendOperations messenger() {
         return messenger;
     }
 
@@ -91,7 +91,7 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
 
     /** Returns whether a live peer offers a service of the given type. */
     boolean offers(PeerId peer, String serviceType) {
-        Contact known = directory().live().get(peer);
+        AdvertisedPeer known = directory().live().get(peer);
         return known != null
                 && snapshot()
                         .member(known.identity())
@@ -107,14 +107,14 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
             return Future.succeededFuture(new MessageStatistics(
                     snapshot().liveMembers().size(),
                     directory().receivers().size() + 1,
-                    counters.sum(Count.DATA_SENT),
-                    counters.sum(Count.DATA_RECEIVED),
-                    counters.sum(Count.ACKS_SENT),
-                    counters.sum(Count.ACKS_RECEIVED),
-                    counters.sum(Count.REPEATED),
-                    counters.sum(Count.RESENT),
-                    counters.sum(Count.REFUSED),
-                    counters.sum(Count.GIVEN_UP),
+                    counters.sum(CounterType.DATA_SENT),
+                    counters.sum(CounterType.DATA_RECEIVED),
+                    counters.sum(CounterType.ACKS_SENT),
+                    counters.sum(CounterType.ACKS_RECEIVED),
+                    counters.sum(CounterType.REPEATED),
+                    counters.sum(CounterType.RESENT),
+                    counters.sum(CounterType.REFUSED),
+                    counters.sum(CounterType.GIVEN_UP),
                     sender.unconfirmed(),
                     receiver.depth()));
         });
@@ -147,7 +147,8 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
     void follow(boolean peersChanged) {
         PeerDirectory directory = directory();
         if (peersChanged) {
-            peers = directory.live().values().stream().collect(Collectors.toUnmodifiableMap(Contact::id, Peer::of));
+            peers = directory.live().values().stream()
+                    .collect(Collectors.toUnmodifiableMap(AdvertisedPeer::id, Peer::of));
             route();
         }
         sender.receivers().forEach(this::checkLiveness);
@@ -191,13 +192,13 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
         // The subscribe option takes precedence over the proxies option.
         List<HostPort> own = parsed(Objects.requireNonNullElseGet(options.getSubscribe(), options::getProxies));
         addresses.retain(address -> own.contains(address) || directory().isAdvertised(address));
-        sender.follow(Routes.ofMember(own, directory().live().values(), addresses));
+        sender.follow(MessageRoutes.ofMember(own, directory().live().values(), addresses));
     }
 
     @Override
-    public @Nullable String rejectionReason(Link link, Connection connection) {
+    public @Nullable String rejectionReason(ReconnectingLink link, FrameConnection connection) {
         String rejectionReason = rejectionReason(connection);
-        Contact peer = directory().live().get(connection.peer());
+        AdvertisedPeer peer = directory().live().get(connection.peer());
         return rejectionReason == null
                         && peer != null
                         && !peer.advertisement().isProxy()
@@ -207,41 +208,41 @@ final class NodeEndpoint extends Endpoint implements PeerWatch {
     }
 
     @Override
-    public void opened(Link link, Connection connection) {
+    public void opened(ReconnectingLink link, FrameConnection connection) {
         sender.opened(link); // first, because rerouting sends queued messages and a later restart would repeat them
         super.opened(link, connection);
     }
 
     @Override
-    public void writable(Link link) {
+    public void writable(ReconnectingLink link) {
         sender.writable(link);
     }
 
     @Override
-    public void failed(Link link, String reason) {
+    public void failed(ReconnectingLink link, String reason) {
         super.failed(link, reason);
         sender.failed(link);
     }
 
     @Override
-    public void accepted(Connection connection) {
+    public void accepted(FrameConnection connection) {
         receiver.accepted(connection, isShared(connection));
     }
 
     @Override
-    public void disconnected(Connection connection) {
+    public void disconnected(FrameConnection connection) {
         receiver.closed(connection);
     }
 
     @Override
-    void received(Connection connection, Frame.Data data) {
+    void received(FrameConnection connection, Frame.Data data) {
         if (data.target() == null || self.equals(data.target())) {
             receiver.received(connection, data, isShared(connection));
         }
     }
 
     @Override
-    void received(Connection connection, Frame.Ack ack) {
+    void received(FrameConnection connection, Frame.Ack ack) {
         if (ack.sender().equals(self)) {
             sender.acknowledged(ack.receiver(), ack.sequences());
         }

@@ -4,8 +4,8 @@ package io.gossip.messaging;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.peers.AdvertisedPeer;
 import io.gossip.messaging.internal.peers.Advertisement;
-import io.gossip.messaging.internal.peers.Contact;
 import io.gossip.transport.HostPort;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public record Peer(
         return PeerId.of(identity, run);
     }
 
-    static Peer of(Contact contact) {
+    static Peer of(AdvertisedPeer contact) {
         Advertisement advertisement = contact.advertisement();
         return new Peer(
                 contact.identity(),

@@ -5,13 +5,13 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.frame.Role;
-import io.gossip.messaging.internal.connection.Connection;
-import io.gossip.messaging.internal.connection.Link;
-import io.gossip.messaging.internal.metrics.Count;
-import io.gossip.messaging.internal.metrics.Meters;
-import io.gossip.messaging.internal.peers.Contact;
-import io.gossip.messaging.internal.peers.ProxySwitch;
-import io.gossip.messaging.internal.peers.Routes;
+import io.gossip.messaging.internal.connection.FrameConnection;
+import io.gossip.messaging.internal.connection.ReconnectingLink;
+import io.gossip.messaging.internal.metrics.CounterType;
+import io.gossip.messaging.internal.metrics.MessagingMeters;
+import io.gossip.messaging.internal.peers.AdvertisedPeer;
+import io.gossip.messaging.internal.peers.MessageRoutes;
+import io.gossip.messaging.internal.peers.ProxyForwarding;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.internal.logging.Loggers;
@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
  * The endpoint behind a {@link MessageProxy}. It forwards frames between its connections and stores none of them,
  * because senders retransmit what is lost.
  */
-final class ProxyEndpoint extends Endpoint {
+final class ProxyEndpoint extends MessagingEndpoint {
     private static final Logger LOG = Loggers.of(ProxyEndpoint.class);
 
-    private final Map<HostPort, Link> links = new HashMap<>();
-    private @Nullable Map<PeerId, Connection> connected; // built on demand; reset to null after each change
+    private final Map<HostPort, ReconnectingLink> links = new HashMap<>();
+    private @Nullable Map<PeerId, FrameConnection> connected; // built on demand; reset to null after each change
     private volatile long peakQueuedBytes;
 
-    ProxyEndpoint(Environment environment, MessagingOptions options, Metering metering) {
+    ProxyEndpoint(Environment environment, MessagingOptions options, MetricsSetup metering) {
         super(environment, withoutProxies(options), metering, true);
     }
 
@@ -48,7 +48,7 @@ final class ProxyEndpoint extends Endpoint {
     }
 
     @Override
-    void opened(@Nullable Meters meters) {
+    void opened(@Nullable MessagingMeters meters) {
         addresses.opened(address(), self); // so that aliases of this proxy resolve to its own address
     }
 
@@ -66,7 +66,7 @@ final class ProxyEndpoint extends Endpoint {
     @Override
     void reconfigured(List<Option<?>> changed, boolean isTrustChanged) {
         if (isTrustChanged) {
-            List.copyOf(links.values()).forEach(Link::revalidate);
+            List.copyOf(links.values()).forEach(ReconnectingLink::revalidate);
         }
     }
 
@@ -74,9 +74,9 @@ final class ProxyEndpoint extends Endpoint {
     ProxyStatistics statistics() {
         return new ProxyStatistics(
                 snapshot().liveMembers().size(),
-                counters.sum(Count.FORWARDED),
-                counters.sum(Count.DROPPED),
-                counters.sum(Count.CONNECTIONS_CUT),
+                counters.sum(CounterType.FORWARDED),
+                counters.sum(CounterType.DROPPED),
+                counters.sum(CounterType.CONNECTIONS_CUT),
                 peakQueuedBytes);
     }
 
@@ -89,7 +89,8 @@ final class ProxyEndpoint extends Endpoint {
     void route() {
         connected = null;
         addresses.retain(directory()::isAdvertised);
-        Set<HostPort> wanted = Routes.ofProxy(address(), directory().live().values(), addresses)
+        Set<HostPort> wanted = MessageRoutes.ofProxy(
+                        address(), directory().live().values(), addresses)
                 .persistentAddresses();
         links.entrySet().removeIf(entry -> {
             boolean unwanted = !wanted.contains(entry.getKey());
@@ -102,18 +103,18 @@ final class ProxyEndpoint extends Endpoint {
     }
 
     @Override
-    void received(Connection connection, Frame.Data data) {
+    void received(FrameConnection connection, Frame.Data data) {
         forward(connection, data, data.passedOn(), data.payload().length());
     }
 
     @Override
-    void received(Connection connection, Frame.Ack ack) {
+    void received(FrameConnection connection, Frame.Ack ack) {
         forward(connection, ack, ack.passedOn(), 0);
     }
 
-    private void forward(Connection from, Frame frame, Frame passedOn, int payloadBytes) {
-        Map<PeerId, Connection> others = connections();
-        List<PeerId> next = ProxySwitch.next(
+    private void forward(FrameConnection from, Frame frame, Frame passedOn, int payloadBytes) {
+        Map<PeerId, FrameConnection> others = connections();
+        List<PeerId> next = ProxyForwarding.next(
                 frame, from.peer(), role(from.peer(), from), others.keySet(), peer -> role(peer, others.get(peer)));
         if (next.isEmpty()) {
             return;
@@ -125,21 +126,21 @@ final class ProxyEndpoint extends Endpoint {
                 LOG.log(Level.DEBUG, () -> "Forwarding " + frame + " from " + from.peer() + " to " + peer);
                 forward(bytes, Objects.requireNonNull(others.get(peer)));
             } else {
-                counters.increment(Count.DROPPED);
+                counters.increment(CounterType.DROPPED);
             }
         }
     }
 
     // The sender keeps each message until it is acknowledged, so the proxy need not buffer it for a slow reader.
-    private void forward(Buffer bytes, Connection to) {
+    private void forward(Buffer bytes, FrameConnection to) {
         long waiting = to.waitingBytes() + bytes.length();
         if (waiting > bytes.length() && waiting > limits().maxUnconfirmedBytes()) {
-            counters.increment(Count.DROPPED);
-            counters.increment(Count.CONNECTIONS_CUT);
+            counters.increment(CounterType.DROPPED);
+            counters.increment(CounterType.CONNECTIONS_CUT);
             connected = null;
             to.close("too much waits here to be read");
         } else {
-            counters.increment(Count.FORWARDED);
+            counters.increment(CounterType.FORWARDED);
             if (waiting > peakQueuedBytes) {
                 peakQueuedBytes = waiting;
             }
@@ -148,25 +149,25 @@ final class ProxyEndpoint extends Endpoint {
     }
 
     // If there are two connections with another proxy, the outgoing one is used.
-    private Map<PeerId, Connection> connections() {
-        Map<PeerId, Connection> known = connected;
+    private Map<PeerId, FrameConnection> connections() {
+        Map<PeerId, FrameConnection> known = connected;
         if (known == null) {
             known = new HashMap<>(server.connections());
-            for (Link link : links.values()) {
-                Connection open = link.open();
+            for (ReconnectingLink link : links.values()) {
+                FrameConnection open = link.open();
                 if (open != null && !open.isClosed()) {
                     known.put(open.peer(), open);
                 }
             }
-            known.values().removeIf(Connection::isClosed);
+            known.values().removeIf(FrameConnection::isClosed);
             connected = known;
         }
         return known;
     }
 
     // The cluster state decides whether a peer is a proxy. Its hello is trusted only on whether it subscribes.
-    private Role role(PeerId peer, @Nullable Connection connection) {
-        Contact known = directory().live().get(peer);
+    private Role role(PeerId peer, @Nullable FrameConnection connection) {
+        AdvertisedPeer known = directory().live().get(peer);
         if (known != null && known.advertisement().isProxy()) {
             return Role.PROXY;
         }
@@ -174,7 +175,7 @@ final class ProxyEndpoint extends Endpoint {
     }
 
     @Override
-    public @Nullable String rejectionReason(Link link, Connection connection) {
+    public @Nullable String rejectionReason(ReconnectingLink link, FrameConnection connection) {
         if (connection.peer().equals(self)) {
             addresses.answered(link.address(), self);
             reroute();
@@ -183,27 +184,27 @@ final class ProxyEndpoint extends Endpoint {
     }
 
     @Override
-    public void opened(Link link, Connection connection) {
+    public void opened(ReconnectingLink link, FrameConnection connection) {
         connected = null;
         super.opened(link, connection);
     }
 
     @Override
-    public void failed(Link link, String reason) {
+    public void failed(ReconnectingLink link, String reason) {
         connected = null;
         super.failed(link, reason);
     }
 
     @Override
-    public void accepted(Connection connection) {
+    public void accepted(FrameConnection connection) {
         connected = null;
     }
 
     @Override
-    public void disconnected(Connection connection) {
+    public void disconnected(FrameConnection connection) {
         connected = null;
     }
 
     @Override
-    public void writable(Link link) {}
+    public void writable(ReconnectingLink link) {}
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ChannelMetricsIT {
-    private final Talkers cluster = new Talkers();
+    private final MessagingCluster cluster = new MessagingCluster();
 
     @AfterEach
     void close() {
@@ -24,9 +24,12 @@ class ChannelMetricsIT {
         Map<String, Long> sent = new ConcurrentHashMap<>();
         Map<String, Long> received = new ConcurrentHashMap<>();
         MessageNode a = cluster.start(
-                "a", Talkers.longTimeoutOptions(), null, (name, delta) -> sent.merge(name, delta, Long::sum));
+                "a", MessagingCluster.longTimeoutOptions(), null, (name, delta) -> sent.merge(name, delta, Long::sum));
         MessageNode b = cluster.start(
-                "b", Talkers.longTimeoutOptions(), null, (name, delta) -> received.merge(name, delta, Long::sum));
+                "b",
+                MessagingCluster.longTimeoutOptions(),
+                null,
+                (name, delta) -> received.merge(name, delta, Long::sum));
         cluster.awaitPeers(1);
 
         Future<Void> direct = a.direct("b", Buffer.buffer("to b"));
@@ -46,8 +49,8 @@ class ChannelMetricsIT {
     void channelDepthsReturnToZeroWhenReceiverIsKilled() {
         Map<String, Long> depths = new ConcurrentHashMap<>();
         ChannelMetrics metrics = (name, delta) -> depths.merge(name, delta, Long::sum);
-        MessageNode a = cluster.start("a", Talkers.longTimeoutOptions(), null, metrics);
-        cluster.start("b", Talkers.longTimeoutOptions(), null, metrics);
+        MessageNode a = cluster.start("a", MessagingCluster.longTimeoutOptions(), null, metrics);
+        cluster.start("b", MessagingCluster.longTimeoutOptions(), null, metrics);
         cluster.awaitPeers(1);
         Future<Void> direct = a.direct("b", Buffer.buffer("never read"));
         Waiting.until(() -> depths.getOrDefault(ChannelMetrics.INCOMING, 0L) == 1, depths::toString);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import static io.gossip.messaging.Talkers.numbers;
+import static io.gossip.messaging.MessagingCluster.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.messaging.frame.Frame;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class FaultyNetworkIT {
     private static final int CLOSE_WITHIN_MILLIS = 60_000;
 
-    private final Talkers cluster = new Talkers();
+    private final MessagingCluster cluster = new MessagingCluster();
 
     @AfterEach
     void close() {
@@ -37,7 +37,7 @@ class FaultyNetworkIT {
 
     @Test
     void deliversExactlyOnceWhenConnectionsBreak() {
-        MessageNode a = cluster.start("a", Talkers.options().setMaxUnconfirmedMessages(50_000));
+        MessageNode a = cluster.start("a", MessagingCluster.options().setMaxUnconfirmedMessages(50_000));
         RelayedMember b = startRelayed("b");
         cluster.awaitPeers(1);
         int count = 20_000;
@@ -59,7 +59,7 @@ class FaultyNetworkIT {
 
     @Test
     void replacesHalfOpenConnection() {
-        MessageNode a = cluster.start("a", Talkers.shortSilenceOptions());
+        MessageNode a = cluster.start("a", MessagingCluster.shortSilenceOptions());
         RelayedMember b = startRelayed("b");
         cluster.awaitPeers(1);
         Waiting.result(a.direct("b", Buffer.buffer("0")));
@@ -96,8 +96,8 @@ class FaultyNetworkIT {
         System.out.println("FaultyNetworkIT: random seed " + randomSeed);
         Random random = new Random(randomSeed);
         MessageNode a = cluster.start("a");
-        RelayedMember b =
-                startRelayed("b", Talkers.shortSilenceOptions()); // some garbage looks like an incomplete frame
+        RelayedMember b = startRelayed(
+                "b", MessagingCluster.shortSilenceOptions()); // some garbage looks like an incomplete frame
         cluster.awaitPeers(1);
 
         for (int i = 0; i < 200; i++) {
@@ -136,7 +136,7 @@ class FaultyNetworkIT {
         cluster.start("c");
         RelayedMember b = startRelayed("b");
         cluster.awaitPeers(2);
-        PeerId impostor = ForeignVisitor.id(a, "c");
+        PeerId impostor = RawFrameClient.id(a, "c");
         PeerId victim = new PeerId("a", 1, 0);
 
         Buffer bytes = FrameCodec.encode(new Frame.Hello(Role.PROXY, "test", impostor))
@@ -167,15 +167,15 @@ class FaultyNetworkIT {
     }
 
     /** A member whose incoming connections all pass through a faulty relay. */
-    private record RelayedMember(MessageNode node, int port, FaultyWire relay, List<String> delivered) {}
+    private record RelayedMember(MessageNode node, int port, FaultyTcpRelay relay, List<String> delivered) {}
 
     private RelayedMember startRelayed(String name) {
-        return startRelayed(name, Talkers.options());
+        return startRelayed(name, MessagingCluster.options());
     }
 
     private RelayedMember startRelayed(String name, MessagingOptions options) {
         int port = FreePorts.next();
-        FaultyWire relay = new FaultyWire(cluster.vertx, port);
+        FaultyTcpRelay relay = new FaultyTcpRelay(cluster.vertx, port);
         MessageNode node = cluster.start(
                 name,
                 options.setListenAddress("127.0.0.1:" + port)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests correct and incorrect use of a node and its incoming stream. */
 class IncomingIT {
-    private final Talkers cluster = new Talkers();
+    private final MessagingCluster cluster = new MessagingCluster();
 
     @AfterEach
     void close() {
@@ -50,8 +50,8 @@ class IncomingIT {
     @Test
     void pauseInHandlerStopsDeliveryThroughProxy() {
         String proxy = cluster.startProxy("p").address();
-        MessageNode a = cluster.start("a", Talkers.options().setProxies(List.of(proxy)));
-        MessageNode b = cluster.start("b", Talkers.longTimeoutOptions());
+        MessageNode a = cluster.start("a", MessagingCluster.options().setProxies(List.of(proxy)));
+        MessageNode b = cluster.start("b", MessagingCluster.longTimeoutOptions());
         cluster.awaitPeers(1);
         List<String> delivered = Collections.synchronizedList(new ArrayList<>());
         b.incoming().handler(message -> {
@@ -71,7 +71,7 @@ class IncomingIT {
 
     @Test
     void rejectsPortUsedByAnotherMemberInSameVertx() {
-        MessagingOptions sameAddress = Talkers.options().setListenAddress("127.0.0.1:" + FreePorts.next());
+        MessagingOptions sameAddress = MessagingCluster.options().setListenAddress("127.0.0.1:" + FreePorts.next());
         cluster.start("a", sameAddress);
         cluster.gossip("b");
 
@@ -116,7 +116,7 @@ class IncomingIT {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("timeout");
         assertThat(Waiting.failure(a.update(new MessageNodeOptions(
-                        new GossipOptions(), Talkers.options().setAdvertiseAddress("0.0.0.0:0")))))
+                        new GossipOptions(), MessagingCluster.options().setAdvertiseAddress("0.0.0.0:0")))))
                 .hasMessageContaining("set advertiseAddress");
     }
 

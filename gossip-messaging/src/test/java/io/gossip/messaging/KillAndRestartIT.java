@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class KillAndRestartIT {
     private static final int COUNT = 10_000;
 
-    private final Talkers cluster = new Talkers();
+    private final MessagingCluster cluster = new MessagingCluster();
     private final Map<String, List<String>> inboxes = new ConcurrentHashMap<>();
 
     @AfterEach
@@ -28,7 +28,7 @@ class KillAndRestartIT {
 
     @Test
     void survivorReceivesEverythingOnceAndCountersAgree() {
-        MessagingOptions largeQueues = Talkers.options().setMaxUnconfirmedMessages(3 * COUNT);
+        MessagingOptions largeQueues = MessagingCluster.options().setMaxUnconfirmedMessages(3 * COUNT);
         MessageNode a = start("a", largeQueues);
         start("b", largeQueues);
         start("killed", largeQueues);
@@ -70,13 +70,13 @@ class KillAndRestartIT {
 
     @Test
     void deliversToRestartedMember() {
-        MessageNode a = start("a", Talkers.options());
-        start("b", Talkers.options());
+        MessageNode a = start("a", MessagingCluster.options());
+        start("b", MessagingCluster.options());
         cluster.awaitPeers(1);
         Waiting.result(a.direct("b", Buffer.buffer("before")));
 
         cluster.kill("b");
-        start("b", Talkers.options());
+        start("b", MessagingCluster.options());
         Waiting.until(
                 () -> a.peers().current().values().stream()
                         .anyMatch(peer -> peer.identity().generation() == 3),

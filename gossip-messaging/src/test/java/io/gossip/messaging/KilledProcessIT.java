@@ -36,7 +36,7 @@ class KilledProcessIT {
         List<String> deliveredToB = Collections.synchronizedList(new ArrayList<>());
         b.incoming().handler(message -> deliveredToB.add(message.payload().toString()));
         int port = FreePorts.next();
-        try (TalkingProcess former = new TalkingProcess("victim", seedNode, port)) {
+        try (MessageNodeProcess former = new MessageNodeProcess("victim", seedNode, port)) {
             PeerId formerId = awaitVictim(a, null);
             awaitVictim(b, null);
             List<Future<Void>> direct = new ArrayList<>();
@@ -53,7 +53,7 @@ class KilledProcessIT {
                     former.kill();
                 }
             }
-            try (TalkingProcess latter = new TalkingProcess("victim", seedNode, port)) {
+            try (MessageNodeProcess latter = new MessageNodeProcess("victim", seedNode, port)) {
                 PeerId latterId = awaitVictim(a, formerId);
                 direct.forEach(Waiting::result);
                 broadcasts.forEach(Waiting::result);
@@ -82,8 +82,8 @@ class KilledProcessIT {
 
     // An acknowledgement may be lost with the process, but an acknowledged message must have been delivered.
     private static void expectAcknowledgedWasDelivered(
-            TalkingProcess former,
-            TalkingProcess latter,
+            MessageNodeProcess former,
+            MessageNodeProcess latter,
             PeerId formerId,
             PeerId latterId,
             List<Future<Void>> toVictim,
@@ -111,7 +111,7 @@ class KilledProcessIT {
         assertThat(reported).as("messages that failed").isPositive();
     }
 
-    private static void expectEqualCounters(MessageNode a, MessageNode b, TalkingProcess latter) {
+    private static void expectEqualCounters(MessageNode a, MessageNode b, MessageNodeProcess latter) {
         MessageStatistics sent = Waiting.result(a.statistics());
         MessageStatistics received = Waiting.result(b.statistics());
         assertThat(sent.totalUnconfirmed()).isZero();
@@ -138,8 +138,8 @@ class KilledProcessIT {
 
     private MessageNode start(String nodeId, String gossipAddress, String seedNode) {
         int port = Integer.parseInt(gossipAddress.substring(gossipAddress.lastIndexOf(':') + 1));
-        MessagingOptions largeQueues = Talkers.options().setMaxUnconfirmedMessages(4 * COUNT);
+        MessagingOptions largeQueues = MessagingCluster.options().setMaxUnconfirmedMessages(4 * COUNT);
         return Waiting.result(MessageNode.start(
-                vertx, new MessageNodeOptions(TalkingProcess.gossip(nodeId, port, seedNode), largeQueues)));
+                vertx, new MessageNodeOptions(MessageNodeProcess.gossip(nodeId, port, seedNode), largeQueues)));
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class MessageNodeIT {
-    private final Talkers cluster = new Talkers();
+    private final MessagingCluster cluster = new MessagingCluster();
 
     @AfterEach
     void close() {
@@ -55,7 +55,7 @@ class MessageNodeIT {
     @Test
     void manyMessagesOfBothKindsArriveOnceAndInOrder() {
         int count = 10_000;
-        MessageNode a = cluster.start("a", Talkers.options().setMaxUnconfirmedMessages(3 * count));
+        MessageNode a = cluster.start("a", MessagingCluster.options().setMaxUnconfirmedMessages(3 * count));
         List<String> toB = inbox(cluster.start("b"));
         List<String> toC = inbox(cluster.start("c"));
         cluster.awaitPeers(2);
@@ -110,7 +110,7 @@ class MessageNodeIT {
 
     @Test
     void rejectsUnknownPeerAndOversizedPayload() {
-        MessageNode a = cluster.start("a", Talkers.options().setMaxPayloadBytes(10));
+        MessageNode a = cluster.start("a", MessagingCluster.options().setMaxPayloadBytes(10));
         cluster.start("b");
         cluster.awaitPeers(1);
 
@@ -127,8 +127,8 @@ class MessageNodeIT {
 
     @Test
     void stalledReceiverDoesNotBlockOthers() {
-        MessageNode a = cluster.start("a", Talkers.options().setMaxUnconfirmedMessages(100));
-        cluster.start("deaf", Talkers.options().setMaxIncomingMessages(10));
+        MessageNode a = cluster.start("a", MessagingCluster.options().setMaxUnconfirmedMessages(100));
+        cluster.start("deaf", MessagingCluster.options().setMaxIncomingMessages(10));
         List<String> delivered = inbox(cluster.start("c"));
         cluster.awaitPeers(2);
 
@@ -158,8 +158,8 @@ class MessageNodeIT {
     @Test
     void countersOfBothEndsAgreeAndAreMetered() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        MessageNode a = cluster.start("a", Talkers.options(), registry);
-        MessageNode b = cluster.start("b", Talkers.options(), registry);
+        MessageNode a = cluster.start("a", MessagingCluster.options(), registry);
+        MessageNode b = cluster.start("b", MessagingCluster.options(), registry);
         inbox(a);
         inbox(b);
         cluster.awaitPeers(1);
@@ -205,7 +205,7 @@ class MessageNodeIT {
         gossip.getNode().setNodeId("n").setListenAddress("127.0.0.1:0");
 
         MessageNode node = Waiting.result(
-                MessageNode.start(cluster.vertx, new MessageNodeOptions(gossip, Talkers.options()), registry));
+                MessageNode.start(cluster.vertx, new MessageNodeOptions(gossip, MessagingCluster.options()), registry));
 
         assertThat(registry.find("gossip.messages.queue").gauges()).hasSize(2);
         assertThat(registry.getMeters())
@@ -244,7 +244,7 @@ class MessageNodeIT {
         cluster.awaitPeers(1);
 
         Throwable refused = Waiting.failure(
-                MessageNode.join(cluster.vertx, "b", Talkers.options().setAdvertiseAddress("0.0.0.0:0")));
+                MessageNode.join(cluster.vertx, "b", MessagingCluster.options().setAdvertiseAddress("0.0.0.0:0")));
         cluster.start("c"); // sees only the current advertisements
 
         assertThat(refused).hasMessageContaining("set advertiseAddress");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class MessageProxyIT {
-    private final Talkers cluster = new Talkers();
+    private final MessagingCluster cluster = new MessagingCluster();
     private final Map<String, List<String>> inboxes = new TreeMap<>();
 
     @AfterEach
@@ -63,7 +63,7 @@ class MessageProxyIT {
         String first = cluster.startProxy("p1").address();
         String second = cluster.startProxy("p2").address();
         MessageNode a = start("a", first);
-        MessageNode b = cluster.start("b", Talkers.options().setProxies(List.of(second)));
+        MessageNode b = cluster.start("b", MessagingCluster.options().setProxies(List.of(second)));
         List<String> delivered = start("b2", second) == null ? List.of() : inboxes.get("b2");
         b.incoming().handler(message -> message.reply(Buffer.buffer("re: " + message.payload())));
         cluster.awaitPeers(2);
@@ -138,7 +138,7 @@ class MessageProxyIT {
     }
 
     private MessageNode start(String name, String... proxies) {
-        MessageNode node = cluster.start(name, Talkers.options().setProxies(List.of(proxies)));
+        MessageNode node = cluster.start(name, MessagingCluster.options().setProxies(List.of(proxies)));
         List<String> delivered = Collections.synchronizedList(new ArrayList<>());
         node.incoming().handler(message -> delivered.add(message.sender().nodeId() + ": " + message.payload()));
         inboxes.put(name, delivered);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import static io.gossip.messaging.Talkers.inbox;
+import static io.gossip.messaging.MessagingCluster.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.messaging.frame.PeerId;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that messages are delivered once and in order despite losses. */
 class OrderIT {
-    private final Talkers cluster = new Talkers();
+    private final MessagingCluster cluster = new MessagingCluster();
 
     @AfterEach
     void close() {
@@ -29,8 +29,8 @@ class OrderIT {
 
     @Test
     void sendsMessageQueuedBeforeConnectOnce() {
-        MessageNode a = cluster.start("a", Talkers.longTimeoutOptions());
-        MessageNode b = cluster.start("b", Talkers.longTimeoutOptions());
+        MessageNode a = cluster.start("a", MessagingCluster.longTimeoutOptions());
+        MessageNode b = cluster.start("b", MessagingCluster.longTimeoutOptions());
         cluster.awaitPeers(1);
         inbox(b);
 
@@ -43,10 +43,10 @@ class OrderIT {
     @Test
     void keepsOrderWhenProxyLosesMessages() {
         MessageProxy proxy = cluster.startProxy("p");
-        FaultyWire relay = new FaultyWire(
+        FaultyTcpRelay relay = new FaultyTcpRelay(
                 cluster.vertx, HostPort.parse("proxy", proxy.address()).port());
-        MessageNode a = cluster.start("a", Talkers.options().setProxies(List.of(proxy.address())));
-        MessageNode b = cluster.start("b", Talkers.options().setProxies(List.of("127.0.0.1:" + relay.port())));
+        MessageNode a = cluster.start("a", MessagingCluster.options().setProxies(List.of(proxy.address())));
+        MessageNode b = cluster.start("b", MessagingCluster.options().setProxies(List.of("127.0.0.1:" + relay.port())));
         List<String> delivered = inbox(b);
         cluster.awaitPeers(1);
         Waiting.result(a.direct("b", Buffer.buffer("0")));
@@ -80,7 +80,7 @@ class OrderIT {
         }
 
         Waiting.result(a.close());
-        MessageNode again = Waiting.result(MessageNode.join(cluster.vertx, "a", Talkers.options()));
+        MessageNode again = Waiting.result(MessageNode.join(cluster.vertx, "a", MessagingCluster.options()));
         Waiting.until(() -> again.peers().current().size() == 1, () -> "nobody there");
         for (int i = 5; i < 12; i++) {
             Waiting.result(again.direct("b", Buffer.buffer("" + i)));
@@ -94,11 +94,11 @@ class OrderIT {
         MessageNode a = cluster.start("a");
         MessageNode b = cluster.start("b"); // has no handler
         cluster.awaitPeers(1);
-        PeerId former = ForeignVisitor.id(a, "b");
+        PeerId former = RawFrameClient.id(a, "b");
         Future<Void> toFormer = a.direct("b", Buffer.buffer("before"));
 
         Waiting.result(b.close());
-        MessageNode again = Waiting.result(MessageNode.join(cluster.vertx, "b", Talkers.options()));
+        MessageNode again = Waiting.result(MessageNode.join(cluster.vertx, "b", MessagingCluster.options()));
         List<String> delivered = inbox(again);
         Waiting.until(
                 () -> a.peers().current().size() == 1 && !a.peers().current().containsKey(former),
@@ -115,7 +115,8 @@ class OrderIT {
     @Test
     void relayBehindProxyDoesNotBlockItsOwnAcknowledgements() {
         String proxy = cluster.startProxy("p").address();
-        MessagingOptions options = Talkers.options().setProxies(List.of(proxy)).setMaxIncomingMessages(10);
+        MessagingOptions options =
+                MessagingCluster.options().setProxies(List.of(proxy)).setMaxIncomingMessages(10);
         MessageNode a = cluster.start("a", options);
         MessageNode b = cluster.start("b", options);
         List<String> delivered = inbox(cluster.start("c", options));
@@ -137,7 +138,7 @@ class OrderIT {
     @Test
     void stalledReceiverCausesNoDuplicatesForOthers() {
         String proxy = cluster.startProxy("p").address();
-        MessagingOptions options = Talkers.options()
+        MessagingOptions options = MessagingCluster.options()
                 .setProxies(List.of(proxy))
                 .setMaxIncomingMessages(10)
                 .setResendDelay(Duration.ofSeconds(2)); // with a shorter delay, a machine stall sends duplicates to c
@@ -164,7 +165,7 @@ class OrderIT {
     void dropOldestKeepsOrderOfRemainingMessages() {
         MessageNode a = cluster.start(
                 "a",
-                Talkers.options()
+                MessagingCluster.options()
                         .setFullQueuePolicy(FullQueuePolicy.DROP_OLDEST)
                         .setMaxUnconfirmedMessages(10)
                         .setProxies(List.of(cluster.startProxy("p").address())));
@@ -192,14 +193,14 @@ class OrderIT {
 
     @Test
     void closesConnectionOfPeerThatIsNoLongerLive() {
-        MessageNode a = cluster.start("a", Talkers.longTimeoutOptions());
+        MessageNode a = cluster.start("a", MessagingCluster.longTimeoutOptions());
         List<String> delivered =
-                inbox(cluster.start("b", Talkers.longTimeoutOptions())); // the raw client sends only a hello
+                inbox(cluster.start("b", MessagingCluster.longTimeoutOptions())); // the raw client sends only a hello
         cluster.start("c");
         cluster.awaitPeers(2);
-        ForeignVisitor client = new ForeignVisitor(cluster.vertx, ForeignVisitor.port(a, "b"));
-        PeerId c = ForeignVisitor.id(a, "c");
-        client.write(ForeignVisitor.hello(c));
+        RawFrameClient client = new RawFrameClient(cluster.vertx, RawFrameClient.port(a, "b"));
+        PeerId c = RawFrameClient.id(a, "c");
+        client.write(RawFrameClient.hello(c));
         client.awaitHello();
 
         cluster.stop("c");

@@ -25,7 +25,7 @@ class SharedSecretIT {
     private static final String OLD = "0123456789abcdef0123456789abcdef";
     private static final String NEW = "fedcba9876543210fedcba9876543210";
 
-    private final Talkers cluster = new Talkers();
+    private final MessagingCluster cluster = new MessagingCluster();
     private final List<GossipNode> members = new ArrayList<>();
     private final List<String> seen = new CopyOnWriteArrayList<>();
     private final List<String> delivered = new CopyOnWriteArrayList<>();
@@ -42,13 +42,13 @@ class SharedSecretIT {
     void switchesFromPlaintextToTlsAndSurvivesKeyRotation() throws IOException {
         Path file = Files.writeString(directory.resolve("secrets"), OLD + "\n" + NEW);
         int port = FreePorts.next();
-        FaultyWire relay = new FaultyWire(cluster.vertx, port);
+        FaultyTcpRelay relay = new FaultyTcpRelay(cluster.vertx, port);
         relay.tap(bytes -> seen.add(bytes.toString(StandardCharsets.ISO_8859_1)));
-        MessageNode sender = start("the-sender", file, Talkers.longTimeoutOptions());
+        MessageNode sender = start("the-sender", file, MessagingCluster.longTimeoutOptions());
         MessageNode receiver = start(
                 "the-receiver",
                 file,
-                Talkers.longTimeoutOptions()
+                MessagingCluster.longTimeoutOptions()
                         .setListenAddress("127.0.0.1:" + port)
                         .setAdvertiseAddress("127.0.0.1:" + relay.port()));
         receiver.incoming().handler(message -> delivered.add(message.payload().toString()));

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.internal.connection.Connection;
-import io.gossip.messaging.internal.incoming.Receiver;
-import io.gossip.messaging.internal.metrics.Count;
-import io.gossip.messaging.internal.metrics.Counters;
+import io.gossip.messaging.internal.connection.FrameConnection;
+import io.gossip.messaging.internal.incoming.ReliableReceiver;
+import io.gossip.messaging.internal.metrics.CounterType;
+import io.gossip.messaging.internal.metrics.MessageCounters;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -43,12 +43,13 @@ class SlowReaderIT {
 
     private final Vertx vertx = Vertx.vertx();
     private final Context context = vertx.getOrCreateContext();
-    private final Counters counters = new Counters();
+    private final MessageCounters counters = new MessageCounters();
     private final NetServer server = vertx.createNetServer(
             new NetServerOptions().setSendBufferSize(KERNEL_BYTES).setReceiveBufferSize(KERNEL_BYTES));
-    private final MessagingOptions options = Talkers.longTimeoutOptions().setMaxIncomingMessages(2);
-    private final Receiver<Frame.Data> receiver =
-            new Receiver<>(SELF, context, options::limits, counters, data -> data, more -> {}, reply -> {});
+    private final MessagingOptions options =
+            MessagingCluster.longTimeoutOptions().setMaxIncomingMessages(2);
+    private final ReliableReceiver<Frame.Data> receiver =
+            new ReliableReceiver<>(SELF, context, options::limits, counters, data -> data, more -> {}, reply -> {});
     private final AtomicLong readCount = new AtomicLong();
     private final AtomicReference<@Nullable String> disorder = new AtomicReference<>();
     private final AtomicLong writtenBytes = new AtomicLong();
@@ -89,14 +90,14 @@ class SlowReaderIT {
             Waiting.until(() -> readCount.get() == TOTAL, () -> readCount + " messages read");
             writer.join();
         }
-        assertThat(counters.sum(Count.REPEATED)).isZero();
+        assertThat(counters.sum(CounterType.REPEATED)).isZero();
         assertThat(disorder).hasNullValue();
     }
 
     private Future<NetServer> listen() {
         Promise<NetServer> listening = Promise.promise();
         context.runOnContext(turn -> server.connectHandler(
-                        socket -> new Connection(vertx, socket, options::limits, new Handing(receiver)))
+                        socket -> new FrameConnection(vertx, socket, options::limits, new ReceiverListener(receiver)))
                 .listen(0, "127.0.0.1")
                 .onComplete(listening));
         return listening.future();
@@ -112,7 +113,7 @@ class SlowReaderIT {
 
     private void write(Socket peer) {
         try {
-            peer.getOutputStream().write(ForeignVisitor.hello(PEER).getBytes());
+            peer.getOutputStream().write(RawFrameClient.hello(PEER).getBytes());
             for (long sequence = 1; sequence <= TOTAL; sequence += AT_ONCE) {
                 Buffer frames = Buffer.buffer();
                 LongStream.range(sequence, sequence + AT_ONCE).forEach(each -> frames.appendBuffer(frame(each)));
@@ -125,7 +126,7 @@ class SlowReaderIT {
     }
 
     private static Buffer frame(long sequence) {
-        return ForeignVisitor.data(PEER, SELF, sequence, Buffer.buffer("" + sequence));
+        return RawFrameClient.data(PEER, SELF, sequence, Buffer.buffer("" + sequence));
     }
 
     // Unread acknowledgements would also pause the connection, and mask the behaviour under test.

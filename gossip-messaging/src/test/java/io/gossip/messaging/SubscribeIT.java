@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class SubscribeIT {
-    private final Talkers cluster = new Talkers();
+    private final MessagingCluster cluster = new MessagingCluster();
 
     @AfterEach
     void close() {
@@ -22,9 +22,9 @@ class SubscribeIT {
         String listed = cluster.startProxy("listed").address();
         cluster.startProxy("other");
         String other = cluster.proxy("other").address();
-        MessageNode a =
-                cluster.start("a", Talkers.options().setProxies(List.of(other)).setSubscribe(List.of(listed)));
-        MessageNode b = cluster.start("b", Talkers.options().setProxies(List.of(listed)));
+        MessageNode a = cluster.start(
+                "a", MessagingCluster.options().setProxies(List.of(other)).setSubscribe(List.of(listed)));
+        MessageNode b = cluster.start("b", MessagingCluster.options().setProxies(List.of(listed)));
         b.incoming().handler(message -> {});
         cluster.awaitPeers(1);
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import static io.gossip.messaging.Talkers.inbox;
+import static io.gossip.messaging.MessagingCluster.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.GossipOptions;
-import io.gossip.messaging.internal.connection.PeerCertificate;
+import io.gossip.messaging.internal.connection.PeerCertificateVerifier;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -23,12 +23,12 @@ class TlsIT {
     @TempDir
     Path folder;
 
-    private final Talkers cluster = new Talkers();
-    private Authority authority;
+    private final MessagingCluster cluster = new MessagingCluster();
+    private TestCertificateAuthority authority;
 
     @BeforeEach
     void createAuthority() {
-        authority = new Authority(folder);
+        authority = new TestCertificateAuthority(folder);
     }
 
     @AfterEach
@@ -72,7 +72,7 @@ class TlsIT {
     void rejectsCertificateOfUntrustedAuthority() throws IOException {
         MessageNode a = start("a", authority.issue("a", "a"));
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
-        MessageNode b = start("b", new Authority(elsewhere).issue("b", "b"));
+        MessageNode b = start("b", new TestCertificateAuthority(elsewhere).issue("b", "b"));
         List<String> delivered = inbox(b);
         cluster.awaitPeers(1);
 
@@ -95,8 +95,8 @@ class TlsIT {
         Future<Void> waiting = a.direct("b", Buffer.buffer("secret"));
 
         assertThat(authority.issue("b", "b")).isEqualTo(files);
-        Waiting.result(b.update(
-                new MessageNodeOptions(new GossipOptions(), Talkers.options().setTls(files))));
+        Waiting.result(b.update(new MessageNodeOptions(
+                new GossipOptions(), MessagingCluster.options().setTls(files))));
         Waiting.result(waiting);
 
         assertThat(delivered).containsExactly("secret");
@@ -111,8 +111,8 @@ class TlsIT {
         Files.writeString(certificate, chain);
         MessageNode b = start("b", files);
         List<String> delivered = inbox(b);
-        MessageNodeOptions again =
-                new MessageNodeOptions(new GossipOptions(), Talkers.options().setTls(files));
+        MessageNodeOptions again = new MessageNodeOptions(
+                new GossipOptions(), MessagingCluster.options().setTls(files));
 
         for (String path : List.of(files.certificatePath(), files.keyPath(), files.trustPath())) {
             Path file = Path.of(path);
@@ -156,8 +156,8 @@ class TlsIT {
         Waiting.result(a.direct("b", Buffer.buffer("for b")));
         assertThat(delivered).containsExactly("from b");
         assertThat(deliveredToC).isEmpty();
-        Waiting.result(a.update(
-                new MessageNodeOptions(new GossipOptions(), Talkers.options().setTls(trusting(ofA, ofC)))));
+        Waiting.result(a.update(new MessageNodeOptions(
+                new GossipOptions(), MessagingCluster.options().setTls(trusting(ofA, ofC)))));
         Waiting.result(tooEarly);
         Waiting.result(toStranger);
         Future<Void> tooLate = b.direct("a", Buffer.buffer("again from b"));
@@ -171,11 +171,11 @@ class TlsIT {
     }
 
     private static MessagingTls trusting(MessagingTls own, MessagingTls trusted) {
-        String key = PeerCertificate.fingerprint(Authority.publicKey(trusted));
+        String key = PeerCertificateVerifier.fingerprint(TestCertificateAuthority.publicKey(trusted));
         return new MessagingTls(own.certificatePath(), own.keyPath(), own.trustPath(), Set.of(key));
     }
 
     private MessageNode start(String name, MessagingTls files) {
-        return cluster.start(name, Talkers.options().setTls(files));
+        return cluster.start(name, MessagingCluster.options().setTls(files));
     }
 }

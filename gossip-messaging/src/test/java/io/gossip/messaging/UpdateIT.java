@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import static io.gossip.messaging.Talkers.inbox;
-import static io.gossip.messaging.Talkers.numbers;
+import static io.gossip.messaging.MessagingCluster.inbox;
+import static io.gossip.messaging.MessagingCluster.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.ClusterView;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UpdateIT {
-    private final Talkers cluster = new Talkers();
+    private final MessagingCluster cluster = new MessagingCluster();
 
     @AfterEach
     void close() {
@@ -54,7 +54,7 @@ class UpdateIT {
 
         ConfigurationUpdate update = Waiting.result(b.update(new MessageNodeOptions(
                 new GossipOptions(),
-                Talkers.options().setProxies(List.of(proxy)).setListenAddress("127.0.0.1:1"))));
+                MessagingCluster.options().setProxies(List.of(proxy)).setListenAddress("127.0.0.1:1"))));
         for (int i = 500; i < 1_000; i++) {
             sent.add(a.direct("b", Buffer.buffer("" + i)));
         }
@@ -74,12 +74,13 @@ class UpdateIT {
                 .setAddressPrefix("p")
                 .setNode(new GossipNodeOptions().setNodeId("p").setListenAddress("127.0.0.1:1"));
         MessageProxy proxy = Waiting.result(MessageProxy.start(
-                cluster.vertx, new MessageNodeOptions(gossip, Talkers.options()), network.transport(), null));
+                cluster.vertx, new MessageNodeOptions(gossip, MessagingCluster.options()), network.transport(), null));
         GossipOptions wanted = new GossipOptions(gossip);
         wanted.getNode().setGossipIntervalMillis(77);
 
         ConfigurationUpdate update = Waiting.result(proxy.update(new MessageNodeOptions(
-                wanted, Talkers.options().setMaxUnconfirmedBytes(1 << 20).setListenAddress("127.0.0.1:1"))));
+                wanted,
+                MessagingCluster.options().setMaxUnconfirmedBytes(1 << 20).setListenAddress("127.0.0.1:1"))));
 
         assertThat(update.applied())
                 .containsExactly("gossip.node.gossipIntervalMillis", "messaging.maxUnconfirmedBytes");
@@ -95,14 +96,15 @@ class UpdateIT {
         GossipOptions gossip = new GossipOptions()
                 .setNode(new GossipNodeOptions().setNodeId("n").setListenAddress("127.0.0.1:" + FreePorts.next()))
                 .setInitialKeyValues(Map.of("color", "red"));
-        MessageNode node = Waiting.result(MessageNode.start(vertx, new MessageNodeOptions(gossip, Talkers.options())));
+        MessageNode node =
+                Waiting.result(MessageNode.start(vertx, new MessageNodeOptions(gossip, MessagingCluster.options())));
 
         GossipOptions wanted = new GossipOptions(gossip)
                 .setInitialKeyValues(Map.of("color", "blue"))
                 .setService(new ServiceOffer("storage", 3, null));
         wanted.getNode().setGossipIntervalMillis(77).setListenAddress("127.0.0.1:" + FreePorts.next());
-        ConfigurationUpdate update = Waiting.result(
-                node.update(new MessageNodeOptions(wanted, Talkers.options().setResendDelay(Duration.ofSeconds(9)))));
+        ConfigurationUpdate update = Waiting.result(node.update(
+                new MessageNodeOptions(wanted, MessagingCluster.options().setResendDelay(Duration.ofSeconds(9)))));
 
         assertThat(update.applied())
                 .containsExactly(
@@ -129,8 +131,8 @@ class UpdateIT {
         GossipOptions gossip = new GossipOptions()
                 .setNode(new GossipNodeOptions().setNodeId("n").setListenAddress("127.0.0.1:" + FreePorts.next()))
                 .setInitialKeyValues(Map.of("color", "red"));
-        MessageNode node =
-                Waiting.result(MessageNode.start(cluster.vertx, new MessageNodeOptions(gossip, Talkers.options())));
+        MessageNode node = Waiting.result(
+                MessageNode.start(cluster.vertx, new MessageNodeOptions(gossip, MessagingCluster.options())));
         GossipService service = GossipService.create(cluster.vertx, "gossip");
         Waiting.result(service.set("color", "painted since"));
         String advertisement = advertisement(service);
@@ -139,36 +141,39 @@ class UpdateIT {
                 new GossipOptions(gossip)
                         .setInitialKeyValues(Map.of("color", "blue", "size", "large"))
                         .setService(new ServiceOffer("nobody knows that", 3, null)),
-                Talkers.options().setProxies(List.of("127.0.0.1:1")))));
+                MessagingCluster.options().setProxies(List.of("127.0.0.1:1")))));
         MessagingTls files = new MessagingTls("nowhere", "nowhere", "nowhere");
         Throwable ofAddress = Waiting.failure(node.update(new MessageNodeOptions(
                 new GossipOptions(gossip).setInitialKeyValues(Map.of("color", "blue")),
-                Talkers.options().setTls(files).setAdvertiseAddress("0.0.0.0:0"))));
+                MessagingCluster.options().setTls(files).setAdvertiseAddress("0.0.0.0:0"))));
 
         assertThat(ofService).hasMessageContaining("nobody knows that");
         assertThat(ofAddress).hasMessageContaining("set advertiseAddress");
         assertThat(Waiting.result(service.get("color")).value()).isEqualTo("painted since");
         assertThat(Waiting.failure(service.get("size"))).isNotNull();
         assertThat(advertisement(service)).isEqualTo(advertisement);
-        ConfigurationUpdate same = Waiting.result(node.update(new MessageNodeOptions(gossip, Talkers.options())));
+        ConfigurationUpdate same =
+                Waiting.result(node.update(new MessageNodeOptions(gossip, MessagingCluster.options())));
         assertThat(same.applied()).as("what is in force is what was").isEmpty();
         Waiting.result(node.close());
     }
 
     @Test
     void unreadableCertificatesLeaveGossipOptionsUnchanged(@TempDir Path folder) {
-        MessagingTls files = new Authority(folder).issue("n", "n");
+        MessagingTls files = new TestCertificateAuthority(folder).issue("n", "n");
         GossipOptions gossip = new GossipOptions()
                 .setNode(new GossipNodeOptions().setNodeId("n").setListenAddress("127.0.0.1:" + FreePorts.next()));
         MessageNode node = Waiting.result(MessageNode.start(
-                cluster.vertx, new MessageNodeOptions(gossip, Talkers.options().setTls(files))));
+                cluster.vertx,
+                new MessageNodeOptions(gossip, MessagingCluster.options().setTls(files))));
         GossipService service = GossipService.create(cluster.vertx, "gossip");
 
         Throwable failure = Waiting.failure(node.update(new MessageNodeOptions(
                 new GossipOptions(gossip)
                         .setInitialKeyValues(Map.of("color", "blue"))
                         .setService(new ServiceOffer("storage", 3, null)),
-                Talkers.options().setTls(new MessagingTls("nowhere.pem", files.keyPath(), files.trustPath())))));
+                MessagingCluster.options()
+                        .setTls(new MessagingTls("nowhere.pem", files.keyPath(), files.trustPath())))));
 
         assertThat(failure).hasMessageContaining("nowhere.pem");
         assertThat(Waiting.failure(service.get("color"))).isNotNull();
@@ -182,7 +187,10 @@ class UpdateIT {
                 .setNode(new GossipNodeOptions().setNodeId("n").setListenAddress("127.0.0.1:" + FreePorts.next()));
         FailingGossip verticle = new FailingGossip(gossip, "blue");
         MessageNode node = Waiting.result(MessageNode.start(
-                cluster.vertx, new MessageNodeOptions(gossip, Talkers.options()), Metering.NONE, verticle));
+                cluster.vertx,
+                new MessageNodeOptions(gossip, MessagingCluster.options()),
+                MetricsSetup.NONE,
+                verticle));
 
         Future<ConfigurationUpdate> first = node.update(withColor(gossip, "red", 9));
         Future<ConfigurationUpdate> refused = node.update(withColor(gossip, "blue", 8));
@@ -205,7 +213,7 @@ class UpdateIT {
     private static MessageNodeOptions withColor(GossipOptions gossip, String color, int resendSeconds) {
         return new MessageNodeOptions(
                 new GossipOptions(gossip).setInitialKeyValues(Map.of("color", color)),
-                Talkers.options().setResendDelay(Duration.ofSeconds(resendSeconds)));
+                MessagingCluster.options().setResendDelay(Duration.ofSeconds(resendSeconds)));
     }
 
     /**

@@ -124,7 +124,7 @@ public final class FrameCodec {
      * @throws FrameException if the bytes are not a valid frame
      */
     public static Frame decode(Buffer bytes) throws FrameException {
-        return decode(new FrameCursor(bytes, 0, bytes.length(), new KnownPeers()));
+        return decode(new FrameCursor(bytes, 0, bytes.length(), new PeerIdCache()));
     }
 
     static Frame decode(FrameCursor cursor) throws FrameException {

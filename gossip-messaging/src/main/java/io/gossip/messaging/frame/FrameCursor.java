@@ -10,11 +10,11 @@ import java.nio.charset.StandardCharsets;
 final class FrameCursor {
     private final Buffer bytes;
     private final int end;
-    private final KnownPeers peers;
+    private final PeerIdCache peers;
     private int position;
 
     /** Creates a cursor over the bytes from {@code from}, inclusive, to {@code end}, exclusive. */
-    FrameCursor(Buffer bytes, int from, int end, KnownPeers peers) {
+    FrameCursor(Buffer bytes, int from, int end, PeerIdCache peers) {
         this.bytes = bytes;
         this.position = from;
         this.end = end;

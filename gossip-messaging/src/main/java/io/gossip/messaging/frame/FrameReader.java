@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 public final class FrameReader {
-    private final KnownPeers peers = new KnownPeers();
+    private final PeerIdCache peers = new PeerIdCache();
     private @Nullable Buffer unread; // unread from position on
     private int position;
     private boolean appendable; // whether this reader owns the buffer and may append to it

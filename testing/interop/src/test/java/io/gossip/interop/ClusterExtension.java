@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Provides each test with an empty {@link Cluster} and closes it afterwards. Builds the Rust program once per run. */
+/** Provides each test with an empty {@link InteropCluster} and closes it afterwards. Builds the Rust program once per run. */
 final class ClusterExtension implements ExecutionCondition, ParameterResolver {
     private static final Namespace NAMESPACE = Namespace.create(ClusterExtension.class);
     private static final String NO_CARGO = "The interop tests are SKIPPED: there is no cargo on this machine.";
@@ -29,16 +29,16 @@ final class ClusterExtension implements ExecutionCondition, ParameterResolver {
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == Cluster.class;
+        return parameter.getParameter().getType() == InteropCluster.class;
     }
 
     @Override
-    public Cluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    public InteropCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
         Path program = context.getRoot()
                 .getStore(NAMESPACE)
                 .computeIfAbsent(
                         "program", key -> RustBuild.run(RustBuild.cargo().orElseThrow()), Path.class);
-        Cluster cluster = new Cluster(program);
+        InteropCluster cluster = new InteropCluster(program);
         context.getStore(NAMESPACE).put("cluster", cluster); // the store closes it after the test
         return cluster;
     }

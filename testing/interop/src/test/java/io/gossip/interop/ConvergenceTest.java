@@ -16,9 +16,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ConvergenceTest {
     @ParameterizedTest
     @EnumSource
-    void threeRustAndThreeJavaMembersConverge(Setting variant, Cluster cluster) {
+    void threeRustAndThreeJavaMembersConverge(NetworkVariant variant, InteropCluster cluster) {
         JavaPeer first = cluster.java(slow("j1", variant));
-        List<Peer> peers = List.of(
+        List<RunningMember> peers = List.of(
                 first,
                 cluster.rust(slow("r1", variant).seedNode(first)),
                 cluster.java(slow("j2", variant).seedNode(first)),
@@ -27,10 +27,10 @@ class ConvergenceTest {
                 cluster.rust(slow("r3", variant).seedNode(first)));
 
         Await.until(() -> {
-            Cluster.assertAllLive(peers.toArray(Peer[]::new));
-            for (Peer reader : peers) {
-                View view = reader.view();
-                for (Peer writer : peers) {
+            InteropCluster.assertAllLive(peers.toArray(RunningMember[]::new));
+            for (RunningMember reader : peers) {
+                ObservedCluster view = reader.view();
+                for (RunningMember writer : peers) {
                     assertThat(view.valueOf(writer.identity(), "name"))
                             .as("%s of %s", "name", writer)
                             .isEqualTo(writer.nodeId());
@@ -39,7 +39,7 @@ class ConvergenceTest {
         });
     }
 
-    private static PeerOptions slow(String nodeId, Setting variant) {
+    private static PeerOptions slow(String nodeId, NetworkVariant variant) {
         return new PeerOptions(nodeId, variant)
                 .interval(Duration.ofMillis(400))
                 .initialInterval(Duration.ofSeconds(1))
@@ -48,20 +48,21 @@ class ConvergenceTest {
 
     @ParameterizedTest
     @CsvSource({"V0, V1", "V1, V0"})
-    void membersWithDifferentProtocolVersionsConverge(ProtocolVersion java, ProtocolVersion rust, Cluster cluster) {
+    void membersWithDifferentProtocolVersionsConverge(
+            ProtocolVersion java, ProtocolVersion rust, InteropCluster cluster) {
         RustPeer asked = cluster.rust(
-                new PeerOptions("asked", Setting.V0_IPV4).protocol(rust).keyValue("from", "Rust"));
-        JavaPeer opener = cluster.java(new PeerOptions("opener", Setting.V0_IPV4)
+                new PeerOptions("asked", NetworkVariant.V0_IPV4).protocol(rust).keyValue("from", "Rust"));
+        JavaPeer opener = cluster.java(new PeerOptions("opener", NetworkVariant.V0_IPV4)
                 .protocol(java)
                 .keyValue("from", "Java")
                 .seedNode(asked));
         RustPeer late = cluster.rust(
-                new PeerOptions("late", Setting.V0_IPV4).protocol(rust).seedNode(opener));
+                new PeerOptions("late", NetworkVariant.V0_IPV4).protocol(rust).seedNode(opener));
 
-        Cluster.awaitAllLive(asked, opener, late);
+        InteropCluster.awaitAllLive(asked, opener, late);
 
         Await.until(() -> {
-            for (Peer peer : List.of(asked, opener, late)) {
+            for (RunningMember peer : List.of(asked, opener, late)) {
                 assertThat(peer.view().valueOf(asked.identity(), "from")).isEqualTo("Rust");
                 assertThat(peer.view().valueOf(opener.identity(), "from")).isEqualTo("Java");
             }
@@ -71,10 +72,10 @@ class ConvergenceTest {
 
     @ParameterizedTest
     @EnumSource
-    void rejectsMembersOfAnotherCluster(Setting variant, Cluster cluster) {
+    void rejectsMembersOfAnotherCluster(NetworkVariant variant, InteropCluster cluster) {
         JavaPeer java = cluster.java(new PeerOptions("java", variant));
         RustPeer rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
-        Cluster.awaitAllLive(java, rust);
+        InteropCluster.awaitAllLive(java, rust);
 
         RustPeer foreignRust = cluster.rust(
                 new PeerOptions("foreign-rust", variant).clusterId("other").seedNode(java));
@@ -84,10 +85,10 @@ class ConvergenceTest {
         // The Java member rejects the foreign Rust member, and the Rust member rejects the foreign Java member.
         Await.until(() -> assertThat(java.stats().badClusters()).isGreaterThan(5));
         Await.until(() -> assertThat(foreignJava.stats().badClusters()).isGreaterThan(5));
-        for (Peer alone : List.of(foreignRust, foreignJava)) {
+        for (RunningMember alone : List.of(foreignRust, foreignJava)) {
             assertThat(alone.view().members()).containsOnlyKeys(alone.identity());
         }
-        for (Peer together : List.of(java, rust)) {
+        for (RunningMember together : List.of(java, rust)) {
             assertThat(together.view().members()).containsOnlyKeys(java.identity(), rust.identity());
         }
     }

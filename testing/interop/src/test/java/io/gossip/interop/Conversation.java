@@ -49,17 +49,17 @@ final class Conversation {
 
     private final Random random;
     private final ProtocolVersion version;
-    private final Twins twins;
-    private final Comparison comparison;
+    private final TwinMembers twins;
+    private final TwinComparison comparison;
     private final List<NodeIdentity> speakers = new ArrayList<>();
     private final Map<NodeIdentity, Integer> heartbeats = new HashMap<>();
     private final Deque<String> lastSteps = new ArrayDeque<>();
     private final Set<NodeIdentity> named =
             new HashSet<>(); // members that the seed node has named since they were listed
-    private View known;
+    private ObservedCluster known;
     private int roundsSinceIdle;
 
-    Conversation(long randomSeed, ProtocolVersion version, Cluster cluster) {
+    Conversation(long randomSeed, ProtocolVersion version, InteropCluster cluster) {
         this.random = new Random(randomSeed);
         this.version = version;
         for (int i = 0; i < SPEAKERS; i++) {
@@ -67,9 +67,9 @@ final class Conversation {
             speakers.add(speaker);
             heartbeats.put(speaker, 1);
         }
-        this.twins =
-                new Twins(cluster.virtualRust(options()), VirtualJava.start(options(), new Random(random.nextLong())));
-        this.comparison = new Comparison(twins.identity());
+        this.twins = new TwinMembers(
+                cluster.virtualRust(options()), VirtualJava.start(options(), new Random(random.nextLong())));
+        this.comparison = new TwinComparison(twins.identity());
         this.known = twins.java().view();
         twins.advance(Duration.ZERO, 1);
     }
@@ -79,7 +79,7 @@ final class Conversation {
     }
 
     private PeerOptions options() {
-        return new PeerOptions("subject", Setting.V0_IPV4)
+        return new PeerOptions("subject", NetworkVariant.V0_IPV4)
                 .port(7_000)
                 .protocol(version)
                 .interval(INTERVAL)
@@ -93,7 +93,7 @@ final class Conversation {
     }
 
     /** Runs the conversation and compares the twins after each step. Returns the comparison. */
-    Comparison run() {
+    TwinComparison run() {
         for (int step = 0; step < STEPS; step++) {
             try {
                 if (!named.containsAll(speakers)
@@ -153,20 +153,21 @@ final class Conversation {
         note(speaker.nodeId() + " says " + message);
         ProtocolVersion spoken =
                 random.nextInt(4) > 0 ? version : pick(List.of(ProtocolVersion.V0, ProtocolVersion.V1));
-        Letter packet = Letter.of(speaker.gossipAddress(), twins.identity().gossipAddress(), spoken, message);
+        GossipPacket packet =
+                GossipPacket.of(speaker.gossipAddress(), twins.identity().gossipAddress(), spoken, message);
         if (message instanceof Message.SynAck synAck) {
             expectDeviations(synAck.delta());
         } else if (message instanceof Message.Ack ack) {
             expectDeviations(ack.delta());
         }
-        Twins.Answers answers = twins.receive(packet);
+        TwinMembers.Answers answers = twins.receive(packet);
         comparison.packets(answers.rust(), answers.java(), twins.java().view());
     }
 
     private void expectDeviations(Delta delta) {
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
-            View.NodeState state =
-                    known.members().getOrDefault(nodeDelta.identity(), new View.NodeState(0, 0, 0, Map.of()));
+            ObservedCluster.NodeState state = known.members()
+                    .getOrDefault(nodeDelta.identity(), new ObservedCluster.NodeState(0, 0, 0, Map.of()));
             boolean wouldReset = nodeDelta.fromVersionExcluded() == 0
                     && nodeDelta.lastGcVersion() > state.lastGcVersion()
                     && nodeDelta.lastGcVersion() > state.maxVersion();
@@ -195,7 +196,7 @@ final class Conversation {
             }
         }
         if (random.nextBoolean()) {
-            View.NodeState own = known.of(twins.identity());
+            ObservedCluster.NodeState own = known.of(twins.identity());
             entries.add(new NodeDigest(
                     twins.identity(),
                     1,
@@ -227,12 +228,13 @@ final class Conversation {
     }
 
     private NodeDigest entry(NodeIdentity member, long heartbeat) {
-        View.NodeState state = known.members().getOrDefault(member, new View.NodeState(0, 0, 0, Map.of()));
+        ObservedCluster.NodeState state =
+                known.members().getOrDefault(member, new ObservedCluster.NodeState(0, 0, 0, Map.of()));
         return new NodeDigest(member, heartbeat, near(state.lastGcVersion(), state), near(state.maxVersion(), state));
     }
 
     /** Returns a version that is usually at a boundary where the protocol's decision changes. */
-    private long near(long number, View.NodeState state) {
+    private long near(long number, ObservedCluster.NodeState state) {
         long chosen = switch (random.nextInt(8)) {
             case 0, 1, 2 -> number;
             case 3 -> state.maxVersion();
@@ -254,7 +256,8 @@ final class Conversation {
     }
 
     private NodeDelta nodeDelta(NodeIdentity member) {
-        View.NodeState state = known.members().getOrDefault(member, new View.NodeState(0, 0, 0, Map.of()));
+        ObservedCluster.NodeState state =
+                known.members().getOrDefault(member, new ObservedCluster.NodeState(0, 0, 0, Map.of()));
         long from = random.nextInt(3) == 0 ? 0 : near(state.maxVersion(), state);
         List<KeyMutation> mutations = new ArrayList<>();
         long reached = from;
@@ -299,7 +302,7 @@ final class Conversation {
         note(rounds + " rounds");
         for (int i = 0; i < rounds; i++) {
             roundsSinceIdle++;
-            Twins.Answers syns = twins.advance(INTERVAL, 1);
+            TwinMembers.Answers syns = twins.advance(INTERVAL, 1);
             // The targets are random, so only the contents can be compared.
             if (syns.rust().isEmpty() || syns.java().isEmpty()) {
                 comparison.packets(syns.rust(), syns.java(), known);
@@ -326,7 +329,7 @@ final class Conversation {
 
     private void beatAlone(NodeIdentity speaker) {
         Digest digest = Digest.of(List.of(new NodeDigest(speaker, beat(speaker), 0, 0)));
-        twins.receive(Letter.of(
+        twins.receive(GossipPacket.of(
                 speaker.gossipAddress(),
                 twins.identity().gossipAddress(),
                 version,

@@ -19,7 +19,7 @@ class ConversationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"V0", "V1"})
-    void bothImplementationsRespondAlike(ProtocolVersion version, Cluster cluster) {
+    void bothImplementationsRespondAlike(ProtocolVersion version, InteropCluster cluster) {
         Map<Deviation, Integer> seen = new EnumMap<>(Deviation.class);
         LongStream randomSeeds = RandomSeeds.of(CONVERSATIONS);
         randomSeeds.forEach(randomSeed -> {

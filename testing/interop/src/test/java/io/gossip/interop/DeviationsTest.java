@@ -31,21 +31,21 @@ class DeviationsTest {
     private static final NodeIdentity SEED_NODE = new NodeIdentity("seed", 1, GossipAddress.parse("127.0.0.1:7001"));
     private static final NodeIdentity OTHER = new NodeIdentity("other", 5, GossipAddress.parse("127.0.0.1:7002"));
 
-    private static Twins twins(Cluster cluster) {
-        return new Twins(cluster.virtualRust(options()), VirtualJava.start(options(), new Random(1)));
+    private static TwinMembers twins(InteropCluster cluster) {
+        return new TwinMembers(cluster.virtualRust(options()), VirtualJava.start(options(), new Random(1)));
     }
 
     private static PeerOptions options() {
-        return new PeerOptions("subject", Setting.V0_IPV4)
+        return new PeerOptions("subject", NetworkVariant.V0_IPV4)
                 .port(7_000)
                 .interval(INTERVAL)
                 .tombstoneGrace(INTERVAL.multipliedBy(GRACE_ROUNDS))
                 .seedNode(SEED_NODE.gossipAddress());
     }
 
-    private static void send(Twins twins, NodeIdentity speaker, Message message) {
-        twins.receive(
-                Letter.of(speaker.gossipAddress(), twins.identity().gossipAddress(), ProtocolVersion.V0, message));
+    private static void send(TwinMembers twins, NodeIdentity speaker, Message message) {
+        twins.receive(GossipPacket.of(
+                speaker.gossipAddress(), twins.identity().gossipAddress(), ProtocolVersion.V0, message));
     }
 
     private static Message syn(NodeDigest... entries) {
@@ -62,8 +62,8 @@ class DeviationsTest {
 
     /** Demonstrates {@link Deviation#DELETED_ONCE}. */
     @Test
-    void secondDeleteCreatesVersionOnlyInChitchat(Cluster cluster) {
-        Twins twins = twins(cluster);
+    void secondDeleteCreatesVersionOnlyInChitchat(InteropCluster cluster) {
+        TwinMembers twins = twins(cluster);
         twins.write(subject -> {
             subject.set("key", "value");
             subject.delete("key");
@@ -76,8 +76,8 @@ class DeviationsTest {
 
     /** Demonstrates {@link Deviation#DELETED_STAYS_DELETED}. */
     @Test
-    void deleteAfterTtlRevivesDeletedKeyOnlyInChitchat(Cluster cluster) {
-        Twins twins = twins(cluster);
+    void deleteAfterTtlRevivesDeletedKeyOnlyInChitchat(InteropCluster cluster) {
+        TwinMembers twins = twins(cluster);
         twins.write(subject -> {
             subject.set("key", "value");
             subject.delete("key");
@@ -90,8 +90,8 @@ class DeviationsTest {
 
     /** Demonstrates {@link Deviation#BATCHED_TOMBSTONE_GC}. */
     @Test
-    void javaCollectsOwnTombstonesInBatches(Cluster cluster) {
-        Twins twins = twins(cluster);
+    void javaCollectsOwnTombstonesInBatches(InteropCluster cluster) {
+        TwinMembers twins = twins(cluster);
         deleteOne(twins, "first");
         twins.advance(INTERVAL, 1);
         deleteOne(twins, "second");
@@ -104,7 +104,7 @@ class DeviationsTest {
         assertThat(own(twins.java())).isEqualTo(own(twins.rust()));
     }
 
-    private static void deleteOne(Twins twins, String key) {
+    private static void deleteOne(TwinMembers twins, String key) {
         twins.write(subject -> {
             subject.set(key, "value");
             subject.delete(key);
@@ -113,8 +113,8 @@ class DeviationsTest {
 
     /** Demonstrates {@link Deviation#OWN_STATE}. */
     @Test
-    void onlyChitchatLetsOthersWriteItsState(Cluster cluster) {
-        Twins twins = twins(cluster);
+    void onlyChitchatLetsOthersWriteItsState(InteropCluster cluster) {
+        TwinMembers twins = twins(cluster);
         KeyMutation forged = new KeyMutation("forged", "value", 1, EntryStatus.SET);
         send(twins, SEED_NODE, ack(new NodeDelta(twins.identity(), 0, 0, List.of(forged), 1)));
 
@@ -124,8 +124,8 @@ class DeviationsTest {
 
     /** Demonstrates {@link Deviation#UNVERIFIED_SENDERS}. */
     @Test
-    void onlyChitchatLearnsMembersFromUnverifiedSender(Cluster cluster) {
-        Twins twins = twins(cluster);
+    void onlyChitchatLearnsMembersFromUnverifiedSender(InteropCluster cluster) {
+        TwinMembers twins = twins(cluster);
         NodeIdentity invented = new NodeIdentity("invented", 1, GossipAddress.parse("127.0.0.1:7003"));
         send(twins, OTHER, syn(beat(OTHER, 1), beat(invented, 1)));
 
@@ -135,8 +135,8 @@ class DeviationsTest {
 
     /** Demonstrates {@link Deviation#RELAYED_HEARTBEAT_RATE_LIMIT}. */
     @Test
-    void javaRateLimitsRelayedHeartbeats(Cluster cluster) {
-        Twins twins = twins(cluster);
+    void javaRateLimitsRelayedHeartbeats(InteropCluster cluster) {
+        TwinMembers twins = twins(cluster);
         send(twins, SEED_NODE, syn(beat(OTHER, 1)));
         send(twins, SEED_NODE, syn(beat(OTHER, 500)));
 
@@ -146,8 +146,8 @@ class DeviationsTest {
 
     /** Demonstrates {@link Deviation#SUPERSEDED_GENERATION}. */
     @Test
-    void olderGenerationStaysLiveOnlyInChitchat(Cluster cluster) {
-        Twins twins = twins(cluster);
+    void olderGenerationStaysLiveOnlyInChitchat(InteropCluster cluster) {
+        TwinMembers twins = twins(cluster);
         NodeIdentity older = new NodeIdentity("other", 4, GossipAddress.parse("127.0.0.1:7003"));
         for (int beat = 1; beat <= 4; beat++) {
             send(twins, SEED_NODE, syn(beat(older, beat), beat(OTHER, beat)));
@@ -160,8 +160,8 @@ class DeviationsTest {
 
     /** Demonstrates {@link Deviation#TOMBSTONE_WITHOUT_VALUE}. */
     @Test
-    void onlyChitchatKeepsValueOfTombstone(Cluster cluster) {
-        Twins twins = twins(cluster);
+    void onlyChitchatKeepsValueOfTombstone(InteropCluster cluster) {
+        TwinMembers twins = twins(cluster);
         send(twins, OTHER, syn(beat(OTHER, 1)));
         KeyMutation odd = new KeyMutation("key", "value", 1, EntryStatus.TOMBSTONE);
         send(twins, OTHER, ack(new NodeDelta(OTHER, 0, 0, List.of(odd), 1)));
@@ -171,7 +171,7 @@ class DeviationsTest {
                 .isEqualTo(new KeyMutation("key", "", 1, EntryStatus.TOMBSTONE));
     }
 
-    private static View.NodeState own(Member member) {
+    private static ObservedCluster.NodeState own(InteropMember member) {
         return member.view().of(member.identity()).withoutHeartbeat();
     }
 }

@@ -14,28 +14,28 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FailureTest {
     @ParameterizedTest
     @EnumSource
-    void everyMemberSeesARustProcessKilled(Setting variant, Cluster cluster) {
+    void everyMemberSeesARustProcessKilled(NetworkVariant variant, InteropCluster cluster) {
         JavaPeer first = cluster.java(new PeerOptions("j1", variant));
         JavaPeer second = cluster.java(new PeerOptions("j2", variant).seedNode(first));
         RustPeer survivor = cluster.rust(new PeerOptions("r1", variant).seedNode(first));
         RustPeer victim = cluster.rust(new PeerOptions("r2", variant).seedNode(first));
-        Cluster.awaitAllLive(first, second, survivor, victim);
+        InteropCluster.awaitAllLive(first, second, survivor, victim);
 
         victim.kill();
 
         assertSeenDead(victim.identity(), first, second, survivor);
-        Cluster.awaitAllLive(first, second, survivor);
+        InteropCluster.awaitAllLive(first, second, survivor);
     }
 
     @ParameterizedTest
     @EnumSource
-    void everyMemberSeesAJavaProcessKilled(Setting variant, Cluster cluster) {
+    void everyMemberSeesAJavaProcessKilled(NetworkVariant variant, InteropCluster cluster) {
         JavaPeer java = cluster.java(new PeerOptions("j1", variant));
         RustPeer first = cluster.rust(new PeerOptions("r1", variant).seedNode(java));
         RustPeer second = cluster.rust(new PeerOptions("r2", variant).seedNode(java));
-        LoneMember.Running victim = LoneMember.start("victim", variant, java);
+        JavaMemberProcess.Running victim = JavaMemberProcess.start("victim", variant, java);
         cluster.onClose(victim.process()::close);
-        for (Peer peer : List.of(java, first, second)) {
+        for (RunningMember peer : List.of(java, first, second)) {
             Await.until(() -> assertThat(peer.view().live()).contains(victim.identity()));
         }
 
@@ -43,17 +43,17 @@ class FailureTest {
 
         assertSeenDead(victim.identity(), java, first, second);
         assertThat(java.left()).isEmpty();
-        Cluster.awaitAllLive(java, first, second);
+        InteropCluster.awaitAllLive(java, first, second);
     }
 
     @ParameterizedTest
     @EnumSource
-    void restartedRustMemberReplacesPreviousGeneration(Setting variant, Cluster cluster) {
+    void restartedRustMemberReplacesPreviousGeneration(NetworkVariant variant, InteropCluster cluster) {
         JavaPeer java = cluster.java(new PeerOptions("java", variant));
         RustPeer witness = cluster.rust(new PeerOptions("witness", variant).seedNode(java));
         RustPeer former =
                 cluster.rust(new PeerOptions("rust", variant).seedNode(java).keyValue("life", "first"));
-        Cluster.awaitAllLive(java, witness, former);
+        InteropCluster.awaitAllLive(java, witness, former);
         former.set("old", "forgotten");
 
         former.kill();
@@ -68,12 +68,12 @@ class FailureTest {
 
     @ParameterizedTest
     @EnumSource
-    void restartedJavaMemberReplacesPreviousGeneration(Setting variant, Cluster cluster) {
+    void restartedJavaMemberReplacesPreviousGeneration(NetworkVariant variant, InteropCluster cluster) {
         RustPeer rust = cluster.rust(new PeerOptions("rust", variant));
         JavaPeer witness = cluster.java(new PeerOptions("witness", variant).seedNode(rust));
         JavaPeer former =
                 cluster.java(new PeerOptions("java", variant).seedNode(rust).keyValue("life", "first"));
-        Cluster.awaitAllLive(rust, witness, former);
+        InteropCluster.awaitAllLive(rust, witness, former);
         former.set("old", "forgotten");
 
         former.kill();
@@ -88,11 +88,11 @@ class FailureTest {
 
     @ParameterizedTest
     @EnumSource
-    void gracefulLeaveOfJavaMemberReachesAllMembers(Setting variant, Cluster cluster) {
+    void gracefulLeaveOfJavaMemberReachesAllMembers(NetworkVariant variant, InteropCluster cluster) {
         JavaPeer stays = cluster.java(new PeerOptions("stays", variant));
         RustPeer rust = cluster.rust(new PeerOptions("rust", variant).seedNode(stays));
         JavaPeer leaves = cluster.java(new PeerOptions("leaves", variant).seedNode(stays));
-        Cluster.awaitAllLive(stays, rust, leaves);
+        InteropCluster.awaitAllLive(stays, rust, leaves);
         rust.subscribe("gossip:");
 
         leaves.leave();
@@ -102,21 +102,21 @@ class FailureTest {
                 .isEqualTo("leaving"));
         assertThat(rust.events()).containsExactly(List.of("leaves", "state", "leaving"));
         assertSeenDead(leaves.identity(), stays, rust);
-        Cluster.awaitAllLive(stays, rust);
+        InteropCluster.awaitAllLive(stays, rust);
     }
 
-    private static void assertSeenDead(NodeIdentity victim, Peer... survivors) {
-        for (Peer survivor : survivors) {
+    private static void assertSeenDead(NodeIdentity victim, RunningMember... survivors) {
+        for (RunningMember survivor : survivors) {
             Await.until(() -> assertThat(survivor.view().dead())
                     .as("dead to %s", survivor)
                     .contains(victim));
         }
     }
 
-    private static void assertSucceeded(Peer former, Peer successor, Peer... witnesses) {
-        for (Peer witness : witnesses) {
+    private static void assertSucceeded(RunningMember former, RunningMember successor, RunningMember... witnesses) {
+        for (RunningMember witness : witnesses) {
             Await.until(() -> {
-                View view = witness.view();
+                ObservedCluster view = witness.view();
                 assertThat(view.live())
                         .as("live to %s", witness)
                         .contains(successor.identity())

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class FakeMember implements AutoCloseable {
     private static final long BEAT_MILLIS = 30;
 
-    private final Stranger socket;
+    private final RawGossipSocket socket;
     private final NodeIdentity identity;
     private final GossipAddress target;
     private final ScheduledExecutorService beats = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -27,8 +27,8 @@ final class FakeMember implements AutoCloseable {
     private long heartbeat;
 
     /** Starts a fake member and waits until {@code peer} considers it live. */
-    static FakeMember liveAt(Peer peer, Setting variant) {
-        FakeMember fake = new FakeMember(new Stranger(variant), peer.address());
+    static FakeMember liveAt(RunningMember peer, NetworkVariant variant) {
+        FakeMember fake = new FakeMember(new RawGossipSocket(variant), peer.address());
         Future<?> beating = fake.beats.scheduleAtFixedRate(fake::beat, 0, BEAT_MILLIS, TimeUnit.MILLISECONDS);
         Await.until(() -> {
             assertThat(beating).as("the fake member still beats").isNotDone();
@@ -37,7 +37,7 @@ final class FakeMember implements AutoCloseable {
         return fake;
     }
 
-    private FakeMember(Stranger socket, GossipAddress target) {
+    private FakeMember(RawGossipSocket socket, GossipAddress target) {
         this.socket = socket;
         this.identity = new NodeIdentity("fake", 1, socket.address());
         this.target = target;
@@ -48,7 +48,7 @@ final class FakeMember implements AutoCloseable {
     }
 
     /** Returns the socket from which it sends. */
-    Stranger socket() {
+    RawGossipSocket socket() {
         return socket;
     }
 

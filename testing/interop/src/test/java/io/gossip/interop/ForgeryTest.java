@@ -39,14 +39,15 @@ class ForgeryTest {
         "LIVE_MEMBER,       9223372036854775808,  V1_IPV6",
         "LIVE_MEMBER,       18446744073709551615, V0_IPV4",
     })
-    void aForgedHeartbeatDoesNotSilenceARustMember(Forger forger, String jump, Setting variant, Cluster cluster) {
+    void aForgedHeartbeatDoesNotSilenceARustMember(
+            Forger forger, String jump, NetworkVariant variant, InteropCluster cluster) {
         JavaPeer java = cluster.java(steady("j1", variant));
         RustPeer rust = cluster.rust(steady("r1", variant).seedNode(java));
         JavaPeer javaWitness = cluster.java(steady("j2", variant).seedNode(java));
         RustPeer rustWitness = cluster.rust(steady("r2", variant).seedNode(java));
-        Peer[] honest = {java, rust, javaWitness, rustWitness};
-        Cluster.awaitAllLive(honest);
-        Stranger socket = socketOf(forger, java, variant, cluster);
+        RunningMember[] honest = {java, rust, javaWitness, rustWitness};
+        InteropCluster.awaitAllLive(honest);
+        RawGossipSocket socket = socketOf(forger, java, variant, cluster);
 
         long current = java.view().of(rust.identity()).heartbeat();
         long value = Long.parseUnsignedLong(jump);
@@ -58,20 +59,20 @@ class ForgeryTest {
 
     @ParameterizedTest
     @EnumSource(names = {"V0_IPV4", "V1_IPV6"})
-    void ignoresForgedDeltaFromUnverifiedSender(Setting variant, Cluster cluster) {
+    void ignoresForgedDeltaFromUnverifiedSender(NetworkVariant variant, InteropCluster cluster) {
         JavaPeer java = cluster.java(steady("j1", variant));
         RustPeer rust = cluster.rust(steady("r1", variant).seedNode(java).keyValue("own", "true"));
         RustPeer rustWitness = cluster.rust(steady("r2", variant).seedNode(java));
-        Peer[] honest = {java, rust, rustWitness};
-        Cluster.awaitAllLive(honest);
-        Stranger outsider = socketOf(Forger.UNVERIFIED_SENDER, java, variant, cluster);
+        RunningMember[] honest = {java, rust, rustWitness};
+        InteropCluster.awaitAllLive(honest);
+        RawGossipSocket outsider = socketOf(Forger.UNVERIFIED_SENDER, java, variant, cluster);
 
         outsider.ack(java.address(), resetOf(rust.identity()));
         Await.until(() -> assertThat(java.stats().nodeDeltasIgnored()).isPositive());
 
         assertStayLive(java, honest);
-        for (Peer reader : honest) {
-            View.NodeState known = reader.view().of(rust.identity());
+        for (RunningMember reader : honest) {
+            ObservedCluster.NodeState known = reader.view().of(rust.identity());
             assertThat(known.entries()).as("at %s", reader).containsOnlyKeys("own");
             assertThat(known.maxVersion()).isEqualTo(1);
             assertThat(known.lastGcVersion()).isZero();
@@ -80,11 +81,11 @@ class ForgeryTest {
 
     @ParameterizedTest
     @EnumSource(names = {"V0_IPV4", "V1_IPV6"})
-    void forgedDeltaFromLiveMemberDoesNotReachStateOwner(Setting variant, Cluster cluster) {
+    void forgedDeltaFromLiveMemberDoesNotReachStateOwner(NetworkVariant variant, InteropCluster cluster) {
         JavaPeer java = cluster.java(steady("j1", variant));
         RustPeer rust = cluster.rust(steady("r1", variant).seedNode(java).keyValue("own", "true"));
-        Cluster.awaitAllLive(java, rust);
-        Stranger member = socketOf(Forger.LIVE_MEMBER, java, variant, cluster);
+        InteropCluster.awaitAllLive(java, rust);
+        RawGossipSocket member = socketOf(Forger.LIVE_MEMBER, java, variant, cluster);
 
         Await.until(() -> {
             // Repeated, because a member is live after one direct heartbeat but trusted about others only after two.
@@ -93,20 +94,21 @@ class ForgeryTest {
         });
 
         assertStayLive(java, java, rust);
-        View.NodeState known = rust.view().of(rust.identity());
+        ObservedCluster.NodeState known = rust.view().of(rust.identity());
         assertThat(known.entries()).containsOnlyKeys("own");
         assertThat(known.maxVersion()).isEqualTo(1);
         assertThat(rust.view().valueOf(rust.identity(), "own")).isEqualTo("true");
     }
 
-    private static PeerOptions steady(String nodeId, Setting variant) {
+    private static PeerOptions steady(String nodeId, NetworkVariant variant) {
         return new PeerOptions(nodeId, variant).phiThreshold(12);
     }
 
-    private static Stranger socketOf(Forger forger, Peer listener, Setting variant, Cluster cluster) {
+    private static RawGossipSocket socketOf(
+            Forger forger, RunningMember listener, NetworkVariant variant, InteropCluster cluster) {
         return switch (forger) {
             case UNVERIFIED_SENDER -> {
-                Stranger outsider = new Stranger(variant);
+                RawGossipSocket outsider = new RawGossipSocket(variant);
                 cluster.onClose(outsider::close);
                 yield outsider;
             }
@@ -124,11 +126,11 @@ class ForgeryTest {
         return new NodeDelta(victim, gcVersion, 0, List.of(forged), forged.version());
     }
 
-    private static void assertStayLive(JavaPeer clock, Peer... honest) {
-        List<NodeIdentity> all = Stream.of(honest).map(Peer::identity).toList();
+    private static void assertStayLive(JavaPeer clock, RunningMember... honest) {
+        List<NodeIdentity> all = Stream.of(honest).map(RunningMember::identity).toList();
         long end = clock.stats().rounds() + WATCHED_ROUNDS;
         while (clock.stats().rounds() < end) {
-            for (Peer peer : honest) {
+            for (RunningMember peer : honest) {
                 assertThat(peer.view().live()).as("live to %s", peer).containsAll(all);
             }
         }

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** A Java member in its own Vert.x instance. */
-final class JavaPeer implements Peer {
+final class JavaPeer implements RunningMember {
     private static final long TIMEOUT_SECONDS = 120;
 
     private final Vertx vertx;
@@ -88,15 +88,15 @@ final class JavaPeer implements Peer {
     }
 
     @Override
-    public View view() {
-        return View.of(await(node.snapshot()));
+    public ObservedCluster view() {
+        return ObservedCluster.of(await(node.snapshot()));
     }
 
     @Override
-    public Fingerprint fingerprintOf(NodeIdentity member) {
+    public StateFingerprint fingerprintOf(NodeIdentity member) {
         return await(node.withState(state -> state.node(member)))
-                .map(Fingerprint::of)
-                .orElse(Fingerprint.NONE);
+                .map(StateFingerprint::of)
+                .orElse(StateFingerprint.NONE);
     }
 
     @Override

@@ -20,12 +20,12 @@ class KeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void replicatesWritesAndDeletesInBothDirections(Setting variant, Cluster cluster) {
-        Peer java = cluster.java(new PeerOptions("java", variant));
-        Peer rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
+    void replicatesWritesAndDeletesInBothDirections(NetworkVariant variant, InteropCluster cluster) {
+        RunningMember java = cluster.java(new PeerOptions("java", variant));
+        RunningMember rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
 
-        for (Peer writer : List.of(java, rust)) {
-            Peer reader = writer == java ? rust : java;
+        for (RunningMember writer : List.of(java, rust)) {
+            RunningMember reader = writer == java ? rust : java;
             writer.set("key", "first");
             Await.until(() -> assertValue(reader, writer, "key", "first"));
             writer.set("key", "second");
@@ -43,22 +43,22 @@ class KeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void keysWithTtlAreVisibleUntilTheyExpire(Setting variant, Cluster cluster) {
+    void keysWithTtlAreVisibleUntilTheyExpire(NetworkVariant variant, InteropCluster cluster) {
         Duration grace = Duration.ofSeconds(5); // long enough to observe them on a busy machine
-        Peer java = cluster.java(new PeerOptions("java", variant).tombstoneGrace(grace));
-        Peer rust = cluster.rust(
+        RunningMember java = cluster.java(new PeerOptions("java", variant).tombstoneGrace(grace));
+        RunningMember rust = cluster.rust(
                 new PeerOptions("rust", variant).tombstoneGrace(grace).seedNode(java));
-        Cluster.awaitAllLive(java, rust);
+        InteropCluster.awaitAllLive(java, rust);
 
-        for (Peer writer : List.of(java, rust)) {
+        for (RunningMember writer : List.of(java, rust)) {
             writer.set("marked", "later");
             writer.setWithTtl("short", "lived");
             writer.deleteAfterTtl("marked");
             writer.set("plain", "stays");
         }
 
-        for (Peer writer : List.of(java, rust)) {
-            for (Peer reader : List.of(java, rust)) {
+        for (RunningMember writer : List.of(java, rust)) {
+            for (RunningMember reader : List.of(java, rust)) {
                 Await.until(() -> {
                     assertStatus(reader, writer, "short", EntryStatus.DELETE_AFTER_TTL);
                     assertStatus(reader, writer, "marked", EntryStatus.DELETE_AFTER_TTL);
@@ -67,8 +67,8 @@ class KeysTest {
                 });
             }
         }
-        for (Peer writer : List.of(java, rust)) {
-            for (Peer reader : List.of(java, rust)) {
+        for (RunningMember writer : List.of(java, rust)) {
+            for (RunningMember reader : List.of(java, rust)) {
                 Await.until(() -> assertThat(reader.view().of(writer.identity()).entries())
                         .as("%s at %s", writer, reader)
                         .containsOnlyKeys("plain"));
@@ -78,17 +78,17 @@ class KeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void anyTextArrivesUnchanged(Setting variant, Cluster cluster) {
-        Peer java = cluster.java(new PeerOptions("java", variant));
-        Peer rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
+    void anyTextArrivesUnchanged(NetworkVariant variant, InteropCluster cluster) {
+        RunningMember java = cluster.java(new PeerOptions("java", variant));
+        RunningMember rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
 
-        for (Peer writer : List.of(java, rust)) {
-            Peer reader = writer == java ? rust : java;
+        for (RunningMember writer : List.of(java, rust)) {
+            RunningMember reader = writer == java ? rust : java;
             TEXTS.forEach(writer::set);
 
             Await.until(() -> assertThat(reader.fingerprintOf(writer.identity()))
                     .isEqualTo(writer.fingerprintOf(writer.identity())));
-            View view = reader.view();
+            ObservedCluster view = reader.view();
             TEXTS.forEach((key, value) ->
                     assertThat(view.valueOf(writer.identity(), key)).isEqualTo(value));
         }
@@ -96,23 +96,23 @@ class KeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void twoMegabytesOfKeysGoBothWays(Setting variant, Cluster cluster) {
-        Peer java = cluster.java(new PeerOptions("java", variant));
+    void twoMegabytesOfKeysGoBothWays(NetworkVariant variant, InteropCluster cluster) {
+        RunningMember java = cluster.java(new PeerOptions("java", variant));
         // Seed nodes that do not know each other stay separate if both late members reach the same one first.
-        Peer rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
+        RunningMember rust = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
         java.fill("k", 1_000, 2_000);
         rust.fill("k", 1_000, 2_000);
-        Peer lateJava = cluster.java(
+        RunningMember lateJava = cluster.java(
                 new PeerOptions("late-java", variant).seedNode(java).seedNode(rust));
-        Peer lateRust = cluster.rust(
+        RunningMember lateRust = cluster.rust(
                 new PeerOptions("late-rust", variant).seedNode(java).seedNode(rust));
 
-        for (Peer writer : List.of(java, rust)) {
-            Fingerprint written = writer.fingerprintOf(writer.identity());
+        for (RunningMember writer : List.of(java, rust)) {
+            StateFingerprint written = writer.fingerprintOf(writer.identity());
             assertThat(written.keys())
                     .as("including the capability keys of a Java member")
                     .isEqualTo(writer == java ? 1_002 : 1_000);
-            for (Peer reader : List.of(java, rust, lateJava, lateRust)) {
+            for (RunningMember reader : List.of(java, rust, lateJava, lateRust)) {
                 Await.until(
                         Duration.ofSeconds(40),
                         () -> assertThat(reader.fingerprintOf(writer.identity()))
@@ -136,13 +136,13 @@ class KeysTest {
         return texts;
     }
 
-    private static void assertValue(Peer reader, Peer writer, String key, String value) {
+    private static void assertValue(RunningMember reader, RunningMember writer, String key, String value) {
         assertThat(reader.view().valueOf(writer.identity(), key))
                 .as("%s of %s at %s", key, writer, reader)
                 .isEqualTo(value);
     }
 
-    private static void assertStatus(Peer reader, Peer writer, String key, EntryStatus status) {
+    private static void assertStatus(RunningMember reader, RunningMember writer, String key, EntryStatus status) {
         assertThat(Objects.requireNonNull(reader.view().entryOf(writer.identity(), key), key)
                         .status())
                 .as("%s of %s at %s", key, writer, reader)

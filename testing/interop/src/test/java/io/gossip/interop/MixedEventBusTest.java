@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class MixedEventBusTest {
     private static final long TIMEOUT_SECONDS = 120;
 
-    private static Vertx join(Cluster cluster, String name, Peer seedNode) {
+    private static Vertx join(InteropCluster cluster, String name, RunningMember seedNode) {
         GossipNodeOptions options = new GossipNodeOptions()
                 .setNodeId(name)
                 .setClusterId("interop")
@@ -55,10 +55,10 @@ class MixedEventBusTest {
     }
 
     @Test
-    void theEventBusWorksThroughRustMembersAndWithoutThem(Cluster cluster) {
-        RustPeer first = cluster.rust(new PeerOptions("r1", Setting.V0_IPV4));
-        RustPeer second = cluster.rust(new PeerOptions("r2", Setting.V0_IPV4).seedNode(first));
-        Cluster.awaitAllLive(first, second);
+    void theEventBusWorksThroughRustMembersAndWithoutThem(InteropCluster cluster) {
+        RustPeer first = cluster.rust(new PeerOptions("r1", NetworkVariant.V0_IPV4));
+        RustPeer second = cluster.rust(new PeerOptions("r2", NetworkVariant.V0_IPV4).seedNode(first));
+        InteropCluster.awaitAllLive(first, second);
         Vertx one = join(cluster, "one", first);
         Vertx other = join(cluster, "other", second);
         listen(one, "one");

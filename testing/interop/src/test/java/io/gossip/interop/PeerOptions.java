@@ -33,13 +33,13 @@ final class PeerOptions {
     boolean virtualTime;
     long replyLimitBytes = 1024 * 1024; // Java members only
 
-    PeerOptions(String nodeId, Setting variant) {
+    PeerOptions(String nodeId, NetworkVariant variant) {
         this.nodeId = nodeId;
         this.host = variant.host;
         this.protocol = variant.protocol;
     }
 
-    PeerOptions seedNode(Peer peer) {
+    PeerOptions seedNode(RunningMember peer) {
         seedNodes.add(peer.address().toString());
         return this;
     }
@@ -86,7 +86,7 @@ final class PeerOptions {
     }
 
     /** Reuses the port of a member that has stopped. */
-    PeerOptions inPlaceOf(Peer peer) {
+    PeerOptions inPlaceOf(RunningMember peer) {
         port = peer.address().port();
         return this;
     }

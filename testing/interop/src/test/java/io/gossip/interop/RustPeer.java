@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A member that runs the published chitchat crate in a separate process. */
-final class RustPeer implements Peer {
+final class RustPeer implements RunningMember {
     private static final int PORTS_TRIED = 5;
 
     private final NodeIdentity identity;
@@ -89,13 +89,13 @@ final class RustPeer implements Peer {
     }
 
     @Override
-    public View view() {
-        return RustAnswers.view(ask("view"));
+    public ObservedCluster view() {
+        return RustResponses.view(ask("view"));
     }
 
     @Override
-    public Fingerprint fingerprintOf(NodeIdentity member) {
-        return RustAnswers.fingerprint(ask("summary"), member);
+    public StateFingerprint fingerprintOf(NodeIdentity member) {
+        return RustResponses.fingerprint(ask("summary"), member);
     }
 
     /** Returns whether the gossip task is still running. A panic ends the task but not the process. */
@@ -116,9 +116,9 @@ final class RustPeer implements Peer {
     /** Returns the events since the last call, each as the node id, the key without its prefix, and the value. */
     List<List<String>> events() {
         JsonArray events = ask("events").getJsonArray("events");
-        return RustAnswers.objects(events)
+        return RustResponses.objects(events)
                 .map(event -> List.of(
-                        RustAnswers.identity(event.getJsonObject("node")).nodeId(),
+                        RustResponses.identity(event.getJsonObject("node")).nodeId(),
                         event.getString("key"),
                         event.getString("value")))
                 .toList();

@@ -21,13 +21,13 @@ class ScriptTest {
 
     @ParameterizedTest(name = "random seed {0}")
     @MethodSource("randomSeeds")
-    void rustJavaAndMixedClustersReachSameStates(long randomSeed, Cluster cluster) {
+    void rustJavaAndMixedClustersReachSameStates(long randomSeed, InteropCluster cluster) {
         try {
             List<Script.Action> script = Script.of(randomSeed);
-            List<Map<String, View.NodeState>> expected =
+            List<Map<String, ObservedCluster.NodeState>> expected =
                     new ScriptedCluster(Composition.ALL_RUST, randomSeed, cluster).perform(script);
             for (Composition composition : List.of(Composition.ALL_JAVA, Composition.MIXED)) {
-                List<Map<String, View.NodeState>> actual =
+                List<Map<String, ObservedCluster.NodeState>> actual =
                         new ScriptedCluster(composition, randomSeed, cluster).perform(script);
                 for (int i = 0; i < expected.size(); i++) {
                     assertThat(actual.get(i))

@@ -41,15 +41,15 @@ final class ScriptedCluster {
     private static final double LOSS = 0.1;
 
     private final Composition composition;
-    private final Cluster cluster;
+    private final InteropCluster cluster;
     private final Random random;
     private final VirtualMember[] members = new VirtualMember[Script.MEMBERS]; // null while dead
     private final int[] generations = new int[Script.MEMBERS];
-    private final Deque<Letter> inFlight = new ArrayDeque<>();
-    private final List<Map<String, View.NodeState>> snapshots = new ArrayList<>();
+    private final Deque<GossipPacket> inFlight = new ArrayDeque<>();
+    private final List<Map<String, ObservedCluster.NodeState>> snapshots = new ArrayList<>();
     private Set<Integer> side = Set.of();
 
-    ScriptedCluster(Composition composition, long randomSeed, Cluster cluster) {
+    ScriptedCluster(Composition composition, long randomSeed, InteropCluster cluster) {
         this.composition = composition;
         this.random = new Random(randomSeed);
         this.cluster = cluster;
@@ -60,7 +60,7 @@ final class ScriptedCluster {
 
     private void start(int member) {
         generations[member]++;
-        PeerOptions options = new PeerOptions("m" + member, Setting.V0_IPV4)
+        PeerOptions options = new PeerOptions("m" + member, NetworkVariant.V0_IPV4)
                 .port(FIRST_PORT + member)
                 .generation(generations[member])
                 .protocol(member % 2 == 0 ? ProtocolVersion.V0 : ProtocolVersion.V1)
@@ -83,7 +83,7 @@ final class ScriptedCluster {
      * Runs the script. Returns, for each checkpoint, every member's copy of every state, without heartbeats and without
      * the states of superseded generations.
      */
-    List<Map<String, View.NodeState>> perform(List<Script.Action> script) {
+    List<Map<String, ObservedCluster.NodeState>> perform(List<Script.Action> script) {
         for (int i = 0; i < script.size(); i++) {
             try {
                 perform(script.get(i));
@@ -117,7 +117,7 @@ final class ScriptedCluster {
         }
     }
 
-    private static void perform(Script.Write write, Member member) {
+    private static void perform(Script.Write write, InteropMember member) {
         switch (write.kind()) {
             case SET -> member.set(write.key(), write.value());
             case SET_WITH_TTL -> member.setWithTtl(write.key(), write.value());
@@ -132,7 +132,7 @@ final class ScriptedCluster {
         }
         for (int delivered = 0; !inFlight.isEmpty(); delivered++) {
             assertThat(delivered).as("datagrams in a round").isLessThan(MAX_DATAGRAMS_PER_ROUND);
-            Letter packet = inFlight.remove();
+            GossipPacket packet = inFlight.remove();
             int from = packet.from().port() - FIRST_PORT;
             int to = packet.to().port() - FIRST_PORT;
             boolean arrives = side.contains(from) == side.contains(to) && members[to] != null;
@@ -169,15 +169,15 @@ final class ScriptedCluster {
         }
     }
 
-    private Map<String, View.NodeState> agreedSnapshot() {
-        Map<NodeIdentity, View> views = new HashMap<>();
+    private Map<String, ObservedCluster.NodeState> agreedSnapshot() {
+        Map<NodeIdentity, ObservedCluster> views = new HashMap<>();
         running().forEach(member -> views.put(member.identity(), member.view()));
-        Map<String, View.NodeState> states = new TreeMap<>();
+        Map<String, ObservedCluster.NodeState> states = new TreeMap<>();
         views.forEach((reader, view) -> {
             assertThat(view.live()).as("live to %s", reader).isEqualTo(views.keySet());
             view.members().forEach((member, known) -> {
                 if (isLatest(member)) {
-                    View.NodeState owner =
+                    ObservedCluster.NodeState owner =
                             views.containsKey(member) ? views.get(member).of(member) : known;
                     assertThat(known.withoutHeartbeat())
                             .as("%s to %s", member, reader)
@@ -185,7 +185,7 @@ final class ScriptedCluster {
                 }
                 states.put(
                         member + " to " + reader,
-                        isLatest(member) ? known.withoutHeartbeat() : new View.NodeState(0, 0, 0, Map.of()));
+                        isLatest(member) ? known.withoutHeartbeat() : new ObservedCluster.NodeState(0, 0, 0, Map.of()));
             });
         });
         return states;

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class VirtualJava implements VirtualMember {
     private final Gossiper gossiper;
     private final Duration interval;
-    private final List<Letter> outbox = new ArrayList<>();
+    private final List<GossipPacket> outbox = new ArrayList<>();
     private Duration now = Duration.ZERO;
     private Duration nextRound = Duration.ZERO;
 
@@ -58,13 +58,13 @@ final class VirtualJava implements VirtualMember {
     }
 
     @Override
-    public List<Letter> receive(Letter packet) {
+    public List<GossipPacket> receive(GossipPacket packet) {
         perform(new Input.Received(packet.datagram(), packet.from()));
         return drain();
     }
 
     @Override
-    public List<Letter> advance(Duration step, int times) {
+    public List<GossipPacket> advance(Duration step, int times) {
         for (int i = 0; i < times; i++) {
             now = now.plus(step);
             runRoundIfDue();
@@ -82,13 +82,13 @@ final class VirtualJava implements VirtualMember {
     private void perform(Input input) {
         for (Effect effect : gossiper.handle(input, now.toNanos())) {
             if (effect instanceof Effect.Send send) {
-                outbox.add(new Letter(address(), send.target(), send.datagram()));
+                outbox.add(new GossipPacket(address(), send.target(), send.datagram()));
             }
         }
     }
 
-    private List<Letter> drain() {
-        List<Letter> packets = List.copyOf(outbox);
+    private List<GossipPacket> drain() {
+        List<GossipPacket> packets = List.copyOf(outbox);
         outbox.clear();
         return packets;
     }
@@ -99,9 +99,9 @@ final class VirtualJava implements VirtualMember {
     }
 
     @Override
-    public View view() {
-        View[] view = new View[1];
-        access(state -> view[0] = View.of(state.snapshot()));
+    public ObservedCluster view() {
+        ObservedCluster[] view = new ObservedCluster[1];
+        access(state -> view[0] = ObservedCluster.of(state.snapshot()));
         return view[0];
     }
 

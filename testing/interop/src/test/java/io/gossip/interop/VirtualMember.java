@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 
 /** A member whose clock and network are controlled by the test. It is deterministic apart from its random numbers. */
-interface VirtualMember extends Member {
+interface VirtualMember extends InteropMember {
     /** Delivers a datagram, and returns the datagrams that the member sends in response. */
-    List<Letter> receive(Letter packet);
+    List<GossipPacket> receive(GossipPacket packet);
 
     /**
      * Advances the clock, and returns the datagrams that the member sends meanwhile.
@@ -15,5 +15,5 @@ interface VirtualMember extends Member {
      * @param step the duration of one step, at most one gossip interval
      * @param times the number of steps
      */
-    List<Letter> advance(Duration step, int times);
+    List<GossipPacket> advance(Duration step, int times);
 }

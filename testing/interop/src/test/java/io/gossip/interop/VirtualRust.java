@@ -25,7 +25,7 @@ final class VirtualRust implements VirtualMember {
     }
 
     @Override
-    public List<Letter> receive(Letter packet) {
+    public List<GossipPacket> receive(GossipPacket packet) {
         return sent(new JsonObject()
                 .put("cmd", "receive")
                 .put("from", packet.from().toString())
@@ -33,16 +33,16 @@ final class VirtualRust implements VirtualMember {
     }
 
     @Override
-    public List<Letter> advance(Duration step, int times) {
+    public List<GossipPacket> advance(Duration step, int times) {
         return sent(new JsonObject()
                 .put("cmd", "advance")
                 .put("ms", step.toMillis())
                 .put("times", times));
     }
 
-    private List<Letter> sent(JsonObject command) {
-        return RustAnswers.objects(peer.ask(command).getJsonArray("sent"))
-                .map(sent -> new Letter(
+    private List<GossipPacket> sent(JsonObject command) {
+        return RustResponses.objects(peer.ask(command).getJsonArray("sent"))
+                .map(sent -> new GossipPacket(
                         address(), GossipAddress.parse(sent.getString("to")), HEX.parseHex(sent.getString("hex"))))
                 .toList();
     }
@@ -53,7 +53,7 @@ final class VirtualRust implements VirtualMember {
     }
 
     @Override
-    public View view() {
+    public ObservedCluster view() {
         return peer.view();
     }
 

@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Marks tests that need a {@link Cluster}. They are skipped on machines without a Rust toolchain. */
+/** Marks tests that need a {@link InteropCluster}. They are skipped on machines without a Rust toolchain. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(ClusterExtension.class)

@@ -21,34 +21,38 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to one event loop.
  */
-public final class ConnectionServer implements Connection.Listener {
+public final class ConnectionServer implements FrameConnection.Listener {
     private final Vertx vertx;
-    private final Sockets sockets;
-    private final Supplier<Limits> limits;
+    private final StreamProvider sockets;
+    private final Supplier<MessagingLimits> limits;
     private final Supplier<Frame.Hello> ownHello;
     private final Listener listener;
-    private final Set<Connection> all = new HashSet<>();
-    private final Map<PeerId, Connection> byPeer = new HashMap<>();
+    private final Set<FrameConnection> all = new HashSet<>();
+    private final Map<PeerId, FrameConnection> byPeer = new HashMap<>();
 
     /** Receives the events of a server, on its event loop. */
     public interface Listener {
         /** Returns the reason to reject a peer that has sent its hello, or null to accept it. */
         @Nullable
-        String rejectionReason(Connection connection);
+        String rejectionReason(FrameConnection connection);
 
         /** Called when a connection has been accepted. */
-        void accepted(Connection connection);
+        void accepted(FrameConnection connection);
 
         /** Called for each data or ack frame. */
-        void received(Connection connection, Frame frame);
+        void received(FrameConnection connection, Frame frame);
 
         /** Called when a connection that sent a hello has closed, including one that was replaced. */
-        void disconnected(Connection connection);
+        void disconnected(FrameConnection connection);
     }
 
     /** Creates a server that is not yet listening. */
     public ConnectionServer(
-            Vertx vertx, Sockets sockets, Supplier<Limits> limits, Supplier<Frame.Hello> ownHello, Listener listener) {
+            Vertx vertx,
+            StreamProvider sockets,
+            Supplier<MessagingLimits> limits,
+            Supplier<Frame.Hello> ownHello,
+            Listener listener) {
         this.vertx = vertx;
         this.sockets = sockets;
         this.limits = limits;
@@ -62,7 +66,7 @@ public final class ConnectionServer implements Connection.Listener {
     }
 
     /** Returns a live view of the accepted connections, by peer. */
-    public Map<PeerId, Connection> connections() {
+    public Map<PeerId, FrameConnection> connections() {
         return byPeer;
     }
 
@@ -91,11 +95,11 @@ public final class ConnectionServer implements Connection.Listener {
             socket.close();
             return;
         }
-        all.add(new Connection(vertx, socket, limits, this));
+        all.add(new FrameConnection(vertx, socket, limits, this));
     }
 
     @Override
-    public void helloReceived(Connection connection) {
+    public void helloReceived(FrameConnection connection) {
         String rejectionReason = listener.rejectionReason(connection);
         Frame.Hello own = ownHello.get();
         if (rejectionReason == null
@@ -105,7 +109,7 @@ public final class ConnectionServer implements Connection.Listener {
         if (connection.closeIfRejected(rejectionReason)) {
             return;
         }
-        Connection previous = byPeer.put(connection.peer(), connection);
+        FrameConnection previous = byPeer.put(connection.peer(), connection);
         if (previous != null) {
             previous.close("a newer connection of the same member took its place");
         }
@@ -113,17 +117,17 @@ public final class ConnectionServer implements Connection.Listener {
     }
 
     @Override
-    public void received(Connection connection, Frame frame) {
+    public void received(FrameConnection connection, Frame frame) {
         if (byPeer.get(connection.peer()) == connection) {
             listener.received(connection, frame);
         }
     }
 
     @Override
-    public void writable(Connection connection) {}
+    public void writable(FrameConnection connection) {}
 
     @Override
-    public void closed(Connection connection, String reason) {
+    public void closed(FrameConnection connection, String reason) {
         all.remove(connection);
         if (connection.hasHello()) {
             byPeer.remove(connection.peer(), connection);

@@ -2,7 +2,7 @@
 package io.gossip.messaging.internal.incoming;
 
 import io.gossip.messaging.frame.Frame;
-import io.gossip.messaging.internal.connection.Limits;
+import io.gossip.messaging.internal.connection.MessagingLimits;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.streams.ReadStream;
@@ -29,7 +29,7 @@ final class IncomingStream<T> implements ReadStream<T> {
     private final Deque<Frame.Data> buffered = new ArrayDeque<>();
     private final Consumer<Frame.Data> onDelivered;
     private final Runnable onDrained;
-    private final Supplier<Limits> limits;
+    private final Supplier<MessagingLimits> limits;
     private final Function<Frame.Data, T> converter;
     private final IntConsumer depthListener;
     private @Nullable Handler<T> handler;
@@ -52,7 +52,7 @@ final class IncomingStream<T> implements ReadStream<T> {
      */
     IncomingStream(
             Context context,
-            Supplier<Limits> limits,
+            Supplier<MessagingLimits> limits,
             Function<Frame.Data, T> converter,
             IntConsumer depthListener,
             Consumer<Frame.Data> onDelivered,
@@ -109,7 +109,7 @@ final class IncomingStream<T> implements ReadStream<T> {
         depthListener.accept(1);
         depth = buffered.size();
         bytes += message.payload().length();
-        Limits now = limits.get();
+        MessagingLimits now = limits.get();
         full |= buffered.size() >= now.maxIncomingMessages() || bytes >= now.maxIncomingBytes();
         deliver();
     }

@@ -23,7 +23,7 @@ public final class PeerDirectory {
     /** The directory without peers. */
     public static final PeerDirectory EMPTY = new PeerDirectory();
 
-    private final Map<PeerId, Contact> live = new LinkedHashMap<>();
+    private final Map<PeerId, AdvertisedPeer> live = new LinkedHashMap<>();
     private final Map<PeerId, MemberState> known = new HashMap<>(); // keyed with run 0, which stands for any session
     private final Map<PeerId, Long> runs = new HashMap<>();
     private final Map<String, PeerId> liveByNodeId = new HashMap<>();
@@ -45,7 +45,7 @@ public final class PeerDirectory {
         }
         directory.receivers = directory.live.values().stream()
                 .filter(peer -> !peer.advertisement().isProxy())
-                .map(Contact::id)
+                .map(AdvertisedPeer::id)
                 .collect(Collectors.toUnmodifiableSet());
         return directory;
     }
@@ -57,7 +57,7 @@ public final class PeerDirectory {
         member.value(Advertisement.KEY).flatMap(Advertisement::parse).ifPresent(advertisement -> {
             runs.put(anyRun, advertisement.run());
             if (member.isLive()) {
-                Contact peer = new Contact(member.identity(), advertisement, http(member));
+                AdvertisedPeer peer = new AdvertisedPeer(member.identity(), advertisement, http(member));
                 live.put(peer.id(), peer);
                 liveByNodeId.put(peer.id().nodeId(), peer.id());
                 advertisedAddresses.add(advertisement.address());
@@ -74,7 +74,7 @@ public final class PeerDirectory {
     }
 
     /** Returns all live peers, including proxies. The caller must not modify the map. */
-    public Map<PeerId, Contact> live() {
+    public Map<PeerId, AdvertisedPeer> live() {
         return live;
     }
 
@@ -108,7 +108,7 @@ public final class PeerDirectory {
 
     /** Returns the largest payload that a peer accepts, in bytes. */
     public int maxPayloadBytes(PeerId peer) {
-        Contact known = live.get(peer);
+        AdvertisedPeer known = live.get(peer);
         return known == null ? Advertisement.UNLIMITED : known.advertisement().maxPayloadBytes();
     }
 
