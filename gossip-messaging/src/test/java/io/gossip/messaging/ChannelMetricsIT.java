@@ -35,7 +35,7 @@ class ChannelMetricsIT {
         Future<Void> direct = a.direct("b", Buffer.buffer("to b"));
         Future<Delivery> broadcast = a.broadcast(Buffer.buffer("to all"));
         Waiting.until(
-                () -> received.getOrDefault(ChannelMetrics.INCOMING, 0L) == 2, () -> "nobody reads yet: " + received);
+                () -> received.getOrDefault(ChannelMetrics.INCOMING, 0L) == 2, () -> "channel depths: " + received);
         assertThat(sent).containsOnly(Map.entry(ChannelMetrics.DIRECT, 1L), Map.entry(ChannelMetrics.BROADCAST, 1L));
 
         b.incoming().handler(message -> {});

@@ -51,10 +51,12 @@ class DeadPeerRecoveryIT {
         Waiting.result(Future.join(sent));
         Waiting.result(a.direct("b", Buffer.buffer("1500")));
 
-        assertThat(confirmedInAbsence).as("the rest had to come again").isLessThan(1_600);
+        assertThat(confirmedInAbsence).as("the rest was retransmitted").isLessThan(1_600);
         assertThat(RawFrameClient.id(a, "b")).as("the same run").isEqualTo(before);
         assertThat(deliveredToB).containsExactlyElementsOf(numbers(1_501));
         assertThat(deliveredToA).containsExactlyElementsOf(numbers(100));
-        assertThat(Waiting.result(b.statistics()).repeated()).as("told apart").isPositive();
+        assertThat(Waiting.result(b.statistics()).repeated())
+                .as("duplicates detected")
+                .isPositive();
     }
 }

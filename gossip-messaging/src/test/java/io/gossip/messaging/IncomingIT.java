@@ -41,7 +41,7 @@ class IncomingIT {
             delivered.add(message.payload().toString());
         });
 
-        Waiting.until(() -> !delivered.isEmpty(), () -> "nothing heard");
+        Waiting.until(() -> !delivered.isEmpty(), () -> "nothing delivered");
         assertThat(Waiting.result(b.statistics()).incoming()).isEqualTo(99);
         assertThat(delivered).containsExactly("0");
     }
@@ -65,7 +65,7 @@ class IncomingIT {
 
         Waiting.until(
                 () -> Waiting.result(b.statistics()).incoming() == 99,
-                () -> "heard " + delivered.size() + " while paused");
+                () -> "delivered " + delivered.size() + " while paused");
         assertThat(delivered).containsExactly("0");
     }
 

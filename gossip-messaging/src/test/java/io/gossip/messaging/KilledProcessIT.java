@@ -49,7 +49,7 @@ class KilledProcessIT {
                 if (i == COUNT / 2) {
                     Waiting.until(
                             () -> former.delivered().size() > 100,
-                            () -> former.delivered().size() + " heard");
+                            () -> former.delivered().size() + " delivered");
                     former.kill();
                 }
             }
@@ -57,7 +57,7 @@ class KilledProcessIT {
                 PeerId latterId = awaitVictim(a, formerId);
                 direct.forEach(Waiting::result);
                 broadcasts.forEach(Waiting::result);
-                Waiting.until(() -> toVictim.stream().allMatch(Future::isComplete), () -> "some wait for ever");
+                Waiting.until(() -> toVictim.stream().allMatch(Future::isComplete), () -> "some sends never complete");
                 List<Future<?>> again = new ArrayList<>();
                 for (int i = 0; i < 1_000; i++) {
                     again.add(a.direct("victim", Buffer.buffer("again" + i)));

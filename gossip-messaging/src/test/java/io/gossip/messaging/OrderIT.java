@@ -81,7 +81,7 @@ class OrderIT {
 
         Waiting.result(a.close());
         MessageNode again = Waiting.result(MessageNode.join(cluster.vertx, "a", MessagingCluster.options()));
-        Waiting.until(() -> again.peers().current().size() == 1, () -> "nobody there");
+        Waiting.until(() -> again.peers().current().size() == 1, () -> "no peer found");
         for (int i = 5; i < 12; i++) {
             Waiting.result(again.direct("b", Buffer.buffer("" + i)));
         }
@@ -152,7 +152,7 @@ class OrderIT {
             a.broadcast(Buffer.buffer("" + i));
         }
 
-        Waiting.until(() -> delivered.size() >= 500, () -> delivered.size() + " heard");
+        Waiting.until(() -> delivered.size() >= 500, () -> delivered.size() + " delivered");
         Waiting.until(() -> Waiting.result(a.statistics()).resent() >= 3 * 16, () -> "" + a.statistics());
         Waiting.result(a.direct("c", Buffer.buffer("500"))); // arrives after all earlier retransmissions
         assertThat(delivered).containsExactlyElementsOf(numbers(0, 501));
@@ -178,7 +178,7 @@ class OrderIT {
 
         Waiting.result(sent.get(4_999));
 
-        Waiting.until(() -> sent.stream().allMatch(Future::isComplete), () -> "some wait for ever");
+        Waiting.until(() -> sent.stream().allMatch(Future::isComplete), () -> "some sends never complete");
         assertThat(sent)
                 .filteredOn(Future::failed)
                 .extracting(Future::cause)

@@ -102,7 +102,7 @@ class ProtocolViolationIT {
         second.awaitHello();
         second.write(whole);
 
-        Waiting.until(() -> !delivered.isEmpty(), () -> "nothing heard");
+        Waiting.until(() -> !delivered.isEmpty(), () -> "nothing delivered");
         assertThat(delivered).containsExactly("0123456789");
     }
 
@@ -133,7 +133,7 @@ class ProtocolViolationIT {
             }
         });
 
-        Waiting.until(() -> !delivered.isEmpty(), () -> "nothing heard");
+        Waiting.until(() -> !delivered.isEmpty(), () -> "nothing delivered");
     }
 
     @Test
@@ -141,11 +141,11 @@ class ProtocolViolationIT {
         MessageNode a = cluster.start("a");
         cluster.start("b");
         cluster.awaitPeers(1);
-        RawFrameClient stranger = new RawFrameClient(cluster.vertx, RawFrameClient.port(a, "b"));
+        RawFrameClient client = new RawFrameClient(cluster.vertx, RawFrameClient.port(a, "b"));
 
-        stranger.write(Buffer.buffer().appendInt(5_000));
+        client.write(Buffer.buffer().appendInt(5_000));
 
-        assertThat(stranger.awaitClose()).contains("at most 4096 are allowed");
+        assertThat(client.awaitClose()).contains("at most 4096 are allowed");
     }
 
     @Test

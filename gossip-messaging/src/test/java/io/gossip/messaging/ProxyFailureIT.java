@@ -65,7 +65,7 @@ class ProxyFailureIT {
                 a.broadcast(payload(i));
             }
 
-            Waiting.until(() -> delivered.size() >= count, () -> delivered.size() + " heard");
+            Waiting.until(() -> delivered.size() >= count, () -> delivered.size() + " delivered");
         }
         assertThat(delivered).containsExactlyElementsOf(numbers(count));
         Waiting.until(() -> proxy.statistics().connectionsCut() > 0, () -> "" + proxy.statistics());

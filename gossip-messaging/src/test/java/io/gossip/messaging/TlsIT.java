@@ -151,7 +151,7 @@ class TlsIT {
         cluster.awaitPeers(2);
 
         Future<Void> tooEarly = c.direct("a", Buffer.buffer("from c"));
-        Future<Void> toStranger = a.direct("c", Buffer.buffer("for c"));
+        Future<Void> toUntrusted = a.direct("c", Buffer.buffer("for c"));
         Waiting.result(b.direct("a", Buffer.buffer("from b")));
         Waiting.result(a.direct("b", Buffer.buffer("for b")));
         assertThat(delivered).containsExactly("from b");
@@ -159,7 +159,7 @@ class TlsIT {
         Waiting.result(a.update(new MessageNodeOptions(
                 new GossipOptions(), MessagingCluster.options().setTls(trusting(ofA, ofC)))));
         Waiting.result(tooEarly);
-        Waiting.result(toStranger);
+        Waiting.result(toUntrusted);
         Future<Void> tooLate = b.direct("a", Buffer.buffer("again from b"));
         Waiting.result(c.direct("a", Buffer.buffer("again from c")));
         cluster.stop("a");

@@ -63,7 +63,7 @@ class UnclosedHandleIT {
                     System.gc();
                     return logged.size() == 2;
                 },
-                () -> "said: " + logged);
+                () -> "logged: " + logged);
 
         assertThat(logged)
                 .anySatisfy(line -> assertThat(line).contains("message node a was garbage-collected without close()"))

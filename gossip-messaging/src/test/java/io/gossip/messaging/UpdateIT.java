@@ -154,7 +154,7 @@ class UpdateIT {
         assertThat(advertisement(service)).isEqualTo(advertisement);
         ConfigurationUpdate same =
                 Waiting.result(node.update(new MessageNodeOptions(gossip, MessagingCluster.options())));
-        assertThat(same.applied()).as("what is in force is what was").isEmpty();
+        assertThat(same.applied()).as("the options are unchanged").isEmpty();
         Waiting.result(node.close());
     }
 
@@ -200,7 +200,7 @@ class UpdateIT {
                 .containsExactly("gossip.initialKeyValues", "messaging.resendDelayMillis");
         assertThat(Waiting.failure(refused)).hasMessage("not blue").hasNoSuppressedExceptions();
         assertThat(Waiting.result(last).applied())
-                .as("what is in force is what the first left")
+                .as("the first update is still in effect")
                 .isEmpty();
         assertThat(verticle.contexts)
                 .hasSize(3)

@@ -32,7 +32,7 @@ final class LineProcess implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         drain("stdout", process.inputReader(StandardCharsets.UTF_8), lines::add);
-        drain("stderr", process.errorReader(StandardCharsets.UTF_8), this::remember);
+        drain("stderr", process.errorReader(StandardCharsets.UTF_8), this::recordError);
     }
 
     /** Sends a line and returns the next line of output. */
@@ -104,7 +104,7 @@ final class LineProcess implements AutoCloseable {
         thread.start();
     }
 
-    private void remember(String line) {
+    private void recordError(String line) {
         synchronized (lastErrors) {
             lastErrors.add(line);
             if (lastErrors.size() > SHOWN_LINES) {

@@ -42,11 +42,11 @@ record ObservedCluster(Set<NodeIdentity> live, Set<NodeIdentity> dead, Map<NodeI
     record NodeState(long heartbeat, long maxVersion, long lastGcVersion, Map<String, KeyMutation> entries) {
         NodeState {
             for (String reserved : List.of(ReservedKeys.CAN, ReservedKeys.PROTOCOL)) {
-                KeyMutation told = entries.get(reserved);
-                if (told == null) {
+                KeyMutation reservedEntry = entries.get(reserved);
+                if (reservedEntry == null) {
                     continue;
                 }
-                long own = told.version();
+                long own = reservedEntry.version();
                 maxVersion = without(own, maxVersion);
                 lastGcVersion = without(own, lastGcVersion);
                 Map<String, KeyMutation> others = new HashMap<>();
