@@ -171,8 +171,8 @@ final class EndpointDeployment<E extends MessagingEndpoint> {
             if (vertx.deploymentIDs().contains(deploymentId)) {
                 LOG.log(
                         Level.WARNING,
-                        () -> "The " + name
-                                + " was garbage-collected without close() and is still running. Keep a reference to it, and close it.");
+                        () -> "The " + name + " was garbage-collected without close() and is still running."
+                                + " Keep a reference to it, and close it.");
             }
         }
     }

@@ -268,7 +268,8 @@ public final class MessageNode {
                         LOG.log(
                                 Level.WARNING,
                                 () -> left
-                                        + " messages were still unacknowledged when the node closed, and may be lost. Raise closeTimeout to wait longer.");
+                                        + " messages were still unacknowledged when the node closed, and may be lost."
+                                        + " Raise closeTimeout to wait longer.");
                     }
                 })
                 .eventually(deployment::close)

@@ -169,8 +169,8 @@ final class NodeEndpoint extends MessagingEndpoint implements PeerWatch {
                                 sender.giveUp(
                                         dead,
                                         Reason.PEER_GONE,
-                                        dead
-                                                + " did not acknowledge the message and stayed dead for longer than deadPeerTimeout; the message may have been delivered");
+                                        dead + " did not acknowledge the message and stayed dead for longer"
+                                                + " than deadPeerTimeout;" + " the message may have been delivered");
                             }));
             return;
         }
@@ -182,8 +182,8 @@ final class NodeEndpoint extends MessagingEndpoint implements PeerWatch {
             sender.giveUp(
                     peer,
                     Reason.PEER_GONE,
-                    peer
-                            + " left or restarted before it acknowledged the message; the message may have been delivered");
+                    peer + " left or restarted before it acknowledged the message;"
+                            + " the message may have been delivered");
         }
     }
 

@@ -116,7 +116,8 @@ final class ReliableSender implements SendPath.MessageSource {
                     dropped -> new DeliveryException(
                             Reason.DROPPED,
                             "The message was dropped from the full queue for " + receiver
-                                    + " (policy DROP_OLDEST). Send more slowly, or raise maxUnconfirmedMessages or maxUnconfirmedBytes."));
+                                    + " (policy DROP_OLDEST). Send more slowly, or raise"
+                                    + " maxUnconfirmedMessages or maxUnconfirmedBytes."));
         } else if (!queue.hasCapacityFor(bytes)) {
             counters.increment(CounterType.REFUSED);
             message.giveUp(
@@ -124,7 +125,8 @@ final class ReliableSender implements SendPath.MessageSource {
                     new DeliveryException(
                             Reason.QUEUE_FULL,
                             "The queue for " + receiver + " is full with " + queue.size()
-                                    + " unacknowledged messages. Retry later, or raise maxUnconfirmedMessages or maxUnconfirmedBytes."));
+                                    + " unacknowledged messages. Retry later, or raise"
+                                    + " maxUnconfirmedMessages or maxUnconfirmedBytes."));
             return false;
         }
         queue.add(message);

@@ -198,8 +198,8 @@ final class SendOperations {
         if (peer == null || !endpoint.directory().receivers().contains(peer)) {
             throw new DeliveryException(
                     Reason.NO_SUCH_PEER,
-                    "Cannot send to '" + nodeId
-                            + "': no other live member with that node id accepts messages. Check the node id, or wait until it appears in peers().");
+                    "Cannot send to '" + nodeId + "': no other live member with that node id accepts messages."
+                            + " Check the node id, or wait until it appears in peers().");
         }
         return peer;
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Provides each test with an empty {@link InteropCluster} and closes it afterwards. Builds the Rust program once per run. */
+/** Gives each test an empty {@link InteropCluster}, and closes it. Builds the Rust program once per run. */
 final class ClusterExtension implements ExecutionCondition, ParameterResolver {
     private static final Namespace NAMESPACE = Namespace.create(ClusterExtension.class);
     private static final String NO_CARGO = "The interop tests are SKIPPED: there is no cargo on this machine.";

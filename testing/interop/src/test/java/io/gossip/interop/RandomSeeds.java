@@ -22,7 +22,8 @@ final class RandomSeeds {
 
     /** Returns the command that repeats a run. */
     static String replay(Class<?> test, long randomSeed) {
-        return "replay with: mvn -Pquick,interop -pl testing/interop -am verify -Dsurefire.failIfNoSpecifiedTests=false -Dtest="
-                + test.getSimpleName() + " -Dgossip.randomSeed=" + randomSeed;
+        return "replay with: mvn -Pquick,interop -pl testing/interop -am verify"
+                + " -Dsurefire.failIfNoSpecifiedTests=false -Dtest=" + test.getSimpleName() + " -Dgossip.randomSeed="
+                + randomSeed;
     }
 }
