@@ -48,11 +48,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** All commands with what they have in common: how they are parsed, and one line and an exit status for what fails. */
+/**
+ * Builds the tree of commands, with their shared argument parsing and error handling. Every failure is reported as one
+ * line on standard error and an exit status.
+ */
 public final class CommandTree {
     private CommandTree() {}
 
-    /** {@return the program, ready to execute} */
+    /** {@return the root command, ready to execute} */
     public static CommandLine create(Streams streams) {
         CommandLine root = new CommandLine(new GossipCommand(streams));
         Stream.of(
@@ -79,26 +82,27 @@ public final class CommandTree {
                         new HelpCommand())
                 .forEach(root::addSubcommand);
         return Converters.register(root)
-                // A value may begin with @; nobody asked for files of arguments.
+                // A value may start with @, so argument files are disabled.
                 .setExpandAtFiles(false)
                 .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))
                 .setOut(writer(streams.out()))
                 .setErr(writer(streams.err()))
                 .setExecutionStrategy(CommandTree::runLast)
-                .setParameterExceptionHandler((e, args) -> refuse(streams, e, List.of(args)))
-                .setExecutionExceptionHandler((e, line, result) -> failed(streams, e));
+                .setParameterExceptionHandler((e, args) -> reportUsageError(streams, e, List.of(args)))
+                .setExecutionExceptionHandler((e, line, result) -> reportFailure(streams, e));
     }
 
     private static int runLast(ParseResult result) {
         if (result.hasSubcommand() && !result.matchedOptions().isEmpty()) {
             String command = result.subcommand().commandSpec().name();
             throw new ParameterException(
-                    result.commandSpec().commandLine(), "options stand behind the command: gossip " + command + " ...");
+                    result.commandSpec().commandLine(),
+                    "options must follow the command, as in 'gossip " + command + " [OPTIONS]'");
         }
         return new CommandLine.RunLast().execute(result);
     }
 
-    private static int refuse(Streams streams, ParameterException e, List<String> arguments) {
+    private static int reportUsageError(Streams streams, ParameterException e, List<String> arguments) {
         CommandSpec command = e.getCommandLine().getCommandSpec();
         List<String> mistakes = LenientArgumentParser.errors(e, arguments, typed -> option(typed, command));
         if (command.userObject() instanceof ConfigCommand && !mistakes.isEmpty()) {
@@ -106,19 +110,19 @@ public final class CommandTree {
             return ExitCode.USAGE;
         }
         String problem = mistakes.isEmpty()
-                ? Failures.oneLine(e.getMessage()).replaceFirst("\\.$", "") + meant(e, command)
+                ? Failures.oneLine(e.getMessage()).replaceFirst("\\.$", "") + suggestion(e, command)
                 : String.valueOf(new ConfigException(mistakes).getMessage());
-        return complain(streams, ExitCode.USAGE, problem + " (see " + command.qualifiedName() + " --help)");
+        return report(streams, ExitCode.USAGE, problem + " (see " + command.qualifiedName() + " --help)");
     }
 
-    /** Guesses what an unknown option or command was to be. */
-    private static String meant(ParameterException e, CommandSpec command) {
+    /** Returns a suggestion for a mistyped option or command, or an empty string. */
+    private static String suggestion(ParameterException e, CommandSpec command) {
         if (e instanceof UnmatchedArgumentException unmatched) {
             String typed = unmatched.getUnmatched().get(0);
             return unmatched.isUnknownOption() ? option(typed, command) : command(typed, command);
         }
-        boolean isHelpForNone = e.getArgSpec() == null && e.getValue() != null;
-        return isHelpForNone ? command(e.getValue(), command) : "";
+        boolean isHelpForUnknownCommand = e.getArgSpec() == null && e.getValue() != null;
+        return isHelpForUnknownCommand ? command(e.getValue(), command) : "";
     }
 
     private static String option(String typed, CommandSpec command) {
@@ -138,16 +142,16 @@ public final class CommandTree {
         return NameSuggester.of(typed, names).map(name -> ", did you mean '" + name + "'?");
     }
 
-    private static int failed(Streams streams, Exception e) {
+    private static int reportFailure(Streams streams, Exception e) {
         if (e instanceof RunException) {
-            return complain(streams, ExitCode.SOFTWARE, Failures.reason(e));
+            return report(streams, ExitCode.SOFTWARE, Failures.reason(e));
         }
         System.getLogger(CommandTree.class.getName()).log(System.Logger.Level.DEBUG, "unexpected failure", e);
-        return complain(
+        return report(
                 streams, ExitCode.SOFTWARE, "unexpected " + e.getClass().getSimpleName() + ": " + Failures.reason(e));
     }
 
-    private static int complain(Streams streams, int status, String line) {
+    private static int report(Streams streams, int status, String line) {
         streams.remark(line);
         return status;
     }

@@ -16,25 +16,30 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Plain {@code gossip}: the same as {@code gossip node}, or with {@code --demo} as {@code gossip demo}. */
+/**
+ * The root command. Without a subcommand it acts as {@code gossip node}, or with {@code --demo} as {@code gossip demo}.
+ */
 @Command(
         name = "gossip",
-        description = "Cluster membership and shared state by gossip. Without a command: run one member.",
+        description = "Cluster membership and shared state over gossip. Without a command, runs one member,"
+                + " like 'gossip node'.",
         mixinStandardHelpOptions = true,
         versionProvider = GossipCommand.Version.class,
         sortOptions = false,
         commandListHeading = "%nCommands:%n",
         footer = {
             "",
-            "Logging goes to standard error; GOSSIP_LOG=error|warn|info|debug|trace, also LOGGER=LEVEL and json, with commas.",
-            "Exit status: 0 stopped cleanly, 1 could not start or run, 2 wrong usage."
+            "Logs go to standard error. GOSSIP_LOG is a comma-separated list of a level (off, error,"
+                    + " warn, info, debug or trace), LOGGER=LEVEL pairs, and 'json'.",
+            "Exit status: 0 success or graceful shutdown, 1 failure, 2 usage error.",
+            "Run 'gossip help COMMAND' for the options of a command."
         })
 public final class GossipCommand implements Callable<Integer> {
 
     @Mixin
     public ConfigFlags flags = new ConfigFlags();
 
-    @Option(names = "--demo", description = "the same as the command demo")
+    @Option(names = "--demo", description = "Same as 'gossip demo'.")
     boolean demo;
 
     @Spec
@@ -51,18 +56,18 @@ public final class GossipCommand implements Callable<Integer> {
     public Integer call() {
         CommandSpec self = Objects.requireNonNull(spec);
         if (self.commandLine().getParseResult().originalArgs().isEmpty()) {
-            streams.remark("running one member, as 'gossip node' does; 'gossip help' lists what else there is");
+            streams.remark("no command given, so running 'gossip node'. Run 'gossip help' to list the commands");
         }
         if (!demo) {
             return NodeCommand.run(flags, self.commandLine(), streams);
         }
         if (self.commandLine().getParseResult().matchedOptions().size() > 1) {
-            throw new ParameterException(self.commandLine(), "--demo takes no further options");
+            throw new ParameterException(self.commandLine(), "--demo cannot be combined with other options");
         }
         return new DemoCommand(streams).call();
     }
 
-    /** The version of the jar. */
+    /** Reads the version from the manifest of the jar. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {

@@ -7,13 +7,13 @@ import io.gossip.cli.console.Streams;
 import io.gossip.cli.log.LogConfigurator;
 import picocli.CommandLine.ExitCode;
 
-/** Starts the command line. */
+/** The entry point of the {@code gossip} program. */
 public final class Main {
     private Main() {}
 
     /**
-     * Runs one command and ends the process with its exit status: 0 done or stopped, 1 could not start or run, 2 wrong
-     * usage.
+     * Runs one command and exits with its status: 0 for success or a graceful shutdown, 1 for a failure, 2 for a usage
+     * error.
      *
      * @param args the command and its options
      */

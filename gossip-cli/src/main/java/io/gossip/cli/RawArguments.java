@@ -8,25 +8,26 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Gives back the arguments as they were typed. The JVM reads them in the character set of the locale, and in the locale
- * {@code C} loses every byte that is not ASCII; Linux still has the bytes, which are taken for UTF-8.
+ * Recovers non-ASCII command-line arguments. The JVM decodes arguments with the charset of the locale, so in the
+ * {@code C} locale it loses every non-ASCII byte. Linux still has the original bytes, which this class decodes as
+ * UTF-8.
  */
 final class RawArguments {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
 
     private RawArguments() {}
 
-    /** {@return the arguments, recovered if there is something to recover and a way to do so} */
+    /** {@return the recovered arguments, or {@code args} if they are all ASCII or cannot be recovered} */
     static String[] recover(String[] args) {
         return Arrays.stream(args).allMatch(RawArguments::isAscii) ? args : recover(args, commandLine());
     }
 
     /**
-     * Takes the last arguments of a command line.
+     * Extracts the program's arguments from the end of the process's command line.
      *
-     * @param args as the JVM gave them
-     * @param commandLine arguments of the whole process, each ended by a zero byte
-     * @return the recovered ones, or {@code args} if the two do not belong together
+     * @param args the arguments as decoded by the JVM
+     * @param commandLine all arguments of the process, each terminated by a zero byte
+     * @return the recovered arguments, or {@code args} if they do not match the command line
      */
     static String[] recover(String[] args, byte[] commandLine) {
         String[] all = new String(commandLine, StandardCharsets.UTF_8).split("\0", -1);

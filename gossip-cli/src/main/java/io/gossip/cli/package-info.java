@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The program {@code gossip}: its commands, and how the arguments get to them. */
+/** The entry point and the command tree of the {@code gossip} program. */
 @NullMarked
 package io.gossip.cli;
 

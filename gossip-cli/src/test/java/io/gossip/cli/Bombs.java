@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Small datagrams that make a decoder build much: streams that expand to a little less than some round limit. */
+/** Small datagrams whose compressed streams expand to just below a power-of-two limit. */
 final class Bombs {
     private static final int MAX_DATAGRAM_BYTES = 65_507;
     private static final int MAX_BLOCK_BYTES = 65_535;
@@ -20,7 +20,7 @@ final class Bombs {
 
     private Bombs() {}
 
-    /** {@return bombs of each kind for limits of 1 to 16 MiB, as far as they can be packed into a datagram} */
+    /** {@return bombs of each kind for limits of 1 to 16 MiB, truncated to fit in a datagram} */
     static List<byte[]> all(String clusterId) {
         byte[] cluster = string(clusterId);
         List<byte[]> bombs = new ArrayList<>();
@@ -45,8 +45,8 @@ final class Bombs {
         return bytes.toByteArray();
     }
 
-    /** A block stream of as many items as stay below both the content limit and the room in the datagram. */
-    private static byte[] stream(int limit, int room, byte[] first, IntFunction<byte[]> items) {
+    /** Builds a block stream with as many items as fit in both the content limit and the datagram. */
+    private static byte[] stream(int limit, int capacity, byte[] first, IntFunction<byte[]> items) {
         ByteBuffer content = ByteBuffer.allocate(limit);
         content.put(first);
         byte[] item = items.apply(1);
@@ -64,7 +64,7 @@ final class Bombs {
         while (packed < content.position()) {
             int to = lastEnd(ends, packed, Math.min(content.position(), packed + MAX_BLOCK_BYTES));
             byte[] block = Zstd.compress(Arrays.copyOfRange(content.array(), packed, to), 12);
-            if (stream.size() + 3 + block.length + 1 > room) {
+            if (stream.size() + 3 + block.length + 1 > capacity) {
                 break;
             }
             stream.write(1);
@@ -77,7 +77,7 @@ final class Bombs {
         return stream.toByteArray();
     }
 
-    /** Whole items only, so that a stream which had to be cut short is well formed. */
+    /** Finds the last item boundary, so that a truncated stream is still well-formed. */
     private static int lastEnd(List<Integer> ends, int from, int atMost) {
         int found = Collections.binarySearch(ends, atMost);
         int last = ends.get(found >= 0 ? found : -found - 2);
@@ -107,7 +107,10 @@ final class Bombs {
                 .array();
     }
 
-    /** One letter outside Latin-1 makes Java store each of the 60,000 in two bytes. */
+    /**
+     * Builds a value with one character outside Latin-1, which makes Java store all 60,000 characters in two bytes
+     * each.
+     */
     private static byte[] longValue(int version) {
         return keyValue(string("k"), string("\u0100" + "a".repeat(60_000)), version);
     }

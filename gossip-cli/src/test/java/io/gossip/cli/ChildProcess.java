@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The packaged program in a JVM of its own. Everything waits at most {@value #MAX_WAIT_SECONDS} seconds. */
+/** The packaged program, running in a child JVM. Every wait times out after {@value #MAX_WAIT_SECONDS} seconds. */
 public final class ChildProcess implements AutoCloseable {
     public static final int MAX_WAIT_SECONDS = 120;
 
@@ -57,11 +57,11 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** For who wants to deal with the process's streams. */
+    /** Returns a process builder, for tests that handle the process's streams themselves. */
     static ProcessBuilder builder(List<String> jvmOptions, Map<String, String> environment, String... args) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // Where the program was started before, its classes are at hand; without the file the JVM goes on silently.
+        // The class archive speeds up the start. The JVM silently ignores a missing archive.
         command.add("-XX:SharedArchiveFile=" + ClassArchive.file());
         command.add("-Xlog:cds*=off");
         command.addAll(jvmOptions);
@@ -74,7 +74,7 @@ public final class ChildProcess implements AutoCloseable {
         return builder;
     }
 
-    /** Runs the program to its end with some input. */
+    /** Runs the program to completion with the given standard input. */
     static Run run(String input, String... args) {
         try (ChildProcess child = start(args)) {
             child.write(input);
@@ -83,7 +83,7 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** Waits for a line of standard output that the pattern finds, and returns its first group. */
+    /** Waits for a line of standard output that contains the pattern, and returns the first group. */
     String awaitOut(String pattern) {
         Pattern wanted = Pattern.compile(pattern);
         for (String line = next(); !line.equals(END); line = next()) {
@@ -118,7 +118,7 @@ public final class ChildProcess implements AutoCloseable {
         assertThat(kill.waitFor(MAX_WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
-    /** Waits for the end and returns the exit status. */
+    /** Waits for the process to exit, and returns its exit status. */
     int status() {
         try {
             assertThat(process.waitFor(MAX_WAIT_SECONDS, TimeUnit.SECONDS))
@@ -131,8 +131,8 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * {@return all of standard error, to be called when the process has ended; without what Vert.x says, with a stack trace,
-     * when a busy machine gives the process no time}
+     * Returns all of standard error, without the blocked-thread warnings that Vert.x logs on a busy machine. Call this
+     * after the process has exited.
      */
     String err() {
         process.destroy();
@@ -140,7 +140,7 @@ public final class ChildProcess implements AutoCloseable {
         return STALL.matcher(errSoFar()).replaceAll("");
     }
 
-    /** Waits until a text stands in standard error. */
+    /** Waits until standard error contains the text. */
     void awaitErr(String wanted) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
         while (!errSoFar().contains(wanted)) {
@@ -185,7 +185,7 @@ public final class ChildProcess implements AutoCloseable {
         try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
             reader.lines().forEach(outLines::add);
         } catch (IOException | UncheckedIOException e) {
-            // The process is gone, and its output with it.
+            // The process has exited and closed its output.
         }
         outLines.add(END);
     }
@@ -205,7 +205,7 @@ public final class ChildProcess implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // The process is gone; what it said before counts.
+            // The process has exited. Its output so far is kept.
         }
     }
 

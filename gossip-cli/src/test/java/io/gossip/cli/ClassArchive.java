@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** The classes that a member loads, as the JVM laid them out: the hundred starts of these tests take half as long with it. */
+/**
+ * A class data sharing archive of the classes that a member loads. It halves the start time of the roughly one hundred
+ * child JVMs in these tests.
+ */
 final class ClassArchive {
     private static final Path FILE = make();
 
@@ -19,13 +22,13 @@ final class ClassArchive {
         return Objects.requireNonNull(System.getProperty("gossip.jar"), "-Dgossip.jar is not set");
     }
 
-    /** {@return the file; it is missing where it could not be made, and nobody needs it then} */
+    /** {@return the archive, which is optional and does not exist if it could not be created} */
     static Path file() {
         return FILE;
     }
 
     private static Path make() {
-        // Test JVMs run side by side, so each has its own file.
+        // Test JVMs run in parallel, so each has its own file.
         Path file = Path.of(jar() + "-tests-" + ProcessHandle.current().pid() + ".jsa");
         file.toFile().deleteOnExit();
         try {
@@ -43,7 +46,7 @@ final class ClassArchive {
                             "--listen-addr=127.0.0.1:0"))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            member.getInputStream().read(); // it says where it is as soon as it is up
+            member.getInputStream().read(); // the member prints its addresses once it has started
             member.destroy();
             if (!member.waitFor(ChildProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
                 member.destroyForcibly();

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class CommandTreeTest {
     @ParameterizedTest
     @CsvSource({"--help, --listen-addr", "-h, --listen_addr", "--version, gossip", "-V, gossip"})
-    void answersOnStandardOutput(String option, String expected) {
+    void printsHelpAndVersionOnStandardOutput(String option, String expected) {
         Run run = Run.of(option);
 
         assertThat(run.status()).isZero();
@@ -35,7 +35,7 @@ final class CommandTreeTest {
     }
 
     @Test
-    void helpAloneIsThatOfTheProgram() {
+    void helpWithoutArgumentPrintsRootHelp() {
         assertThat(Run.of("help")).isEqualTo(Run.of("--help"));
     }
 
@@ -53,7 +53,7 @@ final class CommandTreeTest {
                 "help membres; ', did you mean ''members''? (see gossip --help)'",
                 "qwertyuiop; 'secret, group, singletons, identity, doctor, generate-completion, help (see gossip --help)'"
             })
-    void aMistakePointsToTheHelpThatHelps(String arguments, String end) {
+    void usageErrorPointsToHelpOfCommand(String arguments, String end) {
         Run run = Run.of(arguments.split(" "));
 
         assertThat(run.status()).isEqualTo(2);

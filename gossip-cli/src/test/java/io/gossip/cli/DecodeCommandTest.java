@@ -29,13 +29,13 @@ final class DecodeCommandTest {
     Path directory;
 
     @Test
-    void decodesTheHexGiven() throws IOException {
+    void decodesHexArgument() throws IOException {
         assertIsTheDatagram(Run.of("decode", "--hex", HEX));
         assertIsTheDatagram(Run.of("decode", "--hex=53 B0 00\n03"));
     }
 
     @Test
-    void showsOfVersion2WhatNeedsNoState() {
+    void decodesStatelessPartsOfV2Digest() {
         Run run = Run.of("decode", "--hex", "53b00201 01 00 01 40 02 46300498 01 0300 00");
 
         assertThat(run.out()).containsIgnoringWhitespaces("""
@@ -71,7 +71,7 @@ final class DecodeCommandTest {
                 "\\x53\\xb0\\x00\\x03",
                 "53\u00a0b0 00\u2009 03"
             })
-    void readsHexAsOtherProgramsWriteIt(String text) throws IOException {
+    void acceptsCommonHexNotations(String text) throws IOException {
         assertIsTheDatagram(Run.of("decode", "--hex", text));
         assertIsTheDatagram(Run.of(text.getBytes(UTF_8), "decode", "--hex"));
         assertIsTheDatagram(Run.of(("\uFEFF" + text).getBytes(UTF_8), "decode", "--hex"));
@@ -83,20 +83,20 @@ final class DecodeCommandTest {
     }
 
     @Test
-    void recognisesHexThatIsTakenForBytes() {
+    void suggestsHexOptionForHexInput() {
         assertThat(Run.of(HEX.getBytes(US_ASCII), "decode").err())
                 .startsWith("BAD_MAGIC at offset 0: ")
-                .endsWith("; this is text in hex: add --hex\n");
+                .endsWith("; the input looks like hexadecimal text, so add --hex\n");
         assertThat(Run.of(new byte[] {1, 2, 3, 4}, "decode").err()).doesNotContain("--hex");
     }
 
     @Test
-    void recognisesWhatIsSealed() {
+    void recognisesEncryptedDatagram() {
         assertThat(Run.of(new byte[] {0x5e, (byte) 0xa1, 0, 0}, "decode").err()).contains("is encrypted");
     }
 
     @Test
-    void saysWhatIsMalformed() {
+    void reportsMalformedDatagram() {
         Run run = Run.of("decode", "--hex", "");
 
         assertThat(run.status()).isEqualTo(1);
@@ -108,7 +108,7 @@ final class DecodeCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"5", "xy", "53b0\u00e9", "0x5", "5,3", "53.b0"})
-    void refusesWhatIsNotHex(String hex) {
+    void rejectsInvalidHexArgument(String hex) {
         Run run = Run.of("decode", "--hex", hex);
 
         assertThat(run.status()).isEqualTo(2);
@@ -116,12 +116,12 @@ final class DecodeCommandTest {
     }
 
     @Test
-    void refusesTextThatIsNotHex() {
+    void rejectsInvalidHexInput() {
         assertThat(Run.of("zz".getBytes(US_ASCII), "decode", "--hex").status()).isEqualTo(2);
     }
 
     @Test
-    void refusesSeveralSources() throws IOException {
+    void rejectsConflictingInputs() throws IOException {
         assertThat(Run.of("decode", "--hex", HEX, "--file", file(RAW)).status()).isEqualTo(2);
         assertThat(Run.of("decode", "--file", file(RAW), "-").status()).isEqualTo(2);
         assertThat(Run.of("decode", "--hex", HEX, "-").status()).isEqualTo(2);
@@ -130,7 +130,7 @@ final class DecodeCommandTest {
     }
 
     @Test
-    void saysWhichFileCannotBeRead() {
+    void reportsUnreadableFile() {
         String file = directory.resolve("absent").toString();
         Run run = Run.of("decode", "--file", file);
 
@@ -140,7 +140,7 @@ final class DecodeCommandTest {
     }
 
     @Test
-    void answersEachLineWithALine() throws JsonProcessingException {
+    void printsOneLinePerInputLine() throws JsonProcessingException {
         Run run = Run.of((HEX + "\n\r\n53\nno hex\n" + HEX).getBytes(US_ASCII), "decode", "--lines");
         List<String> lines = run.out().lines().toList();
 
@@ -157,7 +157,7 @@ final class DecodeCommandTest {
     }
 
     @Test
-    void answersNoLinesWithNothing() {
+    void printsNothingForEmptyInput() {
         assertThat(Run.of("decode", "--lines").out()).isEmpty();
     }
 

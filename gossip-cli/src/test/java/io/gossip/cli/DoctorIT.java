@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the doctor finds at real nodes, and that it finds nothing at healthy ones. */
+/** Runs the doctor against real members, both healthy and misconfigured. */
 @Timeout(600)
 final class DoctorIT {
     private final Vertx vertx = Vertx.vertx();
@@ -57,7 +57,7 @@ final class DoctorIT {
     }
 
     @Test
-    void notesWhoIsDead() {
+    void notesDeadMember() {
         LocalNode one = node("one");
         one.node.setPhiThreshold(8);
         one.start();
@@ -73,9 +73,9 @@ final class DoctorIT {
     @Test
     void findsAWrongAdvertiseAddress() {
         LocalNode one = node("one").start();
-        int nobody = FreePorts.next();
+        int closedPort = FreePorts.next();
         LocalNode two = node("two").seedNodes(one.gossipAddress());
-        two.node.setAdvertiseAddress("127.0.0.1:" + nobody);
+        two.node.setAdvertiseAddress("127.0.0.1:" + closedPort);
         two.start().awaitLive("one");
         LocalNode.await(
                 "HTTP of the other is known",
@@ -83,23 +83,23 @@ final class DoctorIT {
 
         assertFinds(
                 two.run("doctor"),
-                "problem: nobody listens at the advertised address 127.0.0.1:" + nobody,
+                "problem: nothing is listening at the advertised address 127.0.0.1:" + closedPort,
                 "--advertise-addr");
     }
 
     @Test
-    void findsUdpBlockedBeforeASeedNodeAtWhichTcpWorks() throws IOException {
+    void findsSeedNodeWithBlockedUdp() throws IOException {
         try (ServerSocket tcp = new ServerSocket(FreePorts.next(), 50, InetAddress.getLoopbackAddress());
-                DatagramSocket mute = new DatagramSocket(tcp.getLocalPort(), InetAddress.getLoopbackAddress())) {
+                DatagramSocket silentUdp = new DatagramSocket(tcp.getLocalPort(), InetAddress.getLoopbackAddress())) {
             String silent = "127.0.0.1:" + tcp.getLocalPort();
             LocalNode one = node("one").seedNodes(silent).start();
 
             assertFinds(
                     one.run("doctor", "--patience", "100ms"),
-                    "problem: seed node " + silent + " answers TCP but not UDP",
-                    "let UDP through",
-                    "problem: the node is alone");
-            assertThat(mute.isBound()).isTrue();
+                    "problem: seed node " + silent + " responds to TCP but not UDP",
+                    "allow UDP",
+                    "problem: the member is isolated");
+            assertThat(silentUdp.isBound()).isTrue();
         }
     }
 
@@ -132,8 +132,8 @@ final class DoctorIT {
         try (ServerSocket open = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
             assertThat(one.run("doctor").out()).as("with %s", open).startsWith("nothing is wrong");
         }
-        LocalNode.await(two.abort()); // without a life line it stays live
-        assertFinds(one.run("doctor"), "problem: the gossip port of two does not answer at " + two.listenAddress());
+        LocalNode.await(two.abort()); // without a life line, it is still listed as live
+        assertFinds(one.run("doctor"), "problem: the gossip port of two does not respond at " + two.listenAddress());
     }
 
     @Test
@@ -142,47 +142,47 @@ final class DoctorIT {
             LocalNode one =
                     node("one").seedNodes("127.0.0.1:" + tcp.getLocalPort()).start();
 
-            assertFinds(one.run("doctor"), "answers TCP but not UDP");
+            assertFinds(one.run("doctor"), "responds to TCP but not UDP");
         }
         LocalNode two = node("two").seedNodes("127.0.0.1:" + FreePorts.next()).start();
-        assertFinds(two.run("doctor"), "warning: seed node 127.0.0.1:", "does not answer", "start it");
+        assertFinds(two.run("doctor"), "warning: seed node 127.0.0.1:", "does not respond", "start it");
     }
 
     @Test
     void findsASeedNodeOfAnotherCluster() {
-        LocalNode stranger = node("stranger");
-        stranger.node.setClusterId("elsewhere");
-        stranger.start();
-        LocalNode one = node("one").seedNodes(stranger.gossipAddress()).start();
+        LocalNode foreign = node("stranger");
+        foreign.node.setClusterId("elsewhere");
+        foreign.start();
+        LocalNode one = node("one").seedNodes(foreign.gossipAddress()).start();
         LocalNode two = node("two").seedNodes(one.gossipAddress()).start();
         two.awaitLive("one");
         one.awaitLive("two");
 
         assertFinds(
                 one.run("doctor"),
-                "problem: seed node " + stranger.gossipAddress() + " belongs to another cluster than 'default-cluster'",
+                "problem: seed node " + foreign.gossipAddress() + " belongs to a cluster other than 'default-cluster'",
                 "--cluster-id");
-        assertThat(stranger.run("members", "--all").out()).hasLineCount(2); // and nobody was let in for being asked
+        assertThat(foreign.run("members", "--all").out()).hasLineCount(2); // the probe did not add a member
     }
 
     @Test
-    void findsThatALonelyNodeIsOfAnotherClusterThanItsSeedNode() {
-        LocalNode stranger = node("stranger");
-        stranger.node.setClusterId("elsewhere");
-        stranger.start();
-        LocalNode one = node("one").seedNodes(stranger.gossipAddress()).start();
-        one.awaitRefusal();
+    void findsIsolatedMemberWithWrongClusterId() {
+        LocalNode foreign = node("stranger");
+        foreign.node.setClusterId("elsewhere");
+        foreign.start();
+        LocalNode one = node("one").seedNodes(foreign.gossipAddress()).start();
+        one.awaitBadCluster();
 
-        assertFinds(one.run("doctor"), "belongs to another cluster than 'default-cluster'", "--cluster-id");
+        assertFinds(one.run("doctor"), "belongs to a cluster other than 'default-cluster'", "--cluster-id");
     }
 
     @Test
-    void doesNotMakeALonelyNodeReady() {
+    void doesNotMakeIsolatedMemberReady() {
         LocalNode one = node("one").seedNodes("127.0.0.1:" + FreePorts.next()).start();
 
-        assertFinds(one.run("doctor"), "warning: the node is not ready: no peer has answered yet");
+        assertFinds(one.run("doctor"), "warning: the member is not ready: no peer has answered yet");
         Run again = one.run("doctor");
-        assertFinds(again, "warning: the node is not ready: no peer has answered yet");
-        assertThat(again.out()).doesNotContain("advertised address"); // there, it did answer
+        assertFinds(again, "warning: the member is not ready: no peer has answered yet");
+        assertThat(again.out()).doesNotContain("advertised address"); // the advertised address did respond
     }
 }

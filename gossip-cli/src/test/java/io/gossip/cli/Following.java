@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** A command that goes on until it is interrupted, in a thread of its own. */
+/** A streaming command that runs on a background thread until it is closed. */
 final class Following implements AutoCloseable {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final Thread thread;
@@ -19,12 +19,12 @@ final class Following implements AutoCloseable {
         thread.start();
     }
 
-    /** Waits until a text was printed. */
+    /** Waits until the output contains the text. */
     void await(String text) {
         LocalNode.await("'" + text + "' in " + this, () -> toString().contains(text));
     }
 
-    /** Waits until the last line begins with a text. */
+    /** Waits until the last line starts with the text. */
     void awaitLast(String text) {
         LocalNode.await(
                 "last '" + text + "' in " + this,
@@ -33,7 +33,10 @@ final class Following implements AutoCloseable {
                         .startsWith(text));
     }
 
-    /** Does something again and again until a text was printed: nobody knows when a follower begins to follow. */
+    /**
+     * Repeats an action until the output contains the text, because the test cannot know when the command has
+     * subscribed.
+     */
     void awaitAfter(Runnable cause, String text) {
         LocalNode.await("'" + text + "' in " + this, () -> {
             cause.run();

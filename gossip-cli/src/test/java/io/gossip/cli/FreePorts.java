@@ -8,13 +8,13 @@ import java.net.ServerSocket;
 import java.util.Random;
 
 /**
- * Ports of the loopback at which nobody listens at the moment, below those that the system hands out by itself: nobody gets
- * one by chance before it is used.
+ * Finds unused loopback ports. They are below the ephemeral range, so the operating system does not assign them to
+ * another socket before the test uses them.
  */
 final class FreePorts {
     private FreePorts() {}
 
-    /** Free for TCP and UDP. */
+    /** Returns a port that is free for both TCP and UDP. */
     static int next() {
         Random random = new Random();
         for (int attempt = 0; attempt < 100; attempt++) {
@@ -25,7 +25,7 @@ final class FreePorts {
                     return port;
                 }
             } catch (IOException taken) {
-                // another one, then
+                // Try another port.
             }
         }
         throw new AssertionError("no free port");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What an operator sees of consistent data, and does about it: commands, HTTP, health and meters of real members. */
+/** Tests the commands, HTTP routes, health checks and meters for consistent data against real members. */
 @Timeout(600)
 final class GroupCommandIT {
     private final Vertx vertx = Vertx.vertx();
@@ -77,18 +77,18 @@ final class GroupCommandIT {
     }
 
     @Test
-    void restartsAGroupThatHasLostItsMajority() {
+    void restartsGroupAfterLossOfQuorum() {
         GossipNode one = start("one", 2);
         GossipNode two = start("two", 2, one);
         serve(one);
         await("it works", () -> group("status").status() == 0);
         add(one, 7);
-        add(one, 0); // a follower applies an entry when it hears of the next
+        add(one, 0); // a follower applies an entry when it receives the next one
         assertThat(group("status").out()).contains("voters:  one, two\n", "refused: 0\n");
 
         await(two.abort());
         await("it fails", () -> group("status").err().contains("no majority"));
-        assertThat(Run.of("doctor", "--url", url).out()).contains("consistent data fails here", "no majority");
+        assertThat(Run.of("doctor", "--url", url).out()).contains("consistent data is unavailable", "no majority");
         assertThat(send("GET", "/health/group", url).statusCode()).isEqualTo(503);
         assertThat(send("GET", "/health/ready", url).statusCode()).isEqualTo(200);
         String restart = "/api/v1/group/restart?node_id=one";
@@ -102,7 +102,7 @@ final class GroupCommandIT {
                 "it is restarted",
                 () -> group("restart --node one")
                         .out()
-                        .equals("the group is restarted at one, with its maps and counters\n"));
+                        .equals("restarted the Raft group on one, with its maps and counters\n"));
         await("it is healthy", () -> send("GET", "/health/group", url).statusCode() == 200);
         assertThat(add(one, 1)).isEqualTo(8);
         assertThat(group("restart --node one").err()).contains("nothing to restart");
@@ -113,7 +113,8 @@ final class GroupCommandIT {
         serve(start("one", 3));
         await("it names the flag", () -> group("restart --node one").err().contains("--allow-empty"));
 
-        assertThat(group("restart --node one --allow-empty").out()).isEqualTo("the group is restarted at one, empty\n");
+        assertThat(group("restart --node one --allow-empty").out())
+                .isEqualTo("restarted the Raft group on one, empty\n");
     }
 
     @Test
@@ -141,9 +142,9 @@ final class GroupCommandIT {
     }
 
     @Test
-    void saysThatAMemberTakesNoPart() {
+    void reportsMemberWithoutConsistentData() {
         url = new LocalNode(vertx, "plain").start().url();
-        assertThat(group("status").err()).contains("takes no part");
+        assertThat(group("status").err()).contains("does not take part");
         assertThat(group("restart --node plain").err()).contains("takes no part");
         assertThat(Run.of("group").status()).isEqualTo(2);
     }

@@ -27,8 +27,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * An endless stream of bad datagrams: mutated golden vectors most of all, and in between forgeries about real members,
- * digests full of invented members, and {@link Bombs}. Confined.
+ * Generates an endless stream of bad datagrams: mostly mutated golden vectors, mixed with forged state of real members,
+ * digests of fictitious members, and {@link Bombs}. Not thread-safe.
  */
 final class HostileDatagrams {
     /** The key that no real member ever writes. */
@@ -90,7 +90,7 @@ final class HostileDatagrams {
         return bytes;
     }
 
-    /** What a liar says of the real members: their heartbeats, or their keys. */
+    /** Forges a heartbeat or a key of a real member. */
     private byte[] forgery() {
         NodeIdentity victim = victims.get(random.nextInt(victims.size()));
         long number = random.nextBoolean() ? random.nextInt(100_000) : random.nextLong();
@@ -104,7 +104,7 @@ final class HostileDatagrams {
         return encode(new Message.Ack(new Delta(List.of(delta))));
     }
 
-    /** Two digests of the same inventions, the heartbeats higher in the second one, as those of the living are. */
+    /** Adds two digests of the same fictitious members. The second has higher heartbeats, so that they appear live. */
     private void invent(int batch, int count, String tail) {
         for (int heartbeat = 1; heartbeat <= 2; heartbeat++) {
             Digest.Builder digest = new Digest.Builder(count);

@@ -39,17 +39,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A member with a small heap under a flood of bad datagrams: it stays up, goes on answering, and keeps its members. How
- * many datagrams: {@code -Dgossip.hostile.datagrams=N}, and {@code -Dgossip.hostile.seconds=S} for how long at most.
+ * Floods a member that has a small heap with bad datagrams, and checks that it stays up, keeps responding and keeps its
+ * peers. {@code -Dgossip.hostile.datagrams=N} and {@code -Dgossip.hostile.seconds=S} limit the flood.
  */
 @Timeout(600)
 final class HostileTrafficIT {
     private static final int DATAGRAMS = Integer.getInteger("gossip.hostile.datagrams", 1_000_000);
 
-    /** On a slow machine fewer: nobody needs to wait longer for the same. */
-    private static final int MOST_SECONDS = Integer.getInteger("gossip.hostile.seconds", 8);
+    /** Limits the duration, so that a slow machine sends fewer datagrams instead of taking longer. */
+    private static final int MAX_SECONDS = Integer.getInteger("gossip.hostile.seconds", 8);
 
-    /** At most so many a second, so that the member really takes most of them; 0: as fast as possible. */
+    /** A rate limit that lets the member receive most of the datagrams, or 0 for no limit. */
     private static final int PER_SECOND = Integer.getInteger("gossip.hostile.perSecond", 0);
 
     private static final long RANDOM_SEED = Long.getLong("gossip.randomSeed", 20_261_121);
@@ -57,19 +57,21 @@ final class HostileTrafficIT {
     private static final List<String> JVM_OPTIONS =
             List.of(System.getProperty("gossip.hostile.jvm", "-Xmx64m").split(" "));
 
-    /** More than a member remembers to have complained about, so that logging once per address is not enough. */
+    /**
+     * More source addresses than a member tracks for log suppression, so that logging once per address is not enough.
+     */
     private static final int SOCKETS = 300;
 
-    /** A quarter of the largest number of members is open to strangers. */
-    private static final int MOST_STRANGERS = 2_500;
+    /** Unverified members may take up a quarter of the maximum number of members. */
+    private static final int MAX_UNVERIFIED_MEMBERS = 2_500;
 
-    private static final Duration MOST_RECOVERY = Duration.ofSeconds(90);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(90);
     private static final Set<String> REAL = Set.of("attacked", "second", "third");
 
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(60)).build();
 
-    /** A member as a process of its own, with all defaults of the JVM but the size of the heap. */
+    /** A member in a child JVM that has default options, except for the heap size. */
     private record Member(ChildProcess process, NodeIdentity identity, String url) implements AutoCloseable {
         static Member start(String id, String... more) {
             List<String> args = new ArrayList<>(List.of("node", "--node-id", id, "--generation", "1"));
@@ -90,11 +92,11 @@ final class HostileTrafficIT {
         }
     }
 
-    /** One look at the attacked member during the flood. */
-    private record Look(long atMillis, int status, long tookMillis, long realLive, int live, int listed) {}
+    /** One observation of the attacked member during the flood. */
+    private record Sample(long atMillis, int status, long tookMillis, long realLive, int live, int listed) {}
 
     @Test
-    void aMemberWithLittleMemoryOutlivesAFloodOfBadDatagrams() throws Exception {
+    void memberWithSmallHeapSurvivesFloodOfBadDatagrams() throws Exception {
         System.out.println("HostileTrafficIT: random seed " + RANDOM_SEED + ", " + DATAGRAMS + " datagrams");
         try (Member first = Member.start("attacked");
                 Member second = Member.start("second", "--seed", first.address().toString());
@@ -103,14 +105,14 @@ final class HostileTrafficIT {
                 await(member, json -> liveIds(json).containsAll(REAL));
             }
 
-            List<Look> looks = floodAndLook(first, List.of(first, second, third));
+            List<Sample> samples = floodAndSample(first, List.of(first, second, third));
 
             assertThat(first.process.isAlive()).isTrue();
-            assertThat(looks).allSatisfy(look -> assertThat(look.status()).isEqualTo(200));
+            assertThat(samples).allSatisfy(sample -> assertThat(sample.status()).isEqualTo(200));
             long recovered = System.nanoTime();
             for (Member member : List.of(first, second, third)) {
                 JsonNode state = await(member, json -> liveIds(json).containsAll(REAL));
-                assertThat(liveIds(state)).hasSizeLessThanOrEqualTo(REAL.size() + MOST_STRANGERS);
+                assertThat(liveIds(state)).hasSizeLessThanOrEqualTo(REAL.size() + MAX_UNVERIFIED_MEMBERS);
                 assertThat(forged(state)).isEmpty();
             }
             System.out.printf("  all live again after %d ms%n", millisSince(recovered));
@@ -126,56 +128,56 @@ final class HostileTrafficIT {
             }
             first.process.terminate();
             assertThat(first.process.status()).isZero();
-            checkLog(first.process.err(), looks);
+            checkLog(first.process.err(), samples);
         }
     }
 
-    private static void checkLog(String err, List<Look> looks) {
+    private static void checkLog(String err, List<Sample> samples) {
         List<String> lines = err.lines().toList();
         System.out.printf("  log: %d lines%n", lines.size());
         assertThat(err).doesNotContain("OutOfMemory").doesNotContain("\tat ").doesNotContain("Exception");
-        long seconds = looks.isEmpty() ? 0 : looks.get(looks.size() - 1).atMillis() / 1_000;
-        // One line per kind of defect in ten seconds, and there are about twenty kinds; and thirty a minute about
-        // members.
+        long seconds = samples.isEmpty() ? 0 : samples.get(samples.size() - 1).atMillis() / 1_000;
+        // The log allows one line per kind of error every ten seconds, for about twenty kinds, and thirty lines per
+        // minute about members.
         assertThat(lines).hasSizeLessThan((int) (25 * (2 + seconds / 10) + 30 * (2 + seconds / 60)));
     }
 
-    private List<Look> floodAndLook(Member target, List<Member> victims) throws Exception {
-        ConcurrentLinkedQueue<Look> looks = new ConcurrentLinkedQueue<>();
+    private List<Sample> floodAndSample(Member target, List<Member> victims) throws Exception {
+        ConcurrentLinkedQueue<Sample> samples = new ConcurrentLinkedQueue<>();
         HostileDatagrams datagrams = new HostileDatagrams(
                 RANDOM_SEED, victims.stream().map(m -> m.identity).toList());
-        ScheduledExecutorService looking = Executors.newSingleThreadScheduledExecutor();
+        ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
         long begin = System.nanoTime();
         try {
-            ScheduledFuture<?> unlessItFails =
-                    looking.scheduleWithFixedDelay(() -> looks.add(look(target, begin)), 0, 1, TimeUnit.SECONDS);
+            ScheduledFuture<?> sampling =
+                    sampler.scheduleWithFixedDelay(() -> samples.add(sample(target, begin)), 0, 1, TimeUnit.SECONDS);
             int sent = flood(target.address(), datagrams);
             long took = millisSince(begin);
-            assertThat(unlessItFails.isDone()).isFalse();
+            assertThat(sampling.isDone()).isFalse();
             long drops = drops(target.address().port());
             System.out.printf(
                     "  sent %d in %d ms: %d/s; dropped by the kernel: %d%n", sent, took, sent * 1_000L / took, drops);
         } finally {
-            looking.shutdown();
-            assertThat(looking.awaitTermination(120, TimeUnit.SECONDS)).isTrue();
+            sampler.shutdown();
+            assertThat(sampler.awaitTermination(120, TimeUnit.SECONDS)).isTrue();
         }
         System.out.printf(
-                "  %d looks: slowest %d ms, real members live at least %d of %d, live at most %d, listed at most %d%n",
-                looks.size(),
-                most(looks, Look::tookMillis),
-                -most(looks, look -> -look.realLive()),
+                "  %d samples: slowest %d ms, real members live at least %d of %d, live at most %d, listed at most %d%n",
+                samples.size(),
+                max(samples, Sample::tookMillis),
+                -max(samples, sample -> -sample.realLive()),
                 REAL.size(),
-                most(looks, Look::live),
-                most(looks, Look::listed));
+                max(samples, Sample::live),
+                max(samples, Sample::listed));
         System.out.println("  " + memory(target.process.pid()));
-        return List.copyOf(looks);
+        return List.copyOf(samples);
     }
 
-    private static long most(Collection<Look> looks, ToLongFunction<Look> number) {
-        return looks.stream().mapToLong(number).max().orElse(0);
+    private static long max(Collection<Sample> samples, ToLongFunction<Sample> number) {
+        return samples.stream().mapToLong(number).max().orElse(0);
     }
 
-    /** {@return how many were sent} */
+    /** {@return the number of datagrams sent} */
     private static int flood(GossipAddress target, HostileDatagrams datagrams) throws IOException {
         InetSocketAddress to = new InetSocketAddress(target.host(), target.port());
         List<DatagramChannel> channels = new ArrayList<>();
@@ -186,7 +188,7 @@ final class HostileTrafficIT {
             ByteBuffer buffer = ByteBuffer.allocateDirect(65_507);
             long begin = System.nanoTime();
             int sent = 0;
-            while (sent < DATAGRAMS && System.nanoTime() - begin < TimeUnit.SECONDS.toNanos(MOST_SECONDS)) {
+            while (sent < DATAGRAMS && System.nanoTime() - begin < TimeUnit.SECONDS.toNanos(MAX_SECONDS)) {
                 if (PER_SECOND > 0) {
                     long dueNanos = TimeUnit.SECONDS.toNanos(sent) / PER_SECOND;
                     LockSupport.parkNanos(dueNanos - (System.nanoTime() - begin));
@@ -206,13 +208,13 @@ final class HostileTrafficIT {
         }
     }
 
-    private Look look(Member member, long begin) {
+    private Sample sample(Member member, long begin) {
         long asked = System.nanoTime();
         try {
             HttpResponse<String> response = get(member.url);
             JsonNode json = new ObjectMapper().readTree(response.body());
             Set<String> live = liveIds(json);
-            return new Look(
+            return new Sample(
                     millisSince(begin),
                     response.statusCode(),
                     millisSince(asked),
@@ -220,21 +222,21 @@ final class HostileTrafficIT {
                     live.size(),
                     json.at("/cluster_state/node_states").size());
         } catch (IOException e) {
-            return new Look(millisSince(begin), -1, millisSince(asked), 0, 0, 0);
+            return new Sample(millisSince(begin), -1, millisSince(asked), 0, 0, 0);
         }
     }
 
     private JsonNode await(Member member, Predicate<JsonNode> wanted) throws IOException {
         long begin = System.nanoTime();
         JsonNode last = MissingNode.getInstance();
-        while (System.nanoTime() - begin < MOST_RECOVERY.toNanos()) {
+        while (System.nanoTime() - begin < RECOVERY_TIMEOUT.toNanos()) {
             last = new ObjectMapper().readTree(get(member.url).body());
             if (wanted.test(last)) {
                 return last;
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
         }
-        throw new AssertionError(member.identity + " did not come to what was waited for; live: " + liveIds(last));
+        throw new AssertionError(member.identity + " did not reach the expected state; live: " + liveIds(last));
     }
 
     private HttpResponse<String> get(String url) throws IOException {
@@ -271,7 +273,9 @@ final class HostileTrafficIT {
                 .collect(Collectors.toSet());
     }
 
-    /** How many datagrams the kernel dropped because the member did not take them fast enough; -1 where it does not say. */
+    /**
+     * Returns the number of datagrams that the kernel dropped because the member was too slow, or -1 if it is unknown.
+     */
     private static long drops(int port) throws IOException {
         Path table = Path.of("/proc/net/udp");
         if (!Files.exists(table)) {

@@ -5,6 +5,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
@@ -14,12 +15,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A member with HTTP in this JVM, over UDP on loopback and ports that the system chooses. */
+/** A member with an HTTP server that runs in this JVM, on ephemeral loopback ports. */
 public final class LocalNode {
     private static final long MAX_WAIT_SECONDS = ChildProcess.MAX_WAIT_SECONDS;
 
@@ -38,7 +38,7 @@ public final class LocalNode {
                 .setListenAddress("127.0.0.1:0")
                 .setGossipIntervalMillis(50)
                 .setInitialIntervalMillis(100)
-                .setPhiThreshold(1_000); // no stall of the machine makes members dead to one another
+                .setPhiThreshold(1_000); // a stalled machine must not cause false positives
         web.setAddressPrefix(name).setGossipIntervalMillis(50);
     }
 
@@ -51,15 +51,9 @@ public final class LocalNode {
         }
     }
 
-    /** Waits until something is so. */
+    /** Waits until the condition holds. */
     public static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("did not happen: " + what);
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
+        Waiting.until(condition, () -> what);
     }
 
     LocalNode seedNodes(String... addresses) {
@@ -117,14 +111,14 @@ public final class LocalNode {
         all[0] = command;
         all[1] = "--url";
         all[2] = url();
-        all[3] = "--timeout"; // longer than the machine stalls
+        all[3] = "--timeout"; // longer than any stall of the machine
         all[4] = MAX_WAIT_SECONDS + "s";
         System.arraycopy(more, 0, all, 5, more.length);
         return all;
     }
 
-    /** Waits until somebody told this node that its cluster is another. */
-    void awaitRefusal() {
+    /** Waits until a peer has rejected this member's cluster id. */
+    void awaitBadCluster() {
         GossipService service = GossipService.create(vertx, web.getAddressPrefix());
         await("a refusal", () -> await(service.status()).stats().badClusters() > 0);
     }

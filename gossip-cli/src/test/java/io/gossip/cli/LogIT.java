@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What processes write to standard error while they work. */
+/** Tests the log that member processes write to standard error. */
 @Timeout(600)
 final class LogIT {
     private static final List<String> JVM_OPTIONS = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     @Test
-    void showsAMemberAtWorkInLinesOfJson() throws IOException {
-        Map<String, String> variables = Map.of("GOSSIP_LOG", "'debug,json'"); // as docker run --env-file leaves it
+    void logsMembershipChangesAsJsonLines() throws IOException {
+        Map<String, String> variables = Map.of("GOSSIP_LOG", "'debug,json'"); // docker run --env-file keeps the quotes
         try (ChildProcess first = ChildProcess.start(JVM_OPTIONS, variables, member("first"));
                 ChildProcess second = ChildProcess.start(
                         JVM_OPTIONS, variables, member("second", "--seed=" + first.awaitOut("gossip +udp://(\\S+)")))) {
@@ -47,7 +47,7 @@ final class LogIT {
     }
 
     @Test
-    void goesOnWhenNobodyTakesWhatItLogs() throws IOException, InterruptedException {
+    void keepsRunningWhenStandardErrorIsNotRead() throws IOException, InterruptedException {
         Process process = ChildProcess.builder(JVM_OPTIONS, Map.of("GOSSIP_LOG", "debug"), member("stalled"))
                 .start();
         try (BufferedReader out = process.inputReader()) {
@@ -57,7 +57,7 @@ final class LogIT {
                     .orElseThrow()
                     .replaceAll(".*(http://\\S+)/members", "$1");
             HttpClient http = HttpClient.newHttpClient();
-            for (int i = 0; i < 400; i++) { // more than a pipe holds
+            for (int i = 0; i < 400; i++) { // more than the pipe buffer holds
                 HttpRequest write = HttpRequest.newBuilder(
                                 URI.create(url + "/set_kv?value=v&key=" + "k".repeat(400) + i))
                         .timeout(Duration.ofSeconds(ChildProcess.MAX_WAIT_SECONDS))

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members as processes of their own, on loopback and ports that the system chooses. */
+/** Tests members that run as separate processes, on ephemeral loopback ports. */
 @Timeout(600)
 final class NodeIT {
     private static final Duration MAX_WAIT = Duration.ofSeconds(ChildProcess.MAX_WAIT_SECONDS);
@@ -52,7 +52,7 @@ final class NodeIT {
             second.terminate();
             assertThat(second.status()).isZero();
 
-            // Told, not found out: who falls silent is dead.
+            // The state "left" proves a graceful leave. A member that just stops is listed as dead.
             String other = members.replace("/members", "/api/v1/members?node_id=second");
             awaitJson(other, json -> json.at("/members/0/state").asText().equals("left"));
             assertThat(get(members).path("members").size()).isEqualTo(1);
@@ -61,7 +61,7 @@ final class NodeIT {
 
     @Test
     void stopsCleanlyOnAnInterrupt() throws IOException, InterruptedException {
-        assumeFalse(isDeafToInterrupts(), "this JVM was started with SIGINT ignored, as its children are then");
+        assumeFalse(ignoresSigint(), "this JVM was started with SIGINT ignored, as its children are then");
         try (ChildProcess member = member("interrupted")) {
             membersUrl(member);
             member.interrupt();
@@ -70,8 +70,8 @@ final class NodeIT {
         }
     }
 
-    // A shell starts its background jobs so, and a JVM goes on ignoring what it was started to ignore.
-    private static boolean isDeafToInterrupts() throws IOException {
+    // A shell starts background jobs with SIGINT ignored, and the JVM inherits that.
+    private static boolean ignoresSigint() throws IOException {
         Path status = Path.of("/proc/self/status");
         if (!Files.isReadable(status)) {
             return false;
@@ -82,7 +82,7 @@ final class NodeIT {
     }
 
     @Test
-    void writesInitialKeysInTheOrderGivenAndItsOwnAfterwards() {
+    void writesInitialKeysInOrderBeforeServiceKeys() {
         try (ChildProcess member = member("keys", "--set", "z=1", "--set", "a=K\u00f6ln", "--set", "m=")) {
             JsonNode state = awaitJson(membersUrl(member).replace("/members", "/"), json -> true)
                     .at("/cluster_state/node_states/0/key_values");
@@ -96,7 +96,7 @@ final class NodeIT {
     }
 
     @Test
-    void remembersItsKeysInADataDirectoryThatItHasAlone(@TempDir Path directory) {
+    void persistsKeysInExclusiveDataDirectory(@TempDir Path directory) {
         String data = directory.resolve("data").toString();
         String url;
         try (ChildProcess member = member("kept", "--data-dir", data)) {
@@ -118,7 +118,7 @@ final class NodeIT {
     }
 
     @Test
-    void refusesKeysThatTheMemberRefuses() {
+    void rejectsInvalidInitialKeys() {
         for (String key : List.of("gossip:state=x", "\u00fc=1", "big=" + "x".repeat(40_000))) {
             Run run = ChildProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--set", key);
 
@@ -128,7 +128,7 @@ final class NodeIT {
     }
 
     @Test
-    void saysWhichPortIsInUse() {
+    void reportsPortInUse() {
         try (ChildProcess first = member("owner")) {
             String gossip = gossipAddress(first);
             String web = membersUrl(first).replaceAll("http://|/members", "");
@@ -172,7 +172,7 @@ final class NodeIT {
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
         }
-        throw new AssertionError(url + " did not become what was waited for, last: " + last);
+        throw new AssertionError(url + " did not reach the expected state; last response: " + last);
     }
 
     private JsonNode get(String url) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each command against real nodes. */
+/** Tests each operator command against real members. */
 @Timeout(600)
 final class OperatorIT {
     private static final String TOKEN = "read-0123456789abcdef";
@@ -122,7 +122,7 @@ final class OperatorIT {
     }
 
     @Test
-    void leavesAndForgets() {
+    void leavesAndRemovesMember() {
         LocalNode one = one().start();
         LocalNode two = two(one);
 
@@ -149,7 +149,7 @@ final class OperatorIT {
     }
 
     @Test
-    void followsEventsAndGoesOnAfterABrokenConnection() {
+    void resumesEventsAfterBrokenConnection() {
         LocalNode one = one().start();
         NetServer proxy = proxy(FreePorts.next(), one.port());
         int port = proxy.actualPort();
@@ -202,17 +202,17 @@ final class OperatorIT {
     }
 
     @Test
-    void saysWhatToChangeAboutTheConnection() throws IOException {
+    void explainsConnectionErrors() throws IOException {
         LocalNode secured = new LocalNode(vertx, "secured");
         secured.web.getSecurity().setTokens(List.of(new AccessToken(TOKEN, TokenRole.READ)));
         secured.start();
         Path file = Files.writeString(directory.resolve("token"), "\n" + TOKEN + "\n");
         Path wrong = Files.writeString(directory.resolve("wrong"), "x".repeat(20));
-        NetServer deaf = LocalNode.await(
+        NetServer unresponsive = LocalNode.await(
                 vertx.createNetServer().connectHandler(socket -> {}).listen(0, "127.0.0.1"));
 
         assertFails(secured.run("members"), 1, "401", "--token-file");
-        assertFails(secured.run("members", "--token-file", wrong.toString()), 1, "401", "not one of");
+        assertFails(secured.run("members", "--token-file", wrong.toString()), 1, "401", "rejected the token");
         assertThat(secured.run("members", "--token-file", file.toString()).status())
                 .isZero();
         assertThat(secured.run("members", "--token", TOKEN).status()).isZero();
@@ -243,12 +243,12 @@ final class OperatorIT {
             assertFails(
                     Run.of(command, "--timeout", "60s", "--url", "127.0.0.1:" + page.actualPort()),
                     1,
-                    "no gossip node");
+                    "not a gossip member");
         }
         assertFails(
-                Run.of("members", "--timeout", "200ms", "--url", "127.0.0.1:" + deaf.actualPort()),
+                Run.of("members", "--timeout", "200ms", "--url", "127.0.0.1:" + unresponsive.actualPort()),
                 1,
-                "no answer",
+                "no response",
                 "--timeout");
     }
 }

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The operator's commands as an operator starts them, against members that are processes of their own. */
+/** Tests operator commands as separate processes, against members that are separate processes too. */
 @Timeout(600)
 final class OperatorProcessIT {
     @Test
-    void aProcessThatIsToldToLeaveSaysGoodbyeAndStops() {
+    void leaveCommandStopsProcessGracefully() {
         try (ChildProcess one = member("one");
                 ChildProcess two = member("two", "--seed", one.awaitOut("gossip +udp://(\\S+)"))) {
             String url = one.awaitOut("(http://\\S+)/members");
@@ -30,7 +30,7 @@ final class OperatorProcessIT {
                                     .out()
                                     .contains("one  "));
 
-            // As docker run --env-file leaves them.
+            // docker run --env-file keeps the quotes.
             Map<String, String> variables = Map.of("GOSSIP_URL", '"' + other + '"', "GOSSIP_TLS_TRUST", "");
             try (ChildProcess leave = ChildProcess.start(variables, "leave")) {
                 assertThat(leave.status()).isZero();
@@ -46,7 +46,7 @@ final class OperatorProcessIT {
         }
     }
 
-    /** Container platforms give such names, which are none for a URI of the JDK. */
+    /** Container platforms assign such host names, but the JDK's URI class rejects them. */
     @Test
     void aNodeIsReachedByANameWithAnUnderscore(@TempDir Path directory) throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 my_node\n");
@@ -60,7 +60,7 @@ final class OperatorProcessIT {
             }
             try (ChildProcess unknown = ChildProcess.start("members", "--http", "no_node.invalid:" + port)) {
                 assertThat(unknown.status()).isEqualTo(1);
-                assertThat(unknown.err()).startsWith("gossip: host 'no_node.invalid' is unknown");
+                assertThat(unknown.err()).startsWith("gossip: cannot resolve host 'no_node.invalid'");
             }
         }
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands against a node with a certificate that it signed itself. */
+/** Tests the operator commands against a member with a self-signed certificate. */
 @Timeout(600)
 final class OperatorTlsIT {
     @TempDir
@@ -30,7 +30,7 @@ final class OperatorTlsIT {
     }
 
     @Test
-    void trustsWhatItIsGiven() throws IOException, InterruptedException, GeneralSecurityException {
+    void trustsGivenCertificate() throws IOException, InterruptedException, GeneralSecurityException {
         Pem pem = Pem.selfSigned(directory, "node");
         Path certificate = pem.certificate();
         Path key = pem.key();

@@ -12,10 +12,10 @@ import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Files of a certificate for 127.0.0.1 that signs itself, made by the JDK's keytool.
+ * A self-signed certificate for 127.0.0.1, generated with the JDK's keytool.
  *
- * @param certificate in PEM
- * @param key in PEM
+ * @param certificate the PEM file of the certificate
+ * @param key the PEM file of the private key
  */
 public record Pem(Path certificate, Path key) {
     private static final String PASSWORD = "changeit";

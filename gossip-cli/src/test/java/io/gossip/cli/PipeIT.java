@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** The program in the pipes of a shell. */
+/** Tests the program in shell pipelines. */
 @Timeout(600)
 final class PipeIT {
     private final Vertx vertx = Vertx.vertx();
@@ -28,7 +28,7 @@ final class PipeIT {
         LocalNode.await(vertx.close());
     }
 
-    /** A script in which {@code gossip} is the program; its output, standard error included. */
+    /** Starts a script in which {@code gossip} runs the program. Standard error is merged into standard output. */
     private static Process bash(String script) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                 "bash",
@@ -50,7 +50,7 @@ final class PipeIT {
     }
 
     @Test
-    void whoWaitsForOneEventGoesOnAfterIt() throws IOException, InterruptedException {
+    void eventsExitsWhenReaderClosesPipe() throws IOException, InterruptedException {
         MeterRegistry registry = new SimpleMeterRegistry();
         LocalNode node = new LocalNode(vertx, "one");
         node.setup = web -> web.meterRegistry(registry);
@@ -59,25 +59,26 @@ final class PipeIT {
         LocalNode.await(
                 "it follows", () -> registry.get("gossip.http.streams").gauge().value() == 1);
 
-        // One write and no other: it ends because nobody reads, not because it cannot write.
+        // There is only one event, so the command must detect the closed pipe without a failed write.
         LocalNode.await(GossipService.create(vertx, "one").set("k", "v"));
 
         assertThat(output(script)).matches("\\S+ set one .+\n0 0\n");
     }
 
     @Test
-    void aReaderThatHasEnoughChangesNoExitStatus() throws IOException, InterruptedException {
-        String lawBroken =
+    void closedPipeDoesNotChangeExitStatus() throws IOException, InterruptedException {
+        String failingScenario =
                 "printf 'scenario a\ninterval 100ms\ndetector 8 500ms\nat 5s pause 2 for 10s\nexpect no-false-deaths\n'";
 
         assertThat(output(bash("gossip simulate --list | true; echo ${PIPESTATUS[@]}")))
                 .isEqualTo("0 0\n");
-        assertThat(output(bash(lawBroken + " | gossip simulate /dev/stdin 2>/dev/null | true; echo ${PIPESTATUS[@]}")))
+        assertThat(output(bash(
+                        failingScenario + " | gossip simulate /dev/stdin 2>/dev/null | true; echo ${PIPESTATUS[@]}")))
                 .isEqualTo("0 1 0\n");
     }
 
     @Test
-    void readsLinesFromAPipeAsLongAsSomebodyReadsTheAnswers() throws IOException, InterruptedException {
+    void decodesLinesUntilReaderClosesPipe() throws IOException, InterruptedException {
         assertThat(output(bash("echo 53b00003 | gossip decode --lines --file /dev/stdin")))
                 .contains("BadCluster");
         String endless = "while echo 53b00003; do :; done 2>/dev/null";
@@ -89,6 +90,6 @@ final class PipeIT {
     @EnabledOnOs(OS.LINUX)
     void aFullDiskIsAFailure() throws IOException, InterruptedException {
         assertThat(output(bash("gossip decode --hex 53b00003 >/dev/full; echo $?")))
-                .isEqualTo("gossip: standard output could not be written: No space left on device\n1\n");
+                .isEqualTo("gossip: cannot write to standard output: No space left on device\n1\n");
     }
 }

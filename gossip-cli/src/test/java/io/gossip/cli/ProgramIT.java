@@ -14,9 +14,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The packaged program from outside: arguments, exit status, what goes where. */
+/** Black-box tests of the packaged program: arguments, exit statuses and output streams. */
 final class ProgramIT {
-    /** The SYN that docs/reference/protocol.md takes apart. */
+    /** The example SYN from docs/reference/protocol.md. */
     private static final String SYN = "53b00000" + "0100" + "02006e31" + "0100000000000000" + "047f000001701c"
             + "0200000000000000" + "0000000000000000" + "0000000000000000" + "0900636c75737465722d61";
 
@@ -72,7 +72,7 @@ final class ProgramIT {
         "2, node --service toaster",
         "1, node --listen-addr no-such-host.invalid:0"
     })
-    void complainsInOneLine(int status, String args) {
+    void reportsErrorInOneLine(int status, String args) {
         Run run = ChildProcess.run("", args.split(" "));
 
         assertThat(run.status()).isEqualTo(status);
@@ -81,19 +81,19 @@ final class ProgramIT {
     }
 
     @Test
-    void saysThatAMemberIsWhatRunsWithoutAnyArgument() {
+    void runsMemberWithNoticeIfNoArgumentIsGiven() {
         try (ChildProcess bare = ChildProcess.start(Map.of("GOSSIP_LISTEN_ADDR", "127.0.0.1:0"))) {
             bare.awaitOut("state +(http://\\S+)");
             assertThat(bare.err())
                     .startsWith(
-                            "gossip: running one member, as 'gossip node' does; 'gossip help' lists what else there is\n");
+                            "gossip: no command given, so running 'gossip node'. Run 'gossip help' to list the commands\n");
         }
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
     void runsWithoutAWritableTemporaryDirectory() {
-        // Nobody can write there.
+        // The directory /proc is not writable.
         try (ChildProcess child = ChildProcess.start(
                 List.of("-Djava.io.tmpdir=/proc"), Map.of(), "node", "--listen-addr", "127.0.0.1:0")) {
             child.awaitErr("Using the slower Java implementation of zstd");

@@ -10,14 +10,14 @@ final class RawArgumentsTest {
     private static final byte[] COMMAND_LINE = "java\0-jar\0gossip.jar\0--set\0city=K\u00f6ln\0".getBytes(UTF_8);
 
     @Test
-    void givesBackTheBytesThatTheLocaleLost() {
+    void recoversBytesLostByLocale() {
         String[] lost = {"--set", "city=K\ufffd\ufffdln"};
 
         assertThat(RawArguments.recover(lost, COMMAND_LINE)).containsExactly("--set", "city=K\u00f6ln");
     }
 
     @Test
-    void leavesAloneWhatDoesNotBelongTogether() {
+    void keepsArgumentsThatDoNotMatchCommandLine() {
         String[] other = {"--not", "city=K\ufffd\ufffdln"};
 
         assertThat(RawArguments.recover(other, COMMAND_LINE)).isSameAs(other);
@@ -25,7 +25,7 @@ final class RawArgumentsTest {
     }
 
     @Test
-    void leavesPlainArgumentsAlone() {
+    void keepsAsciiArguments() {
         String[] plain = {"--set", "a=b"};
 
         assertThat(RawArguments.recover(plain)).isSameAs(plain);

@@ -8,9 +8,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What one command did.
+ * The result of running a command.
  *
- * @param status exit status
+ * @param status the exit status
  * @param out standard output
  * @param err standard error
  */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that share a secret, asked by the commands. */
+/** Tests the commands against members that encrypt their gossip. */
 @Timeout(600)
 final class SecretIT {
     @TempDir
@@ -44,7 +44,7 @@ final class SecretIT {
     }
 
     @Test
-    void aNewSecretClosesAClusterAndItsStatusSaysWhatIsNext() throws IOException {
+    void statusShowsSecretsAndNextRotationSteps() throws IOException {
         String old = Run.of("secret", "new").out().strip();
         String next = Run.of("secret", "new").out().strip();
         assertThat(next).hasSize(64).isNotEqualTo(old);
@@ -62,9 +62,9 @@ final class SecretIT {
         assertThat(status)
                 .containsPattern("(?m)^one +" + oldName + " +- +refuse$")
                 .containsPattern("(?m)^two +" + oldName + " +" + nextName + " +accept$")
-                .containsPattern("put " + nextName + " first +not safe +without it: one")
-                .containsPattern("remove " + oldName + " +not safe +sealing with it: one, two")
-                .containsPattern("plain: refuse +safe +nobody sends plain datagrams")
+                .containsPattern("put " + nextName + " first +not safe +missing on: one")
+                .containsPattern("remove " + oldName + " +not safe +used for encryption by: one, two")
+                .containsPattern("plain: refuse +safe +no member sends plain datagrams")
                 .doesNotContain(old, next);
         assertThat(status(one, "--json"))
                 .contains("{\"node_id\":\"one\",\"secrets\":[\"" + oldName + "\"],\"plain\":\"refuse\"}");
@@ -72,7 +72,7 @@ final class SecretIT {
     }
 
     @Test
-    void theDoctorDoesNotTakeASealForAFirewall() throws IOException {
+    void doctorDoesNotMistakeEncryptionForFirewall() throws IOException {
         String secret = "0123456789abcdef0123456789abcdef";
         LocalNode one = node("one", secret).start();
         LocalNode two = node("two", secret).seedNodes(one.gossipAddress()).start();
@@ -81,14 +81,14 @@ final class SecretIT {
         LocalNode.await("the other knows it, too", () -> two.run("doctor").status() == 0);
 
         assertThat(two.run("doctor").out())
-                .startsWith("note: gossip is sealed here: UDP ports were not tried, and Rust members cannot join")
+                .startsWith("note: gossip is encrypted, so UDP ports were not probed and Rust members cannot join")
                 .contains("otherwise nothing is wrong");
         assertThat(two.run("doctor", "--patience=60s", "--secret-file=" + directory.resolve("two"))
                         .out())
                 .contains("nothing is wrong")
-                .doesNotContain("not tried");
+                .doesNotContain("not probed");
         Path another = Files.writeString(directory.resolve("another"), secret + "00");
-        assertThat(two.run("doctor", "--secret-file=" + another).err()).contains("which --secret-file does not hold");
+        assertThat(two.run("doctor", "--secret-file=" + another).err()).contains("which is not in --secret-file");
     }
 
     @Test
@@ -101,11 +101,11 @@ final class SecretIT {
         LocalNode other = node("other", wrong).seedNodes(seed.gossipAddress()).start();
         Path both = Files.writeString(directory.resolve("both"), wrong + "\n" + right);
 
-        awaitFinding(without, both, "the secret " + SharedSecret.of(right).name() + ", but this node has no secret");
+        awaitFinding(without, both, "the secret " + SharedSecret.of(right).name() + ", but this member has no secret");
         awaitFinding(
                 other,
                 both,
-                ", but this node encrypts with the secret "
+                ", but this member encrypts with the secret "
                         + SharedSecret.of(wrong).name());
     }
 
@@ -121,14 +121,14 @@ final class SecretIT {
 
         LocalNode.await(
                 "the doctor names the secret",
-                () -> member.run("doctor").out().contains(":" + port + " has no secret, but this node encrypts"));
+                () -> member.run("doctor").out().contains(":" + port + " has no secret, but this member encrypts"));
     }
 
     private static void awaitFinding(LocalNode node, Path secrets, String text) {
         LocalNode.await(text, () -> {
             String findings = node.run("doctor", "--patience=100ms", "--secret-file=" + secrets)
                     .out();
-            return findings.contains(text) && !findings.contains("let UDP through");
+            return findings.contains(text) && !findings.contains("allow UDP");
         });
     }
 
@@ -158,7 +158,7 @@ final class SecretIT {
     }
 
     @Test
-    void aMemberDoesNotStartWithAFileThatProtectsNothing() throws IOException {
+    void memberDoesNotStartWithInvalidSecretSettings() throws IOException {
         Path open = Files.writeString(directory.resolve("open"), "0123456789abcdef0123456789abcdef");
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-rw-rw-"));
         Path none = directory.resolve("none");

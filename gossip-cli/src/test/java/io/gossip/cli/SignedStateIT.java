@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that sign their state, asked by the commands. */
+/** Tests the commands against members that sign their state. */
 @Timeout(600)
 final class SignedStateIT {
     @TempDir
@@ -25,10 +25,10 @@ final class SignedStateIT {
     }
 
     @Test
-    void commandsShowSignedKeysOnlyAndTheDoctorSaysWhy() {
+    void commandsHideUnverifiedKeysAndExplainWhy() {
         String file = directory.resolve("one.pem").toString();
         String publicKey = Run.of("identity", "new", file).out().strip();
-        assertThat(Run.of("identity", "new", file).err()).contains("is there already");
+        assertThat(Run.of("identity", "new", file).err()).contains("already exists");
         assertThat(Run.of("identity", "show", file)).isEqualTo(new Run(0, publicKey + "\n", ""));
         LocalNode one = new LocalNode(vertx, "one");
         one.node.setIdentityKey(file);
@@ -41,12 +41,15 @@ final class SignedStateIT {
         reader.node.setTrustedSigners(List.of(publicKey));
         reader.start();
 
-        LocalNode.await("it is believed", () -> reader.run("keys", "one").out().contains("green"));
+        LocalNode.await(
+                "the signed key is accepted",
+                () -> reader.run("keys", "one").out().contains("green"));
         LocalNode.await(
                 "the doctor says why",
                 () -> reader.run("doctor")
                         .out()
-                        .contains("problem: the state of unsigned is not believed: no signature was received"));
+                        .contains(
+                                "problem: the state of unsigned failed signature verification: no signature was received"));
         Run keys = reader.run("keys", "unsigned");
         assertThat(keys.status()).isZero();
         assertThat(keys.out()).doesNotContain("purple");
@@ -61,7 +64,7 @@ final class SignedStateIT {
     }
 
     @Test
-    void aMemberDoesNotStartWithWhatIsNoKey() {
+    void memberDoesNotStartWithInvalidKey() {
         Path none = directory.resolve("none");
         assertThat(Run.of("node", "--identity-key=" + none))
                 .isEqualTo(new Run(1, "", "gossip: --identity-key: cannot read " + none + ": no such file\n"));

@@ -30,7 +30,7 @@ public record AnnouncedSecrets(List<String> names, String plain) {
         return new AnnouncedSecrets(names, plain);
     }
 
-    /** Asks a member for its own secrets. */
+    /** Fetches the secrets that a member announces for itself. */
     public static AnnouncedSecrets of(NodeClient member) {
         return parse(member.get("/api/v1/keys", Map.of("prefix", ReservedKeys.SECRETS, "reserved", "true"))
                 .path("keys")

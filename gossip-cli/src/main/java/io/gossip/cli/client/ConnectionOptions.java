@@ -21,9 +21,11 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** The options of every operator's command: which node is asked, and how. Each but the timeout has a variable. */
+/**
+ * The connection options shared by all operator commands. Each option except the timeout has an environment variable.
+ */
 public final class ConnectionOptions {
-    /** The environment variables; none of them means anything to a node. */
+    /** The environment variables of these options. They do not configure a member. */
     public static final Set<String> VARIABLES =
             Set.of("GOSSIP_URL", "GOSSIP_TOKEN", "GOSSIP_TOKEN_FILE", "GOSSIP_TLS_TRUST");
 
@@ -34,33 +36,39 @@ public final class ConnectionOptions {
     @Option(
             names = {"--url", "--http"},
             paramLabel = "URL",
-            description = "the node: http://HOST:PORT, https://HOST:PORT or HOST:PORT (GOSSIP_URL; default: "
-                    + DEFAULT_URL + ")")
+            description = "HTTP address of the member: http://HOST:PORT, https://HOST:PORT or HOST:PORT (default:"
+                    + " GOSSIP_URL, or " + DEFAULT_URL + ").")
     @Nullable
     String url;
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "bearer token, the first line of a file (GOSSIP_TOKEN_FILE, GOSSIP_TOKEN; default: none)")
+            description = "File whose first line is the bearer token (default: GOSSIP_TOKEN, GOSSIP_TOKEN_FILE, or"
+                    + " no token).")
     @Nullable
     Path tokenFile;
 
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
-            description = "bearer token; everybody on this machine can see it in the list of processes")
+            description = "Bearer token. Prefer --token-file, because other users of this machine can see the"
+                    + " command line.")
     @Nullable
     String token;
 
     @Option(
             names = "--tls-trust",
             paramLabel = "FILE",
-            description = "PEM certificates to trust instead of the usual ones (GOSSIP_TLS_TRUST; default: none)")
+            description = "PEM file with the certificates to trust (default: GOSSIP_TLS_TRUST, or the JVM's trust"
+                    + " store).")
     @Nullable
     Path tlsTrust;
 
-    @Option(names = "--timeout", paramLabel = "DURATION", description = "how long to wait for an answer (default: 5s)")
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "How long to wait for a response (default: 5s).")
     Duration timeout = Duration.ofSeconds(5);
 
     @Spec(Spec.Target.MIXEE)
@@ -68,14 +76,14 @@ public final class ConnectionOptions {
     CommandSpec spec;
 
     /**
-     * A client of the node.
+     * Creates a client for the selected member.
      *
-     * @throws ParameterException if an option is malformed
-     * @throws RunException if a file cannot be used
+     * @throws ParameterException if an option is invalid
+     * @throws RunException if the token file or the certificate file cannot be used
      */
     public NodeClient connect() {
         if (timeout.compareTo(Duration.ofMillis(1)) < 0) {
-            throw wrong("--timeout must be at least 1ms");
+            throw usageError("--timeout must be at least 1ms");
         }
         Path trusted = tlsTrust == null ? file("GOSSIP_TLS_TRUST") : tlsTrust;
         return new NodeClient(
@@ -87,11 +95,11 @@ public final class ConnectionOptions {
         try {
             return NodeUrl.parse(given == null || given.isEmpty() ? DEFAULT_URL : given);
         } catch (IllegalArgumentException malformed) {
-            throw wrong(nameOfUrl() + ": " + malformed.getMessage());
+            throw usageError(urlOptionName() + ": " + malformed.getMessage());
         }
     }
 
-    private String nameOfUrl() {
+    private String urlOptionName() {
         ParseResult parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
         if (!parsed.hasMatchedOption("--url")) {
             return "GOSSIP_URL";
@@ -101,7 +109,7 @@ public final class ConnectionOptions {
 
     private Optional<String> bearer() {
         if (token != null && tokenFile != null) {
-            throw wrong("give either --token-file or --token");
+            throw usageError("--token and --token-file cannot be combined; use only one");
         }
         String given = token;
         Path file = tokenFile;
@@ -111,7 +119,7 @@ public final class ConnectionOptions {
         }
         Optional<String> found = file != null ? Optional.of(firstLine(file)) : Optional.ofNullable(given);
         if (found.isPresent() && !found.get().matches("[A-Za-z0-9._~+/=-]+")) {
-            throw wrong("a token has letters, digits and -._~+/= only");
+            throw usageError("invalid token: it must consist of letters, digits and the characters -._~+/=");
         }
         return found;
     }
@@ -126,7 +134,7 @@ public final class ConnectionOptions {
         return name == null ? null : Path.of(name);
     }
 
-    // A pipe will do, as from a keeper of passwords; a token is short, whatever follows it.
+    // The file may be a pipe, for example from a password manager. A token is short, so only the start is read.
     private static String firstLine(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return BomText.decode(in.readNBytes(MAX_TOKEN_FILE_BYTES))
@@ -134,7 +142,8 @@ public final class ConnectionOptions {
                     .filter(line -> !line.isBlank())
                     .findFirst()
                     .map(String::strip)
-                    .orElseThrow(() -> new RunException("--token-file: there is no token in " + file));
+                    .orElseThrow(() ->
+                            new RunException("--token-file: " + file + " is empty. Write the token on its first line"));
         } catch (IOException unreadable) {
             throw new RunException(
                     Redaction.ofFile(file, "--token-file: cannot read " + file + ": " + Failures.reason(unreadable)),
@@ -142,7 +151,7 @@ public final class ConnectionOptions {
         }
     }
 
-    private ParameterException wrong(String message) {
+    private ParameterException usageError(String message) {
         return new ParameterException(Objects.requireNonNull(spec).commandLine(), message);
     }
 }

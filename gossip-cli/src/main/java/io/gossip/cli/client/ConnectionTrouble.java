@@ -14,7 +14,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Why a node did not do what it was asked, and what to change: one line each. */
+/** Translates connection failures and HTTP errors into one-line messages that say what to change. */
 final class ConnectionTrouble {
     private final NodeUrl url;
     private final Duration timeout;
@@ -24,12 +24,13 @@ final class ConnectionTrouble {
         this.timeout = timeout;
     }
 
-    /** There was no answer. */
+    /** Returns the error for a request that got no response. */
     RunException of(IOException failure) {
         if (failure instanceof HttpTimeoutException) {
-            return RunException.passing(
-                    "no answer from " + url + " within " + timeout.toMillis()
-                            + " ms: is this the node's HTTP address, and does a firewall let you through? (--url, --timeout)",
+            return RunException.retryable(
+                    "no response from " + url + " within " + timeout.toMillis()
+                            + " ms. Check that --url is the member's HTTP address and that no firewall blocks it, or"
+                            + " raise --timeout",
                     failure);
         }
         if (failure instanceof SSLException tls) {
@@ -38,56 +39,63 @@ final class ConnectionTrouble {
         if (failure instanceof ConnectException || failure instanceof UnknownHostException) {
             boolean unknown =
                     failure instanceof UnknownHostException || isCausedBy(failure, UnresolvedAddressException.class);
-            return RunException.passing(
+            return RunException.retryable(
                     unknown
-                            ? "host '" + url.address().host() + "' is unknown: name another with --url or GOSSIP_URL"
+                            ? "cannot resolve host '" + url.address().host()
+                                    + "'. Check the address in --url or GOSSIP_URL"
                             : "cannot connect to " + url
-                                    + ": is a node running there? Name another with --url or GOSSIP_URL",
+                                    + ". Check that a member is running there, or set its HTTP address with --url or GOSSIP_URL",
                     failure);
         }
         boolean closed = isCausedBy(failure, EOFException.class)
                 || String.valueOf(failure.getMessage()).contains("received no bytes");
-        return RunException.passing(
+        return RunException.retryable(
                 closed && !url.isSecure()
-                        ? url + " closed the connection without an answer: does it want https:// ? (--url)"
-                        : "the connection to " + url + " broke: " + failure.getMessage(),
+                        ? url
+                                + " closed the connection without a response. If the member uses TLS, use https:// in --url"
+                        : "the connection to " + url + " failed: " + failure.getMessage()
+                                + ". Check that the member is running, and try again",
                 failure);
     }
 
-    /** There was an answer, but not the one that was hoped for. */
-    RunException refusal(int status, Optional<String> detail, boolean tokenSent) {
+    /** Returns the error for a response with an unsuccessful status. */
+    RunException httpError(int status, Optional<String> detail, boolean tokenSent) {
         String reason = detail.orElse("HTTP status " + status);
         return switch (status) {
             case 401 ->
                 new RunException(
                         tokenSent
-                                ? "401: the token is not one of the node at " + url
-                                        + ", check --token-file or GOSSIP_TOKEN"
-                                : "401: the node at " + url
-                                        + " wants a bearer token: --token-file FILE, GOSSIP_TOKEN_FILE or GOSSIP_TOKEN");
-            case 503 -> RunException.passing("503: the node at " + url + " says: " + reason, null);
+                                ? "401: the member at " + url
+                                        + " rejected the token. Check --token-file or GOSSIP_TOKEN against the member's token files"
+                                : "401: the member at " + url
+                                        + " requires a bearer token. Pass it with --token-file, GOSSIP_TOKEN_FILE or GOSSIP_TOKEN");
+            case 503 -> RunException.retryable("503: the member at " + url + " is unavailable: " + reason, null);
             default ->
                 detail.isPresent()
                         ? new RunException(status + ": " + reason)
-                        : new RunException("the server at " + url + " answers " + status
-                                + " without saying why: is this a gossip node, and a recent one? (--url)");
+                        : new RunException("the server at " + url + " responded with HTTP status " + status
+                                + " and no details. Check that --url points to a gossip member whose version supports this"
+                                + " command");
         };
     }
 
     RunException notANode() {
-        return new RunException("what answers at " + url + " is no gossip node (--url)");
+        return new RunException(
+                "the server at " + url + " is not a gossip member: its response has an unexpected format. Check --url");
     }
 
     private String tls(SSLException failure) {
         String message = String.valueOf(failure.getMessage());
         if (message.toLowerCase(Locale.ROOT).contains("unrecognized ssl message")
                 || message.contains("not an SSL/TLS record")) {
-            return url + " does not speak TLS: use http:// (--url)";
+            return url + " does not use TLS. Use http:// in --url";
         }
         if (message.contains("certification path") || message.contains("PKIX")) {
-            return "the certificate of " + url + " is not trusted: give it, or who signed it, by --tls-trust FILE";
+            return "the certificate of " + url
+                    + " is not trusted. Pass the certificate, or that of its issuer, with --tls-trust FILE";
         }
-        return "no TLS with " + url + ": " + message;
+        return "the TLS connection to " + url + " failed: " + message
+                + ". Check that the member's certificate is valid for the host in --url";
     }
 
     private static boolean isCausedBy(Throwable failure, Class<? extends Throwable> type) {

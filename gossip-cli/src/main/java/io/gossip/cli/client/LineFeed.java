@@ -12,16 +12,16 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The lines of an event stream, read by a thread of its own: reading from a connection heeds neither an interrupt nor a
- * time limit, and a node that is gone without a word would be waited for until the end of days.
+ * Reads the lines of an event stream on a dedicated thread. A blocking read from the connection supports neither
+ * interrupts nor a timeout, so a member that disappears silently would otherwise block the command forever.
  */
 public final class LineFeed implements AutoCloseable {
-    private static final int MAX_WAITING = 256;
-    private static final long MAX_SILENCE_SECONDS = 60; // a node sends a comment every 15 s at least
+    private static final int MAX_QUEUED_LINES = 256;
+    private static final long IDLE_TIMEOUT_SECONDS = 60; // members send a comment at least every 15 s
     private static final Optional<String> END = Optional.empty();
 
     private final InputStream stream;
-    private final BlockingQueue<Optional<String>> lines = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final BlockingQueue<Optional<String>> lines = new ArrayBlockingQueue<>(MAX_QUEUED_LINES);
     private final Thread reader = new Thread(this::read, "event-stream");
 
     public LineFeed(InputStream stream) {
@@ -30,10 +30,13 @@ public final class LineFeed implements AutoCloseable {
         reader.start();
     }
 
-    /** Waits for the next line; empty when the stream has ended, is silent for too long, or the thread is interrupted. */
+    /**
+     * Waits for the next line. Returns empty if the stream has ended or is idle for too long, or if the thread is
+     * interrupted.
+     */
     public Optional<String> next() {
         try {
-            Optional<String> line = lines.poll(MAX_SILENCE_SECONDS, TimeUnit.SECONDS);
+            Optional<String> line = lines.poll(IDLE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return line == null ? END : line;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -43,11 +46,11 @@ public final class LineFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        reader.interrupt(); // it may wait for room
+        reader.interrupt(); // it may be blocked on a full queue
         try {
             stream.close();
         } catch (IOException alreadyBroken) {
-            // then there is nothing to close
+            // The connection is already broken, so there is nothing to close.
         }
     }
 
@@ -57,14 +60,14 @@ public final class LineFeed implements AutoCloseable {
                 lines.put(Optional.of(line));
             }
         } catch (IOException broken) {
-            // the end, as if it had been orderly
+            // A broken connection is treated like the end of the stream.
         } catch (InterruptedException closed) {
             return;
         }
         try {
             lines.put(END);
         } catch (InterruptedException closed) {
-            // nobody waits for it
+            // The consumer has closed this reader and no longer waits.
         }
     }
 }

@@ -22,10 +22,10 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * Asks one node. Whatever is not a good answer is an {@link RunException} that says what to change. By the client
- * of the JDK: to start a Vert.x takes longer than the answer.
+ * A blocking client for the HTTP API of one member. Every failure is thrown as a {@link RunException} that says what to
+ * change. It uses the JDK's HTTP client, because starting Vert.x would take longer than the request.
  *
- * <p>Redirects are not followed: nobody but the node itself shall see the token.
+ * <p>Redirects are not followed, so that the token reaches no other server.
  */
 public final class NodeClient {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,7 +34,7 @@ public final class NodeClient {
     private final Duration timeout;
     private final Optional<String> token;
     private final HttpClient http;
-    private final ConnectionTrouble trouble;
+    private final ConnectionTrouble errors;
 
     NodeClient(NodeUrl url, Duration timeout, Optional<String> token, Optional<SSLContext> tls) {
         this(url, timeout, token, http(timeout, tls));
@@ -45,10 +45,13 @@ public final class NodeClient {
         this.timeout = timeout;
         this.token = token;
         this.http = http;
-        trouble = new ConnectionTrouble(url, timeout);
+        errors = new ConnectionTrouble(url, timeout);
     }
 
-    /** A client of another member, with the same trust. It gets the token only if it shall. */
+    /**
+     * Returns a client for another member with the same TLS trust. The token is passed on only if {@code withToken} is
+     * set.
+     */
     public NodeClient of(NodeUrl other, boolean withToken) {
         return new NodeClient(other, timeout, withToken ? token : Optional.empty(), http);
     }
@@ -62,34 +65,34 @@ public final class NodeClient {
         return url;
     }
 
-    /** Reads JSON. */
+    /** Sends a GET request and returns the parsed response. */
     public JsonNode get(String path, Map<String, String> parameters) {
         return send("GET", path, parameters).json();
     }
 
-    /** Asks for something, or changes it, without a body. */
-    public Answer send(String method, String path, Map<String, String> parameters) {
+    /** Sends a request without a body. */
+    public Response send(String method, String path, Map<String, String> parameters) {
         return send(method, path, parameters, BodyPublishers.noBody());
     }
 
-    /** Changes something. */
-    public Answer send(String method, String path, Map<String, String> parameters, HttpRequest.BodyPublisher body) {
+    /** Sends a request with a body. */
+    public Response send(String method, String path, Map<String, String> parameters, HttpRequest.BodyPublisher body) {
         HttpRequest.Builder request = request(path, parameters, timeout)
                 .header("Accept", "application/json")
                 .method(method, body);
         if (method.equals("PUT")) {
             request.header("Content-Type", "text/plain;charset=UTF-8");
         }
-        return accepted(exchange(request.build(), BodyHandlers.ofString()));
+        return requireSuccess(exchange(request.build(), BodyHandlers.ofString()));
     }
 
     /**
-     * Waits until something is another than it was.
+     * Long-polls a resource until it changes.
      *
-     * @param tag of the answer before; empty for none
-     * @return the answer; empty if all is as it was
+     * @param tag the ETag of the previous response, or an empty string
+     * @return the response, or empty if the resource has not changed
      */
-    public Optional<Answer> await(String path, Map<String, String> parameters, String tag, Duration wait) {
+    public Optional<Response> await(String path, Map<String, String> parameters, String tag, Duration wait) {
         HttpRequest.Builder request = request(path, parameters, timeout.plus(wait))
                 .header("Accept", "application/json")
                 .GET();
@@ -97,29 +100,29 @@ public final class NodeClient {
             request.header("If-None-Match", tag);
         }
         HttpResponse<String> response = exchange(request.build(), BodyHandlers.ofString());
-        return response.statusCode() == 304 ? Optional.empty() : Optional.of(accepted(response));
+        return response.statusCode() == 304 ? Optional.empty() : Optional.of(requireSuccess(response));
     }
 
-    /** Opens an event stream; the caller closes it. It may be silent for as long as it likes. */
+    /** Opens an event stream, which has no read timeout. The caller must close it. */
     public InputStream open(String path, Map<String, String> headers) {
         HttpRequest.Builder request = request(path, Map.of(), timeout)
                 .header("Accept", "text/event-stream")
                 .GET();
         headers.forEach(request::header);
         HttpResponse<InputStream> response = exchange(request.build(), BodyHandlers.ofInputStream());
-        boolean good = response.statusCode() == 200;
-        if (good && isEventStream(response)) {
+        boolean isOk = response.statusCode() == 200;
+        if (isOk && isEventStream(response)) {
             return response.body();
         }
         try (InputStream body = response.body()) {
-            throw good
-                    ? trouble.notANode()
-                    : trouble.refusal(
+            throw isOk
+                    ? errors.notANode()
+                    : errors.httpError(
                             response.statusCode(),
                             detail(new String(body.readNBytes(100_000), StandardCharsets.UTF_8)),
                             token.isPresent());
         } catch (IOException broken) {
-            throw trouble.of(broken);
+            throw errors.of(broken);
         }
     }
 
@@ -129,13 +132,16 @@ public final class NodeClient {
 
     private HttpRequest.Builder request(String path, Map<String, String> parameters, Duration limit) {
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(reachable().at(path, parameters)).timeout(limit);
+                HttpRequest.newBuilder(resolvedUrl().at(path, parameters)).timeout(limit);
         token.ifPresent(bearer -> request.header("Authorization", "Bearer " + bearer));
         return request;
     }
 
-    /** The JDK takes names like {@code my_node} and {@code node.1} for none. Containers have them, and addresses, too. */
-    private NodeUrl reachable() {
+    /**
+     * Resolves host names that {@link java.net.URI} rejects, such as {@code my_node} and {@code node.1}. Containers
+     * often have such names.
+     */
+    private NodeUrl resolvedUrl() {
         if (url.at("", Map.of()).getHost() != null) {
             return url;
         }
@@ -143,7 +149,7 @@ public final class NodeClient {
             String ip = InetAddress.getByName(url.address().host()).getHostAddress();
             return new NodeUrl(url.isSecure(), new HostPort(ip, url.address().port()), url.path());
         } catch (UnknownHostException unknown) {
-            throw trouble.of(unknown);
+            throw errors.of(unknown);
         }
     }
 
@@ -151,26 +157,26 @@ public final class NodeClient {
         try {
             return http.send(request, handler);
         } catch (IOException failure) {
-            throw trouble.of(failure);
+            throw errors.of(failure);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new RunException("interrupted");
+            throw new RunException("interrupted while waiting for a response from " + url);
         }
     }
 
-    private Answer accepted(HttpResponse<String> response) {
+    private Response requireSuccess(HttpResponse<String> response) {
         if (response.statusCode() / 100 != 2) {
-            throw trouble.refusal(response.statusCode(), detail(response.body()), token.isPresent());
+            throw errors.httpError(response.statusCode(), detail(response.body()), token.isPresent());
         }
         try {
             JsonNode json = JSON.readTree(response.body());
             if (json != null && json.isObject()) {
-                return new Answer(response.headers().firstValue("ETag").orElse(""), response.body(), json);
+                return new Response(response.headers().firstValue("ETag").orElse(""), response.body(), json);
             }
         } catch (JsonProcessingException notJson) {
-            // told below
+            // Reported below.
         }
-        throw trouble.notANode();
+        throw errors.notANode();
     }
 
     private static Optional<String> detail(String body) {
@@ -194,11 +200,11 @@ public final class NodeClient {
     }
 
     /**
-     * A good answer.
+     * A successful response.
      *
-     * @param tag its ETag, empty if it has none
+     * @param tag the ETag, or an empty string
      * @param text the body
-     * @param json the same, parsed
+     * @param json the parsed body
      */
-    public record Answer(String tag, String text, JsonNode json) {}
+    public record Response(String tag, String text, JsonNode json) {}
 }

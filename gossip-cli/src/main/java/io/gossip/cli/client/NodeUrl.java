@@ -11,31 +11,31 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Where a node answers: {@code http://HOST:PORT}, {@code https://HOST:PORT}, or {@code HOST:PORT} for plain HTTP, perhaps
- * with a path before those of the node. The host is written as everywhere else.
+ * The base URL of a member's HTTP API: {@code http://HOST:PORT}, {@code https://HOST:PORT}, or {@code HOST:PORT} for
+ * plain HTTP, optionally followed by a path prefix. The host has the syntax of {@link HostPort}.
  *
- * @param isSecure whether to speak TLS
- * @param address host and port
- * @param path without a slash at the end
+ * @param isSecure whether to use TLS
+ * @param address the host and port
+ * @param path the path prefix, without a trailing slash
  */
 public record NodeUrl(boolean isSecure, HostPort address, String path) {
-    private static final Pattern FORM =
+    private static final Pattern SYNTAX =
             Pattern.compile("(?i)(?:(https?)://|(?!\\w+:/))([^/?#@\\s]+)((?:/[^/?#\\s]+)*)/*");
     private static final Pattern WITHOUT_PORT = Pattern.compile("[^:]+|\\[.*]");
 
     /**
-     * Reads an address.
+     * Parses a URL.
      *
-     * @throws IllegalArgumentException saying what is expected
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static NodeUrl parse(String text) {
-        Matcher url = FORM.matcher(text);
+        Matcher url = SYNTAX.matcher(text);
         if (url.matches()) {
             try {
                 return of("https".equalsIgnoreCase(url.group(1)), url.group(2), url.group(3));
-            } catch (IllegalArgumentException wrong) {
-                if (text.indexOf('@') < 0) { // else it may show a part of a password
-                    throw wrong;
+            } catch (IllegalArgumentException invalid) {
+                if (text.indexOf('@') < 0) { // otherwise the message could reveal part of a password
+                    throw invalid;
                 }
             }
         }
@@ -46,16 +46,16 @@ public record NodeUrl(boolean isSecure, HostPort address, String path) {
     private static NodeUrl of(boolean isSecure, String host, String path) {
         String port = WITHOUT_PORT.matcher(host).matches() ? isSecure ? ":443" : ":80" : "";
         NodeUrl url = new NodeUrl(isSecure, HostPort.parse("the address", host + port), path);
-        url.at("", Map.of()); // refuses what no path may hold
+        url.at("", Map.of()); // rejects characters that are illegal in a path
         return url;
     }
 
-    /** Before the host, or in what was meant to stand there, may be a password, and passwords hold any character. */
+    /** Masks everything before the last {@code @}. It may be a password, and a password can contain any character. */
     private static String withoutPassword(String text) {
         return text.replaceFirst("(?s)^(\\w+://)?.*@", "$1...@");
     }
 
-    /** The address of something at the node; parameters are encoded, so names with slashes or dots stay what they are. */
+    /** Returns the URI of a resource. Parameters are URL-encoded, so names with slashes or dots are preserved. */
     public URI at(String path, Map<String, String> parameters) {
         String query = parameters.entrySet().stream()
                 .map(parameter -> encoded(parameter.getKey()) + "=" + encoded(parameter.getValue()))

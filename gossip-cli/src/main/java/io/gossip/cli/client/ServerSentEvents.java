@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Puts the lines of one event stream together to events, as a browser does.
+ * Parses the lines of one event stream into server-sent events, as a browser does.
  *
- * <p>An id counts from the blank line on that ends its event. So an event in whose middle the connection broke is asked for
- * again.
+ * <p>An id takes effect only at the blank line that ends its event. If the connection breaks in the middle of an event,
+ * that event is therefore requested again.
  *
  * <p><b>Source:</b> HTML standard, §9.2.6, <i>Interpreting an event stream</i>.
  */
@@ -20,27 +20,27 @@ public final class ServerSentEvents {
     private String type = "";
     private final StringBuilder data = new StringBuilder();
     private Optional<Duration> reconnectionTime = Optional.empty();
-    private boolean begun;
+    private boolean started;
 
-    /** Begins after the event with this id; empty for none. */
+    /** Creates a parser for a stream that resumes after the given event id, which is empty for a new stream. */
     public ServerSentEvents(String lastId) {
         this.lastId = lastId;
         this.id = lastId;
     }
 
     /**
-     * One event.
+     * A server-sent event.
      *
-     * @param type what kind
-     * @param id where in the history of the node
-     * @param data its text, one line of JSON
+     * @param type the event type
+     * @param id the position in the member's event history
+     * @param data the payload, one line of JSON
      */
     public record Event(String type, String id, String data) {}
 
-    /** Takes the next line, without its end; the event, if it ends one. */
+    /** Consumes one line without its terminator, and returns the event that it completes, if any. */
     public Optional<Event> line(String text) {
-        String line = !begun && text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-        begun = true;
+        String line = !started && text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        started = true;
         if (line.isEmpty()) {
             return dispatch();
         }
@@ -50,12 +50,12 @@ public final class ServerSentEvents {
         return Optional.empty();
     }
 
-    /** The id to go on after. */
+    /** Returns the id after which a new connection should resume. */
     public String lastId() {
         return lastId;
     }
 
-    /** How long to wait before coming back, if the node said so. */
+    /** Returns the reconnection delay, if the server has set one. */
     public Optional<Duration> reconnectionTime() {
         return reconnectionTime;
     }
@@ -70,7 +70,7 @@ public final class ServerSentEvents {
                     reconnectionTime = Optional.of(Duration.ofMillis(Long.parseLong(value)));
                 }
             }
-            default -> {} // comments among them, whose name is empty
+            default -> {} // includes comments, whose field name is empty
         }
     }
 

@@ -20,33 +20,35 @@ import java.util.Collection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Certificates in a PEM file, to be trusted instead of those that the JVM trusts. */
+/** Builds a TLS context that trusts the certificates in a PEM file instead of the JVM's trust store. */
 final class TrustedCertificates {
     private TrustedCertificates() {}
 
     /**
-     * Reads a file.
+     * Loads the certificates of a file.
      *
-     * @throws RunException if it cannot be read or holds no certificate
+     * @throws RunException if the file cannot be read or contains no certificate
      */
     static SSLContext in(Path file) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             Collection<? extends Certificate> certificates =
-                    CertificateFactory.getInstance("X.509").generateCertificates(unmarked(in));
+                    CertificateFactory.getInstance("X.509").generateCertificates(withoutBom(in));
             if (certificates.isEmpty()) {
-                throw new RunException("--tls-trust: there is no certificate in " + file);
+                throw new RunException("--tls-trust: " + file
+                        + " contains no certificate. Pass a PEM file with the member's certificate or that of its"
+                        + " issuer");
             }
             return trusting(certificates);
         } catch (IOException unreadable) {
             throw new RunException("--tls-trust: cannot read " + file + ": " + Failures.reason(unreadable), unreadable);
         } catch (GeneralSecurityException malformed) {
             throw new RunException(
-                    "--tls-trust: " + file + " does not hold certificates in PEM: " + malformed.getMessage());
+                    "--tls-trust: " + file + " is not a PEM certificate file: " + malformed.getMessage());
         }
     }
 
-    /** The platform does not see a certificate behind a byte order mark. */
-    private static InputStream unmarked(InputStream in) throws IOException {
+    /** Strips a byte order mark, after which the JDK would not recognize a certificate. */
+    private static InputStream withoutBom(InputStream in) throws IOException {
         Charset charset = BomText.charset(in);
         return charset.equals(StandardCharsets.UTF_8)
                 ? in

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Asks a node over HTTP, and says what to change when it does not answer as it should. */
+/** The client for a member's HTTP API, with its connection options and error messages. */
 @NullMarked
 package io.gossip.cli.client;
 

@@ -6,13 +6,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
-/** What went wrong, in one line for people. */
+/** Formats failures as one-line messages. */
 public final class Failures {
     private static final int MAX_LINE = 2_000;
 
     private Failures() {}
 
-    /** {@return why, without the type of the exception where its message says enough} */
+    /** {@return the reason for a failure: its message, or the exception's type if it has no message} */
     public static String reason(Throwable failure) {
         if (failure instanceof NoSuchFileException) {
             return "no such file";
@@ -27,7 +27,7 @@ public final class Failures {
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : oneLine(message);
     }
 
-    /** {@return one line that is told to people, without the middle of a value that fills pages} */
+    /** {@return the text as one line, with its middle omitted if it is very long} */
     public static String brief(@Nullable String text) {
         String line = oneLine(text);
         return line.length() <= MAX_LINE
@@ -35,7 +35,7 @@ public final class Failures {
                 : line.substring(0, MAX_LINE / 2) + " ... " + line.substring(line.length() - MAX_LINE / 4);
     }
 
-    /** {@return the text with every run of control characters and line ends made one space} */
+    /** {@return the text with each run of control characters and line breaks replaced by one space} */
     public static String oneLine(@Nullable String text) {
         return String.valueOf(text)
                 .replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " ")

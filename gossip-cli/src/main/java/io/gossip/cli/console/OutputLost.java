@@ -5,8 +5,8 @@ import java.io.IOError;
 import java.io.IOException;
 
 /**
- * Standard output takes no more, and with it ends what the command is for. An error, so that nobody who handles failures of
- * files and connections takes it for one of them.
+ * Signals that standard output can no longer be written, which ends the command. It is an {@link Error} so that
+ * handlers for file and connection failures do not catch it.
  */
 public final class OutputLost extends IOError {
     private static final long serialVersionUID = 1L;
@@ -16,16 +16,19 @@ public final class OutputLost extends IOError {
 
     OutputLost(IOException cause, boolean readerGone) {
         super(cause);
-        this.reason = "standard output could not be written: " + cause.getMessage();
+        this.reason = "cannot write to standard output: " + cause.getMessage();
         this.readerGone = readerGone;
     }
 
-    /** {@return whether who read it, such as {@code head}, has had enough; else something is wrong, such as a full disk} */
+    /**
+     * {@return whether the reader, such as {@code head}, has closed the pipe; false for a real failure, such as a full
+     * disk}
+     */
     public boolean isReaderGone() {
         return readerGone;
     }
 
-    /** {@return why, in one line for people} */
+    /** {@return a one-line error message} */
     public String reason() {
         return reason;
     }

@@ -8,22 +8,23 @@ import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether somebody still reads what this process writes to a pipe, a socket or a terminal.
+ * Detects that the reader of standard output has closed the pipe, socket or terminal.
  *
- * <p>The system tells that without a write, by {@code poll}. Java offers it for its own channels only, so the method behind
- * them is borrowed; the manifest of the program's jar opens its package. A JVM without it finds out by the next write.
+ * <p>The {@code poll} system call reports this without a write. Java offers it only for its own channels, so this class
+ * calls the JDK's internal method by reflection. The manifest of the program's jar opens that package. If the method is
+ * unavailable, the next write detects the closed reader.
  */
 final class OutputReader {
     private static final @Nullable Method POLL = poll();
-    private static final long FOR_EVER = -1;
+    private static final long NO_TIMEOUT = -1;
 
     private OutputReader() {}
 
-    /** Waits until nobody reads any more. {@return false if that cannot be found out} */
-    static boolean awaitGone() {
+    /** Blocks until the reader has closed. Returns false immediately if polling is not supported. */
+    static boolean awaitReaderClosed() {
         try {
-            while (conditions(FOR_EVER) == 0) {
-                // interrupted by a signal
+            while (pollEvents(NO_TIMEOUT) == 0) {
+                // A signal interrupted the call.
             }
             return true;
         } catch (UnsupportedOperationException unknown) {
@@ -31,22 +32,22 @@ final class OutputReader {
         }
     }
 
-    /** {@return whether that is why a write failed} */
-    static boolean isGone(IOException failure) {
+    /** {@return whether a write failed because the reader has closed} */
+    static boolean isReaderClosed(IOException failure) {
         try {
-            return conditions(0) != 0;
+            return pollEvents(0) != 0;
         } catch (UnsupportedOperationException unknown) {
             return String.valueOf(failure.getMessage()).contains("pipe");
         }
     }
 
-    /** No event is asked for. What is reported all the same is a reader that has gone. */
-    private static int conditions(long patienceMillis) {
+    /** Polls with an empty event mask, so that only an error or a hang-up is reported. */
+    private static int pollEvents(long timeoutMillis) {
         if (POLL == null) {
             throw new UnsupportedOperationException();
         }
         try {
-            return (int) POLL.invoke(null, FileDescriptor.out, 0, patienceMillis);
+            return (int) POLL.invoke(null, FileDescriptor.out, 0, timeoutMillis);
         } catch (IllegalAccessException | InvocationTargetException unsupported) {
             throw new UnsupportedOperationException(unsupported);
         }

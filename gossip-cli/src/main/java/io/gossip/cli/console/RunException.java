@@ -4,17 +4,17 @@ package io.gossip.cli.console;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The command could not do what was asked: the message is the one line that the user sees, the exit status is 1. */
+/** Signals that a command failed. The user sees the message as one line, and the exit status is 1. */
 public final class RunException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient List<String> lines;
-    private final boolean passing;
+    private final boolean retryable;
 
-    private RunException(List<String> lines, boolean passing, @Nullable Throwable cause) {
+    private RunException(List<String> lines, boolean retryable, @Nullable Throwable cause) {
         super(lines.get(0) + (lines.size() == 1 ? "" : " (and " + (lines.size() - 1) + " more)"), cause);
         this.lines = List.copyOf(lines);
-        this.passing = passing;
+        this.retryable = retryable;
     }
 
     public RunException(String message) {
@@ -25,23 +25,23 @@ public final class RunException extends RuntimeException {
         this(List.of(message), false, cause);
     }
 
-    /** Several things at once; the first is the message, for those who have one line only. */
+    /** Creates an exception for several errors. Its message has the first one and the number of the others. */
     public RunException(List<String> lines, Throwable cause) {
         this(lines, false, cause);
     }
 
-    /** It may be over soon: there was no answer, or the node was not ready. */
-    public static RunException passing(String message, @Nullable Throwable cause) {
+    /** Creates an exception for a failure that may be temporary, such as a timeout or a member that is not ready. */
+    public static RunException retryable(String message, @Nullable Throwable cause) {
         return new RunException(List.of(message), true, cause);
     }
 
-    /** {@return all that is in the way, a line each, at least one} */
+    /** {@return all errors, one line each; never empty} */
     public List<String> lines() {
         return lines;
     }
 
-    /** {@return whether who follows a node may try again} */
-    public boolean isPassing() {
-        return passing;
+    /** {@return whether the failure may be temporary, so that a streaming command can retry} */
+    public boolean isRetryable() {
+        return retryable;
     }
 }

@@ -9,36 +9,36 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Standard output of the process, in UTF-8 whatever the locale says.
+ * The standard output of the process, encoded as UTF-8 regardless of the locale.
  *
- * <p>The JVM ignores SIGPIPE, and a {@link PrintStream} hides every failure. So this one says what a shell expects: when the
- * disk is full, the command ends with an {@link OutputLost}. When the reader of a pipe has gone, it has had what it wanted: a
- * command that comes to an end by itself does so and keeps its exit status, and one that prints on and on ends.
+ * <p>The JVM ignores SIGPIPE, and {@link PrintStream} swallows all errors. This class restores the behaviour that a
+ * shell expects. If the disk is full, the command ends with an {@link OutputLost}. If the reader closes the pipe, a
+ * finite command runs to completion and keeps its exit status, and a streaming command exits.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 public final class StandardOutput extends PrintStream {
-    private final Bytes bytes;
+    private final RawOutput bytes;
 
-    private StandardOutput(Bytes bytes) {
+    private StandardOutput(RawOutput bytes) {
         super(bytes, true, StandardCharsets.UTF_8);
         this.bytes = bytes;
     }
 
-    /** {@return that of this process; to be asked for once} */
+    /** {@return the standard output of this process; call this only once} */
     public static StandardOutput ofProcess() {
-        return new StandardOutput(new Bytes());
+        return new StandardOutput(new RawOutput());
     }
 
     /**
-     * Says that a command prints until it is told to stop: it ends with exit status 0 as soon as nobody reads any more, also
-     * while it waits for something to print.
+     * Marks the command as streaming. The process exits with status 0 as soon as the reader closes, even while the
+     * command has nothing to print.
      *
-     * @param out where the command prints; nothing happens if it is not standard output
+     * @param out the command's output; the call has no effect unless it is standard output
      */
     public static void endWithReader(PrintStream out) {
-        if (out instanceof StandardOutput standard && !standard.bytes.endless) {
-            standard.bytes.endless = true;
+        if (out instanceof StandardOutput standard && !standard.bytes.streaming) {
+            standard.bytes.streaming = true;
             Thread watch = new Thread(StandardOutput::exitWithoutReader, "output-reader");
             watch.setDaemon(true);
             watch.start();
@@ -46,15 +46,15 @@ public final class StandardOutput extends PrintStream {
     }
 
     private static void exitWithoutReader() {
-        if (OutputReader.awaitGone()) {
+        if (OutputReader.awaitReaderClosed()) {
             System.exit(0);
         }
     }
 
-    private static final class Bytes extends OutputStream {
+    private static final class RawOutput extends OutputStream {
         private final FileOutputStream file = new FileOutputStream(FileDescriptor.out);
-        private volatile boolean endless;
-        private volatile boolean unread;
+        private volatile boolean streaming;
+        private volatile boolean readerClosed;
 
         @Override
         public void write(int b) {
@@ -63,15 +63,15 @@ public final class StandardOutput extends PrintStream {
 
         @Override
         public void write(byte[] from, int offset, int length) {
-            if (unread) {
+            if (readerClosed) {
                 return;
             }
             try {
                 file.write(from, offset, length);
             } catch (IOException failure) {
-                unread = OutputReader.isGone(failure);
-                if (endless || !unread) {
-                    throw new OutputLost(failure, unread);
+                readerClosed = OutputReader.isReaderClosed(failure);
+                if (streaming || !readerClosed) {
+                    throw new OutputLost(failure, readerClosed);
                 }
             }
         }

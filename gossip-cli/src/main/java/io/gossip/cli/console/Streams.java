@@ -9,14 +9,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Where a command reads and writes.
+ * The input and output streams of a command.
  *
  * @param in standard input
- * @param out what was asked for
- * @param err complaints
+ * @param out standard output, for results
+ * @param err standard error, for errors and notices
  */
 public record Streams(InputStream in, PrintStream out, PrintStream err) {
-    /** {@return those of the process, writing UTF-8 whatever the locale says} */
+    /** {@return the streams of this process, which write UTF-8 regardless of the locale} */
     public static Streams ofProcess() {
         return new Streams(
                 System.in,
@@ -24,7 +24,7 @@ public record Streams(InputStream in, PrintStream out, PrintStream err) {
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
     }
 
-    /** Prints text that ends with a line end. */
+    /** Prints text that includes its final newline. */
     public void print(String text) {
         out.print(text);
         out.flush();
@@ -35,7 +35,7 @@ public record Streams(InputStream in, PrintStream out, PrintStream err) {
         print(text + "\n");
     }
 
-    /** Tells people something on standard error, in one line and without credentials. */
+    /** Prints an error or a notice on standard error, as one line and with credentials redacted. */
     public void remark(String line) {
         err.print("gossip: " + Failures.brief(Redaction.of(line)) + "\n");
         err.flush();

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rows in aligned columns, two spaces apart, as wide as what is in them. What other members wrote is made harmless: a
- * terminal obeys control characters.
+ * A table of aligned columns, separated by two spaces. Cells are escaped, because they may contain text from other
+ * members and a terminal would interpret control characters.
  */
 public final class TextTable {
     private final List<List<String>> rows = new ArrayList<>();
@@ -20,7 +20,7 @@ public final class TextTable {
         return this;
     }
 
-    /** The text with control characters, line ends and what reverses writing as JSON would escape them. */
+    /** Escapes control characters, line breaks and bidirectional overrides in JSON style. */
     public static String visible(String text) {
         StringBuilder shown = new StringBuilder(text.length());
         text.codePoints().forEach(point -> {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Standard input and output: text that people and other programs write, tables, and one line for what went wrong. */
+/** Console input and output: the standard streams, tables and one-line error messages. */
 @NullMarked
 package io.gossip.cli.console;
 

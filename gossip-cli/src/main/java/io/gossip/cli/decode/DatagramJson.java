@@ -22,13 +22,13 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * A dissected datagram as a JSON object: members and their order as in {@code decoded} of the golden vectors, 64-bit
- * numbers as decimal strings.
+ * Converts a dissected datagram to JSON. The fields and their order match {@code decoded} in the golden vectors, and
+ * 64-bit numbers are written as decimal strings.
  *
  * <p><b>Threads:</b> stateless.
  */
 public final class DatagramJson {
-    /** Longest content that is printed in full, bytes; the vectors do the same. */
+    /** The largest content that is printed in full, as in the golden vectors. */
     private static final int MAX_CONTENT_HEX_BYTES = 1024;
 
     private static final int MAX_STREAM_BYTES = 16 * 1024 * 1024;
@@ -38,15 +38,15 @@ public final class DatagramJson {
 
     private DatagramJson() {}
 
-    /** {@return what is in a datagram, any bytes, with the default content limit of 16 MiB} */
+    /** {@return the dissection of arbitrary bytes, with the default content limit of 16 MiB} */
     public static Dissection dissect(byte[] datagram) {
         return new DatagramDissector(MAX_STREAM_BYTES).dissect(datagram);
     }
 
     /**
-     * The JSON form.
+     * Converts a dissection to JSON.
      *
-     * @param dissection what was found
+     * @param dissection the result of {@link #dissect}
      * @return the description of a well-formed datagram, or {@code {"error":{"code","offset","message"}}}
      */
     public static ObjectNode toJson(Dissection dissection) {
@@ -102,7 +102,7 @@ public final class DatagramJson {
         return json.put("distinctNodes", digest.distinctNodes());
     }
 
-    /** Who is meant only a member can tell. */
+    /** Describes a bucket without its members' identities, which only a member with the cluster state can resolve. */
     private static ObjectNode bucket(Bucket bucket) {
         ObjectNode json = JSON.objectNode()
                 .put("bits", bucket.range().bits())
@@ -124,10 +124,9 @@ public final class DatagramJson {
                     lowBits.add((int) news.heartbeats()[next++]);
                 }
             }
-        } else if (bucket instanceof Bucket.Numbers spelt) {
-            ArrayNode rows =
-                    form(json, "numbers", spelt.members(), spelt.check()).putArray("numbers");
-            long[] all = spelt.numbers();
+        } else if (bucket instanceof Bucket.Numbers full) {
+            ArrayNode rows = form(json, "numbers", full.members(), full.check()).putArray("numbers");
+            long[] all = full.numbers();
             for (int i = 0; i < all.length; i += 3) {
                 numbers(rows.addObject(), all[i], all[i + 1], all[i + 2]);
             }

@@ -12,26 +12,26 @@ import io.gossip.core.wire.DecodeError;
 import io.gossip.core.wire.Dissection;
 import io.gossip.core.wire.Malformed;
 
-/** Prints one datagram as indented JSON, or says what is wrong with it. */
+/** Prints one datagram as indented JSON, or reports why it is malformed. */
 final class DatagramPrinter {
     private DatagramPrinter() {}
 
-    /** {@return the exit status: 0 for a datagram, 1 for a malformed one} */
+    /** {@return the exit status: 0 for a well-formed datagram, 1 for a malformed one} */
     static int print(byte[] datagram, Streams streams) {
         Dissection dissection = DatagramJson.dissect(datagram);
         return dissection instanceof Malformed malformed
-                ? complained(malformed, datagram, streams)
-                : printed(DatagramJson.toJson(dissection), streams);
+                ? printError(malformed, datagram, streams)
+                : printJson(DatagramJson.toJson(dissection), streams);
     }
 
-    private static int printed(ObjectNode json, Streams streams) {
+    private static int printJson(ObjectNode json, Streams streams) {
         DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(indenter);
         printer.indentArraysWith(indenter);
         try {
             streams.line(new ObjectMapper().writer(printer).writeValueAsString(json));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of plain values cannot be written", e);
+            throw new IllegalStateException("cannot serialize the decoded datagram as JSON", e);
         }
         return 0;
     }
@@ -44,9 +44,10 @@ final class DatagramPrinter {
         }
     }
 
-    private static int complained(Malformed malformed, byte[] datagram, Streams streams) {
-        String advice =
-                malformed.error() == DecodeError.BAD_MAGIC && isHex(datagram) ? "; this is text in hex: add --hex" : "";
+    private static int printError(Malformed malformed, byte[] datagram, Streams streams) {
+        String advice = malformed.error() == DecodeError.BAD_MAGIC && isHex(datagram)
+                ? "; the input looks like hexadecimal text, so add --hex"
+                : "";
         streams.err()
                 .print(malformed.error() + " at offset " + malformed.offset() + ": "
                         + Failures.oneLine(malformed.reason()) + advice + "\n");

@@ -20,19 +20,20 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip decode}: shows what is in a datagram. */
+/** {@code gossip decode}: prints the contents of a datagram. */
 @Command(
         name = "decode",
-        description = "Print a datagram as JSON.",
+        description = "Decode a gossip datagram and print it as JSON.",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         footer = {
             "",
-            "--file and - hold raw bytes, or hexadecimal text when --hex is given without a value.",
-            "Without a source, standard input is read. Exit status: 0 decoded, 1 malformed or unreadable, 2 wrong usage."
+            "Files and standard input are read as raw bytes, or as hexadecimal text if --hex is"
+                    + " given without a value. The default input is standard input.",
+            "Exit status: 0 decoded, 1 malformed or unreadable input, 2 usage error."
         })
 public final class DecodeCommand implements Callable<Integer> {
-    /** Far more than any datagram can hold, so that a wrong file is refused and not read to its end. */
+    /** Far larger than any datagram. The limit rejects a wrong file without reading all of it. */
     private static final int MAX_INPUT_BYTES = 4 * 1024 * 1024;
 
     private static final String WITHOUT_VALUE = "\0";
@@ -43,20 +44,24 @@ public final class DecodeCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = WITHOUT_VALUE,
             paramLabel = "HEX",
-            description = "the datagram in hex; without a value: --file or - holds hex")
+            description = "The datagram as hexadecimal text. Without a value, reads the file or standard input as"
+                    + " hexadecimal text.")
     @Nullable
     String hex;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "file with one datagram, - for standard input")
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "File that contains one datagram, or - for standard input.")
     @Nullable
     String file;
 
     @Option(
             names = "--lines",
-            description = "every line of standard input is one datagram in hex, one line of JSON out for each")
+            description = "Decode each input line as one hexadecimal datagram, and print one line of JSON for it.")
     boolean lines;
 
-    @Parameters(arity = "0..1", paramLabel = "INPUT", description = "- for standard input")
+    @Parameters(arity = "0..1", paramLabel = "INPUT", description = "Use - to read standard input.")
     @Nullable
     String source;
 
@@ -74,28 +79,28 @@ public final class DecodeCommand implements Callable<Integer> {
     public Integer call() {
         String input = input();
         if (lines) {
-            return readingFrom(input, in -> new LineDecoder(in, streams.out()).run());
+            return readFrom(input, in -> new LineDecoder(in, streams.out()).run());
         }
         try {
             return DatagramPrinter.print(datagram(input), streams);
         } catch (HexText.NotHexException e) {
-            throw wrongUsage(e.getMessage());
+            throw usageError(e.getMessage());
         }
     }
 
-    /** {@return the one place to read from, after a look at all that contradicts itself} */
+    /** {@return the input to read, after checking the options for conflicts} */
     private String input() {
         if (STANDARD_INPUT.equals(hex)) {
-            // "--hex -" is the option without a value, followed by the sign for standard input.
+            // "--hex -" means the option without a value, followed by "-" for standard input.
             hex = WITHOUT_VALUE;
             source = source == null ? STANDARD_INPUT : STANDARD_INPUT + source;
         }
         if (source != null && !source.equals(STANDARD_INPUT)) {
-            throw wrongUsage("Unmatched argument: '" + source + "'; a file is given with --file");
+            throw usageError("unexpected argument '" + source + "'. To read a file, use --file");
         }
         int sources = (givenHex() != null ? 1 : 0) + (file != null ? 1 : 0) + (source != null ? 1 : 0);
         if (sources > 1 || (lines && givenHex() != null)) {
-            throw wrongUsage("give only one of --hex HEX, --file, --lines and -");
+            throw usageError("conflicting inputs: use only one of --hex HEX, --file, --lines and -");
         }
         return file != null ? file : STANDARD_INPUT;
     }
@@ -109,13 +114,13 @@ public final class DecodeCommand implements Callable<Integer> {
         if (given != null) {
             return HexText.parse(given);
         }
-        byte[] bytes = readingFrom(input, DecodeCommand::readAll);
+        byte[] bytes = readFrom(input, DecodeCommand::readAll);
         return hex == null ? bytes : HexText.parse(bytes);
     }
 
-    private <T> T readingFrom(String input, Reading<T> reading) {
+    private <T> T readFrom(String input, InputReader<T> reader) {
         try (InputStream in = input.equals(STANDARD_INPUT) ? streams.in() : open(Path.of(input))) {
-            return reading.read(in);
+            return reader.read(in);
         } catch (IOException | RuntimeException e) {
             if (e instanceof RunException refused) {
                 throw refused;
@@ -127,7 +132,10 @@ public final class DecodeCommand implements Callable<Integer> {
         }
     }
 
-    /** The stream that {@link Files} opens cannot tell whether a pipe, such as {@code /dev/stdin}, has more to read. */
+    /**
+     * Opens a {@link FileInputStream}, because a stream from {@link Files} cannot report whether a pipe such as
+     * {@code /dev/stdin} has data available.
+     */
     private static InputStream open(Path file) throws IOException {
         file.getFileSystem().provider().checkAccess(file, AccessMode.READ);
         return new FileInputStream(file.toFile());
@@ -136,17 +144,18 @@ public final class DecodeCommand implements Callable<Integer> {
     private static byte[] readAll(InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(MAX_INPUT_BYTES + 1);
         if (bytes.length > MAX_INPUT_BYTES) {
-            throw new RunException("the input is longer than any datagram: more than " + MAX_INPUT_BYTES + " bytes");
+            throw new RunException("the input exceeds " + MAX_INPUT_BYTES
+                    + " bytes, which is too large for a datagram. Pass a single UDP payload");
         }
         return bytes;
     }
 
-    private ParameterException wrongUsage(@Nullable String message) {
+    private ParameterException usageError(@Nullable String message) {
         return new ParameterException(Objects.requireNonNull(spec).commandLine(), String.valueOf(message));
     }
 
-    /** What is done with an open source. */
-    private interface Reading<T> {
+    /** A function that reads from an open input. */
+    private interface InputReader<T> {
         T read(InputStream in) throws IOException;
     }
 }

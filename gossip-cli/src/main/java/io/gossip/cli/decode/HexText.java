@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Bytes as hexadecimal digits of either case. White space does not count, nor does what programs write between bytes:
+ * Parses hexadecimal text in either case. Ignores whitespace and the separators that common tools write between bytes:
  * {@code 53:b0}, {@code 53-b0}, {@code 0x53, 0xb0} and {@code \\x53\\xb0}.
  */
 final class HexText {
@@ -15,7 +15,7 @@ final class HexText {
 
     private HexText() {}
 
-    /** Text that is not hexadecimal. */
+    /** Signals that the text is not hexadecimal. */
     static final class NotHexException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -33,18 +33,18 @@ final class HexText {
     }
 
     /**
-     * Reads hexadecimal text as it stands in a file.
+     * Parses the contents of a text file, which may start with a byte order mark.
      *
-     * @throws NotHexException naming the character and its place
+     * @throws NotHexException with the invalid character and its position
      */
     static byte[] parse(byte[] text) throws NotHexException {
         return parse(BomText.decode(text));
     }
 
     /**
-     * Reads hexadecimal text.
+     * Parses hexadecimal text.
      *
-     * @throws NotHexException naming the character and its place
+     * @throws NotHexException with the invalid character and its position
      */
     static byte[] parse(String text) throws NotHexException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length() / 2);

@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 
-/** Datagrams in hex, one a line, to JSON, one a line. A line that cannot be decoded yields an error object. */
+/**
+ * Decodes one hexadecimal datagram per input line into one line of JSON. A line that cannot be decoded yields an error
+ * object.
+ */
 final class LineDecoder {
     private static final String BAD_HEX = "BAD_HEX";
 
@@ -20,13 +23,14 @@ final class LineDecoder {
         this.out = out;
     }
 
-    /** {@return the exit status, which is 0 whatever the lines hold} */
+    /** {@return the exit status, which is 0 even if lines are malformed} */
     int run() throws IOException {
         StandardOutput.endWithReader(out);
         StringBuilder pending = new StringBuilder();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            pending.append(answer(line)).append('\n');
-            // Whoever waits for the answer to this line before writing the next must get it now.
+            pending.append(decode(line)).append('\n');
+            // Flush when no input is pending, because the caller may wait for this result before it writes the next
+            // line.
             if (pending.length() >= 1 << 16 || !lines.ready()) {
                 out.print(pending);
                 out.flush();
@@ -38,7 +42,7 @@ final class LineDecoder {
         return 0;
     }
 
-    private static String answer(String line) {
+    private static String decode(String line) {
         try {
             return DatagramJson.toJson(DatagramJson.dissect(HexText.parse(line)))
                     .toString();

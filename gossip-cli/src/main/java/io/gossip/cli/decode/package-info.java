@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** {@code gossip decode}: datagrams as JSON. */
+/** The {@code gossip decode} command, which prints datagrams as JSON. */
 @NullMarked
 package io.gossip.cli.decode;
 

@@ -10,27 +10,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All that was found out. Immutable.
+ * The immutable data that the doctor has collected.
  *
- * @param node what the node tells of itself
- * @param members whom it lists, itself included
- * @param peers those of them that were asked
- * @param probes what was tried by gossip address, from where the doctor is
- * @param notBelieved why the node does not believe the state of members, by their node ids
- * @param secretMismatches how the secrets of seed nodes and peers differ from the node's, by gossip address
+ * @param node the examined member's report about itself
+ * @param members its member list, including itself
+ * @param peers the members that were queried over HTTP
+ * @param probes the results of probes from the doctor's machine, by gossip address
+ * @param verificationFailures the reasons that members' state failed signature verification, by node id
+ * @param secretMismatches how the secrets of seed nodes and peers differ from the member's, by gossip address
  */
 public record Evidence(
         NodeReport node,
         List<ListedMember> members,
         List<PeerReport> peers,
         Map<GossipAddress, ProbeResult> probes,
-        Map<String, String> notBelieved,
+        Map<String, String> verificationFailures,
         Map<GossipAddress, String> secretMismatches) {
     public Evidence {
         members = List.copyOf(members);
         peers = List.copyOf(peers);
         probes = Map.copyOf(probes);
-        notBelieved = Map.copyOf(notBelieved);
+        verificationFailures = Map.copyOf(verificationFailures);
         secretMismatches = Map.copyOf(secretMismatches);
     }
 
@@ -39,81 +39,81 @@ public record Evidence(
             List<ListedMember> members,
             List<PeerReport> peers,
             Map<GossipAddress, ProbeResult> probes,
-            Map<String, String> notBelieved) {
-        this(node, members, peers, probes, notBelieved, Map.of());
+            Map<String, String> verificationFailures) {
+        this(node, members, peers, probes, verificationFailures, Map.of());
     }
 
     /**
-     * What a node tells of itself.
+     * A member's report about itself.
      *
-     * @param self who it is
-     * @param clusterId the cluster it is in
-     * @param clock how its clock stands to that of the doctor
-     * @param protocolVersion in which it opens handshakes, {@code v0} to {@code v2}
-     * @param seedNodes their addresses
-     * @param digest how long its digest is
-     * @param condition how it is
+     * @param self its identity
+     * @param clusterId its cluster id
+     * @param clock the offset of its clock from the doctor's
+     * @param protocolVersion the version with which it starts handshakes, {@code v0} to {@code v2}
+     * @param seedNodes the addresses of its seed nodes
+     * @param digest the size of its digest
+     * @param health its health
      */
     public record NodeReport(
             NodeIdentity self,
             String clusterId,
-            ClockReading clock,
+            ClockOffset clock,
             String protocolVersion,
             List<GossipAddress> seedNodes,
-            DigestFill digest,
-            Condition condition) {
+            DigestSize digest,
+            Health health) {
         public NodeReport {
             seedNodes = List.copyOf(seedNodes);
         }
     }
 
     /**
-     * A clock read over the network.
+     * The offset of a remote clock, measured over the network.
      *
-     * @param aheadMillis by how much it is ahead of the doctor's, in the middle of the question
-     * @param uncertaintyMillis half the time that the question took
+     * @param aheadMillis how far it is ahead of the doctor's clock at the midpoint of the request
+     * @param uncertaintyMillis half of the round-trip time
      */
-    public record ClockReading(long aheadMillis, long uncertaintyMillis) {}
+    public record ClockOffset(long aheadMillis, long uncertaintyMillis) {}
 
     /**
-     * How full a digest is.
+     * The size of a member's digest.
      *
-     * @param bytes its length
-     * @param limit the most that a datagram may take, bytes
-     * @param partial messages sent so far with a part of it only
+     * @param bytes the size in bytes
+     * @param limit the maximum datagram size in bytes
+     * @param partial the number of messages sent so far with a partial digest
      */
-    public record DigestFill(int bytes, int limit, long partial) {}
+    public record DigestSize(int bytes, int limit, long partial) {}
 
     /**
-     * How a node is.
+     * The health of a member.
      *
-     * @param socketState {@code open} if all is well
-     * @param socketError the latest failure of the socket
-     * @param ready whether it may be relied on
-     * @param readiness why, or why not
-     * @param answered whether any member ever answered
-     * @param superseded whether a live member has its node id with a greater generation
-     * @param refusals answers it got that its cluster id is another
-     * @param storeError why its keys cannot be stored; empty if they can, or shall not be
+     * @param socketState the state of its UDP socket, normally {@code open}
+     * @param socketError the socket's latest error
+     * @param ready whether it is ready
+     * @param readiness the reason that it is or is not ready
+     * @param answered whether any peer has ever responded to it
+     * @param superseded whether a live member has the same node id and a higher generation
+     * @param badClusterResponses the number of responses that rejected its cluster id
+     * @param storeError the reason that its keys cannot be persisted; empty if persistence works or is disabled
      */
-    public record Condition(
+    public record Health(
             String socketState,
             Optional<String> socketError,
             boolean ready,
             String readiness,
             boolean answered,
             boolean superseded,
-            long refusals,
+            long badClusterResponses,
             Optional<String> storeError) {}
 
     /**
-     * A member on a list.
+     * An entry of a member list.
      *
-     * @param identity who
+     * @param identity the member's identity
      * @param state {@code live}, {@code dead} or {@code left}
-     * @param since when the node that lists it saw that; empty if it does not say
-     * @param http where it says that it serves HTTP
-     * @param protocolVersions those that it says it understands; empty if it says nothing
+     * @param since when the owner of the list observed that state; empty if not reported
+     * @param http the member's advertised HTTP address
+     * @param protocolVersions the protocol versions that it supports; empty if it announces none
      */
     public record ListedMember(
             NodeIdentity identity,
@@ -121,33 +121,36 @@ public record Evidence(
             Optional<Instant> since,
             Optional<String> http,
             Optional<Set<String>> protocolVersions) {
-        /** {@return whether it is live} */
+        /** {@return whether the member is live} */
         public boolean isLive() {
             return state.equals("live");
         }
     }
 
     /**
-     * A peer that was asked over HTTP.
+     * The result of querying a peer over HTTP.
      *
-     * @param member who
-     * @param refusal why it did not answer, one line; empty if it did
-     * @param node what it tells of itself
-     * @param aboutUs how it lists the node that is examined, one for each generation
+     * @param member the peer
+     * @param error the reason that the query failed; empty if it succeeded
+     * @param node the peer's report about itself
+     * @param examinedMemberEntries the peer's list entries for the examined member, one per generation
      */
     public record PeerReport(
-            ListedMember member, Optional<String> refusal, Optional<NodeReport> node, List<ListedMember> aboutUs) {
+            ListedMember member,
+            Optional<String> error,
+            Optional<NodeReport> node,
+            List<ListedMember> examinedMemberEntries) {
         public PeerReport {
-            aboutUs = List.copyOf(aboutUs);
+            examinedMemberEntries = List.copyOf(examinedMemberEntries);
         }
     }
 
     /**
-     * What an address did.
+     * The result of probing one gossip address.
      *
-     * @param udp when it was sent a SYN
-     * @param tcp when it, or where its owner serves HTTP, was connected to
-     * @param lostBytes the length of datagrams that did not arrive while short ones did; 0 if none is known
+     * @param udp the result of sending a SYN
+     * @param tcp the result of connecting to its owner's HTTP address, or else to the address itself
+     * @param lostBytes the size of datagrams that were lost while small ones arrived, or 0
      */
     public record ProbeResult(Udp udp, Tcp tcp, int lostBytes) {
         ProbeResult(Udp udp, Tcp tcp) {
@@ -155,38 +158,38 @@ public record Evidence(
         }
     }
 
-    /** What came back from a SYN. */
+    /** The result of sending a SYN. */
     public enum Udp {
-        /** A member of the cluster answers. */
-        ANSWERS,
-        /** A member of another cluster answers. */
+        /** A member of the cluster responded. */
+        RESPONDS,
+        /** A member of another cluster responded. */
         OTHER_CLUSTER,
-        /** The machine says that nobody listens there. */
+        /** The host reported that the port is closed. */
         REFUSED,
-        /** Nothing. */
+        /** There was no response. */
         SILENT,
-        /** Not tried: its owner answers no datagram that the doctor could send or read. */
-        SEALED
+        /** No SYN was sent, because gossip is encrypted and the doctor has no secret. */
+        ENCRYPTED
     }
 
-    /** What came of a TCP connection. */
+    /** The result of a TCP connection attempt. */
     public enum Tcp {
-        /** Somebody listens. */
+        /** The connection was established. */
         CONNECTS,
-        /** The machine says that nobody listens there. */
+        /** The host reported that the port is closed. */
         REFUSED,
-        /** Nothing. */
+        /** There was no response. */
         SILENT
     }
 
-    /** The members other than the node itself. */
+    /** Returns all listed members except the examined one. */
     List<ListedMember> others() {
         return members.stream()
                 .filter(member -> !member.identity().equals(node.self()))
                 .toList();
     }
 
-    /** What an address did, if it was tried. */
+    /** Returns the result for an address, if it was probed. */
     Optional<ProbeResult> probe(GossipAddress address) {
         return Optional.ofNullable(probes.get(address));
     }

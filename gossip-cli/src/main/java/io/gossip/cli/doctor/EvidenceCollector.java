@@ -31,46 +31,51 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
-/** Collects what the doctor judges: from the node, from a few peers, and from their ports. Peers are asked side by side. */
+/**
+ * Collects the doctor's evidence from the examined member, a sample of its peers, and their ports. Peers are queried in
+ * parallel.
+ */
 public final class EvidenceCollector {
     private static final int LIVE_PEERS = 5;
     private static final int DEAD_PEERS = 3;
     private static final int SEED_NODES = 10;
     private static final int THREADS = 8;
 
-    private static final ProbeResult SEALED = new ProbeResult(Udp.SEALED, Tcp.SILENT);
+    private static final ProbeResult ENCRYPTED = new ProbeResult(Udp.ENCRYPTED, Tcp.SILENT);
 
     private final NodeClient client;
     private final boolean tokenForPeers;
-    private final Duration patience;
+    private final Duration timeout;
     private final List<SharedSecret> secrets;
 
-    public EvidenceCollector(NodeClient client, boolean tokenForPeers, Duration patience, List<SharedSecret> secrets) {
+    public EvidenceCollector(NodeClient client, boolean tokenForPeers, Duration timeout, List<SharedSecret> secrets) {
         this.secrets = secrets;
         this.client = client;
         this.tokenForPeers = tokenForPeers;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     public Evidence collect() {
-        NodeAnswers answers = new NodeAnswers(client);
-        NodeReport node = answers.node();
-        List<ListedMember> members = answers.members(Map.of("state", "all"));
+        NodeAnswers reader = new NodeAnswers(client);
+        NodeReport node = reader.node();
+        List<ListedMember> members = reader.members(Map.of("state", "all"));
         List<ListedMember> peers = peers(node.self(), members);
         AnnouncedSecrets own = AnnouncedSecrets.of(client);
-        Optional<String> sealing = own.encrypting();
+        Optional<String> encryptionSecret = own.encrypting();
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
             List<CompletableFuture<PeerReport>> reports = peers.stream()
-                    .map(peer -> CompletableFuture.supplyAsync(() -> ask(peer, node.self()), threads))
+                    .map(peer -> CompletableFuture.supplyAsync(() -> query(peer, node.self()), threads))
                     .toList();
-            Map<GossipAddress, CompletableFuture<ProbeResult>> probes = sealing.isPresent() && secrets.isEmpty()
-                    ? Map.of(node.self().gossipAddress(), CompletableFuture.completedFuture(SEALED))
+            Map<GossipAddress, CompletableFuture<ProbeResult>> probes = encryptionSecret.isPresent()
+                            && secrets.isEmpty()
+                    ? Map.of(node.self().gossipAddress(), CompletableFuture.completedFuture(ENCRYPTED))
                     : probes(
                             node,
                             members,
                             peers,
-                            new UdpProbe(node, sealing.map(this::secret).orElse(null), patience),
+                            new UdpProbe(
+                                    node, encryptionSecret.map(this::secret).orElse(null), timeout),
                             threads);
             Map<GossipAddress, ProbeResult> results = probes.entrySet().stream()
                     .collect(Collectors.toMap(
@@ -80,9 +85,9 @@ public final class EvidenceCollector {
                     members,
                     reports.stream().map(CompletableFuture::join).toList(),
                     results,
-                    answers.notBelieved(),
+                    reader.verificationFailures(),
                     secretMismatches(
-                            new SecretDiagnosis(node, own, secrets, patience), members, peers, results, threads));
+                            new SecretDiagnosis(node, own, secrets, timeout), members, peers, results, threads));
         } finally {
             threads.shutdown();
         }
@@ -112,7 +117,7 @@ public final class EvidenceCollector {
                         .map(NodeUrl::parse)
                         .orElse(new NodeUrl(client.url().isSecure(), new HostPort(address.host(), address.port()), ""));
                 // The port may be a guess, and what listens there may never respond.
-                NodeClient http = client.of(url, tokenForPeers).withTimeout(patience.multipliedBy(4));
+                NodeClient http = client.of(url, tokenForPeers).withTimeout(timeout.multipliedBy(4));
                 pending.put(
                         address,
                         CompletableFuture.supplyAsync(() -> diagnosis.mismatch(address, http, wasSilent), threads));
@@ -127,25 +132,28 @@ public final class EvidenceCollector {
         return secrets.stream()
                 .filter(secret -> secret.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new RunException(
-                        "the node seals with the secret " + name + ", which --secret-file does not hold"));
+                .orElseThrow(() -> new RunException("the member encrypts with the secret " + name
+                        + ", which is not in --secret-file. Pass the member's current secret file"));
     }
 
     private static List<ListedMember> peers(NodeIdentity self, List<ListedMember> members) {
-        List<ListedMember> askable = members.stream()
+        List<ListedMember> queryable = members.stream()
                 .filter(member ->
                         !member.identity().equals(self) && member.http().isPresent())
                 .toList();
         List<ListedMember> chosen = new ArrayList<>(
-                spread(askable.stream().filter(ListedMember::isLive).toList(), LIVE_PEERS));
-        chosen.addAll(spread(
-                askable.stream().filter(member -> member.state().equals("dead")).toList(), DEAD_PEERS));
+                sample(queryable.stream().filter(ListedMember::isLive).toList(), LIVE_PEERS));
+        chosen.addAll(sample(
+                queryable.stream()
+                        .filter(member -> member.state().equals("dead"))
+                        .toList(),
+                DEAD_PEERS));
         return chosen;
     }
 
-    /** So many at equal distances: neighbours on a list are often neighbours in the network, too. */
-    private static <T> List<T> spread(List<T> all, int most) {
-        int count = Math.min(most, all.size());
+    /** Picks evenly spaced elements, because neighbours in the list are often neighbours in the network too. */
+    private static <T> List<T> sample(List<T> all, int limit) {
+        int count = Math.min(limit, all.size());
         List<T> chosen = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             chosen.add(all.get((int) ((long) i * all.size() / count)));
@@ -153,15 +161,15 @@ public final class EvidenceCollector {
         return chosen;
     }
 
-    private PeerReport ask(ListedMember peer, NodeIdentity self) {
+    private PeerReport query(ListedMember peer, NodeIdentity self) {
         try {
             NodeUrl url = NodeUrl.parse(peer.http().orElseThrow());
-            NodeAnswers answers = new NodeAnswers(client.of(url, tokenForPeers));
+            NodeAnswers reader = new NodeAnswers(client.of(url, tokenForPeers));
             return new PeerReport(
                     peer,
                     Optional.empty(),
-                    Optional.of(answers.node()),
-                    answers.members(Map.of("node_id", self.nodeId())));
+                    Optional.of(reader.node()),
+                    reader.members(Map.of("node_id", self.nodeId())));
         } catch (RunException | IllegalArgumentException failure) {
             return new PeerReport(peer, Optional.of(String.valueOf(failure.getMessage())), Optional.empty(), List.of());
         }
@@ -177,12 +185,12 @@ public final class EvidenceCollector {
         members.forEach(member -> member.http()
                 .flatMap(HttpAddress::parse)
                 .ifPresent(http -> byHttp.put(member.identity().gossipAddress(), http.address())));
-        TcpProbe tcp = new TcpProbe(patience);
+        TcpProbe tcp = new TcpProbe(timeout);
         Map<GossipAddress, CompletableFuture<ProbeResult>> probes = new HashMap<>();
         List<ListedMember> probed = new ArrayList<>(peers);
         PortChecks.tested(node.self(), members).stream()
                 .filter(member ->
-                        isHere(client) || !isLoopback(member.identity().gossipAddress()))
+                        isLocal(client) || !isLoopback(member.identity().gossipAddress()))
                 .forEach(probed::add);
         for (GossipAddress address : targets(node, probed)) {
             HostPort http = byHttp.getOrDefault(address, new HostPort(address.host(), address.port()));
@@ -190,9 +198,9 @@ public final class EvidenceCollector {
                     address,
                     CompletableFuture.supplyAsync(
                             () -> {
-                                Udp answer = udp.ask(address);
-                                int lostBytes = answer == Udp.ANSWERS ? udp.lostBytes(address) : 0;
-                                return new ProbeResult(answer, tcp.ask(http.host(), http.port()), lostBytes);
+                                Udp answer = udp.probe(address);
+                                int lostBytes = answer == Udp.RESPONDS ? udp.lostBytes(address) : 0;
+                                return new ProbeResult(answer, tcp.probe(http.host(), http.port()), lostBytes);
                             },
                             threads));
         }
@@ -202,7 +210,7 @@ public final class EvidenceCollector {
     private Set<GossipAddress> targets(NodeReport node, List<ListedMember> peers) {
         Set<GossipAddress> targets = new LinkedHashSet<>();
         GossipAddress own = node.self().gossipAddress();
-        if (isHere(client) || !isLoopback(own)) {
+        if (isLocal(client) || !isLoopback(own)) {
             targets.add(own);
         }
         node.seedNodes().stream().limit(SEED_NODES).forEach(targets::add);
@@ -211,8 +219,8 @@ public final class EvidenceCollector {
         return targets;
     }
 
-    /** Whether the node runs on this machine, so that its loopback is ours. */
-    static boolean isHere(NodeClient client) {
+    /** Returns whether the member runs on this machine, so that its loopback addresses are reachable. */
+    static boolean isLocal(NodeClient client) {
         try {
             return InetAddress.getByName(client.url().address().host()).isLoopbackAddress();
         } catch (UnknownHostException unknown) {

@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Collects what the checks find. What is missing in the evidence is no finding. */
+/** Runs the checks on the evidence and collects their findings. Missing evidence does not cause a finding. */
 public final class Examination {
     private static final List<BiConsumer<Evidence, Examination>> CHECKS = List.of(
-            NodeChecks::condition,
+            NodeChecks::health,
             NodeChecks::addressKind,
             NodeChecks::ownAddress,
-            PeerChecks::opinions,
+            PeerChecks::peerViews,
             PeerChecks::seedNodes,
-            PeerChecks::reach,
+            PeerChecks::reachability,
             PeerChecks::fragments,
             PeerChecks::signatures,
             NodeChecks::duplicates,
@@ -27,11 +27,11 @@ public final class Examination {
 
     private Examination() {}
 
-    /** {@return what is wrong, in the order of the checks} */
+    /** {@return the findings, in the order of the checks} */
     public static List<Finding> of(Evidence evidence) {
-        Examination examination = new Examination();
-        CHECKS.forEach(check -> check.accept(evidence, examination));
-        return examination.findings;
+        Examination diagnosis = new Examination();
+        CHECKS.forEach(check -> check.accept(evidence, diagnosis));
+        return diagnosis.findings;
     }
 
     void note(String text, String advice) {

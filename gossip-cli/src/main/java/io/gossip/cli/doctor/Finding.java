@@ -2,19 +2,19 @@
 package io.gossip.cli.doctor;
 
 /**
- * Something that an operator should know.
+ * A result of the doctor that an operator should know about.
  *
- * @param text what was found, one sentence without a full stop
- * @param advice what to do about it, one sentence without a full stop
+ * @param text the observation, without a final full stop
+ * @param advice the recommended action, without a final full stop
  */
 public record Finding(Level level, String text, String advice) {
-    /** How bad something is. */
+    /** The severity of a finding. */
     public enum Level {
-        /** Good to know: the node is well all the same. */
+        /** Informational: the member is healthy. */
         NOTE,
-        /** It works, but will not for ever, or not for everybody. */
+        /** Something will break later, or affects only some members. */
         WARNING,
-        /** It does not work. */
+        /** Something is broken now. */
         PROBLEM
     }
 }

@@ -4,9 +4,9 @@ package io.gossip.cli.doctor;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gossip.cli.client.NodeClient;
 import io.gossip.cli.console.RunException;
-import io.gossip.cli.doctor.Evidence.ClockReading;
-import io.gossip.cli.doctor.Evidence.Condition;
-import io.gossip.cli.doctor.Evidence.DigestFill;
+import io.gossip.cli.doctor.Evidence.ClockOffset;
+import io.gossip.cli.doctor.Evidence.DigestSize;
+import io.gossip.cli.doctor.Evidence.Health;
 import io.gossip.cli.doctor.Evidence.ListedMember;
 import io.gossip.cli.doctor.Evidence.NodeReport;
 import io.gossip.core.identity.GossipAddress;
@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** What a node answers, as evidence. */
+/** Reads evidence from the HTTP API of one member. */
 final class NodeAnswers {
     private final NodeClient client;
 
@@ -29,7 +29,7 @@ final class NodeAnswers {
         this.client = client;
     }
 
-    /** What the node tells of itself. */
+    /** Fetches the member's report about itself, and measures its clock offset. */
     NodeReport node() {
         long askedMillis = System.currentTimeMillis();
         long askedNanos = System.nanoTime();
@@ -37,25 +37,25 @@ final class NodeAnswers {
         long halfMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos) / 2;
         try {
             return report(
-                    json, new ClockReading(json.path("time_ms").asLong() - askedMillis - halfMillis, halfMillis + 1));
+                    json, new ClockOffset(json.path("time_ms").asLong() - askedMillis - halfMillis, halfMillis + 1));
         } catch (IllegalArgumentException malformed) {
-            throw strange(malformed);
+            throw invalidResponse(malformed);
         }
     }
 
-    /** Whom it lists. */
+    /** Fetches the member list. */
     List<ListedMember> members(Map<String, String> parameters) {
         List<ListedMember> members = new ArrayList<>();
         try {
             client.get("/api/v1/members", parameters).path("members").forEach(member -> members.add(member(member)));
         } catch (IllegalArgumentException malformed) {
-            throw strange(malformed);
+            throw invalidResponse(malformed);
         }
         return members;
     }
 
-    /** Why it does not believe the state of members, by their node ids. */
-    Map<String, String> notBelieved() {
+    /** Fetches the reasons that members' state failed signature verification, by node id. */
+    Map<String, String> verificationFailures() {
         Map<String, String> reasons = new HashMap<>();
         for (JsonNode member : client.get("/api/v1/vitals", Map.of()).path("members")) {
             text(member.path("not_believed"))
@@ -65,11 +65,12 @@ final class NodeAnswers {
         return reasons;
     }
 
-    private RunException strange(IllegalArgumentException malformed) {
-        return new RunException(client.url() + " answers with what no gossip node says: " + malformed.getMessage());
+    private RunException invalidResponse(IllegalArgumentException malformed) {
+        return new RunException("invalid response from " + client.url() + ": " + malformed.getMessage()
+                + ". Check that the address belongs to a gossip member");
     }
 
-    private static NodeReport report(JsonNode json, ClockReading clock) {
+    private static NodeReport report(JsonNode json, ClockOffset clock) {
         List<GossipAddress> seedNodes = new ArrayList<>();
         json.path("seed_nodes").forEach(address -> seedNodes.add(GossipAddress.parse(address.asText())));
         JsonNode digest = json.path("digest");
@@ -79,16 +80,16 @@ final class NodeAnswers {
                 clock,
                 json.path("protocol_version").asText(),
                 seedNodes,
-                new DigestFill(
+                new DigestSize(
                         digest.path("bytes").asInt(),
                         Math.max(1, digest.path("limit").asInt()),
                         digest.path("partial").asLong()),
-                condition(json));
+                health(json));
     }
 
-    private static Condition condition(JsonNode json) {
+    private static Health health(JsonNode json) {
         JsonNode transport = json.path("transport");
-        return new Condition(
+        return new Health(
                 transport.path("state").asText(),
                 text(transport.path("last_error")),
                 json.path("readiness").path("ready").asBoolean(),
@@ -101,7 +102,7 @@ final class NodeAnswers {
 
     private static Optional<String> storeError(JsonNode store) {
         return store.path("state").asText().equals("failing")
-                ? Optional.of(text(store.path("last_error")).orElse("no reason known"))
+                ? Optional.of(text(store.path("last_error")).orElse("unknown error"))
                 : Optional.empty();
     }
 

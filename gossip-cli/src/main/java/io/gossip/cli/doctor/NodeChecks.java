@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
-import io.gossip.cli.doctor.Evidence.DigestFill;
+import io.gossip.cli.doctor.Evidence.DigestSize;
 import io.gossip.cli.doctor.Evidence.ListedMember;
 import io.gossip.cli.doctor.Evidence.Tcp;
 import io.gossip.core.identity.GossipAddress;
@@ -15,43 +15,46 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Whether the node is well, by what it tells and what its own address does. */
+/** Checks of the examined member itself, based on its own report and on probes of its advertised address. */
 final class NodeChecks {
     private static final String ADDRESS_ADVICE =
-            "set --advertise-addr to an address of this machine that the others reach";
-    private static final double HIGH_DIGEST = 0.7; // the node itself begins to warn at the same level
+            "set --advertise-addr to an address of the member's machine that the other members can reach";
+    private static final double HIGH_DIGEST = 0.7; // the member logs a warning at the same level
     private static final double V2_BYTES_PER_MEMBER = 2.5;
     private static final long MANY_DEAD = 10;
-    private static final int MOST_NAMES = 5;
+    private static final int MAX_NAMES = 5;
 
     private NodeChecks() {}
 
-    /** Whether the node itself says that it is well. */
-    static void condition(Evidence evidence, Examination found) {
-        Evidence.Condition condition = evidence.node().condition();
-        if (!condition.socketState().equals("open")) {
-            found.problem(
-                    "the node's UDP socket is " + condition.socketState()
-                            + condition.socketError().map(error -> ": " + error).orElse(""),
-                    "see the log of the node; a socket that broke is opened again and again");
+    /** Checks the health that the member reports. */
+    static void health(Evidence evidence, Examination diagnosis) {
+        Evidence.Health health = evidence.node().health();
+        if (!health.socketState().equals("open")) {
+            diagnosis.problem(
+                    "the member's UDP socket is " + health.socketState()
+                            + health.socketError().map(error -> ": " + error).orElse(""),
+                    "check the member's log for the cause. The member keeps trying to reopen the socket");
         }
-        condition
-                .storeError()
-                .ifPresent(error -> found.problem(
-                        "the node cannot store its keys: " + error,
-                        "free or mend the disk of its data directory; the node tries again by itself"));
-        if (!condition.ready()) {
-            found.warning(
-                    "the node is not ready: " + condition.readiness(),
-                    "see to its seed nodes; --ready-timeout says how long to wait for a peer");
+        health.storeError()
+                .ifPresent(error -> diagnosis.problem(
+                        "the member cannot persist its keys: " + error,
+                        "free up space on the disk of the data directory, or fix the disk. The member retries"
+                                + " automatically"));
+        if (!health.ready()) {
+            diagnosis.warning(
+                    "the member is not ready: " + health.readiness(),
+                    "check that its seed nodes are running and reachable. --ready-timeout sets how long it"
+                            + " waits for a peer");
         }
     }
 
-    /** Whether the advertised address can mean anything to members on other machines. */
-    static void addressKind(Evidence evidence, Examination found) {
+    /** Checks that members on other machines can use the advertised address. */
+    static void addressKind(Evidence evidence, Examination diagnosis) {
         GossipAddress own = evidence.node().self().gossipAddress();
         if (own.isWildcard() || own.isGroup() || own.port() == 0) {
-            found.problem("the advertised address " + own + " stands for no single machine", ADDRESS_ADVICE);
+            diagnosis.problem(
+                    "the advertised address " + own + " is a wildcard, multicast or broadcast address, or has port 0",
+                    ADDRESS_ADVICE);
             return;
         }
         boolean isForRemote = evidence.others().stream()
@@ -59,66 +62,67 @@ final class NodeChecks {
                                 !EvidenceCollector.isLoopback(member.identity().gossipAddress()))
                 || evidence.node().seedNodes().stream().anyMatch(address -> !EvidenceCollector.isLoopback(address));
         if (EvidenceCollector.isLoopback(own) && isForRemote) {
-            found.problem(
-                    "the node advertises the loopback address " + own + " to members on other machines",
+            diagnosis.problem(
+                    "the member advertises the loopback address " + own + " to members on other machines",
                     ADDRESS_ADVICE);
         }
     }
 
-    /** Whether somebody answers at the advertised address. */
-    static void ownAddress(Evidence evidence, Examination found) {
+    /** Checks that the advertised address responds. */
+    static void ownAddress(Evidence evidence, Examination diagnosis) {
         GossipAddress own = evidence.node().self().gossipAddress();
         evidence.probe(own).ifPresent(probe -> {
             switch (probe.udp()) {
-                case ANSWERS -> {}
-                case SEALED ->
-                    found.note(
-                            "gossip is sealed here: UDP ports were not tried, and Rust members cannot join",
-                            "try them with --secret-file; 'gossip secret status' shows who has which secret");
+                case RESPONDS -> {}
+                case ENCRYPTED ->
+                    diagnosis.note(
+                            "gossip is encrypted, so UDP ports were not probed and Rust members cannot join",
+                            "pass --secret-file to probe the ports. 'gossip secret status' shows the secrets of each"
+                                    + " member");
                 case OTHER_CLUSTER ->
-                    found.problem(
-                            "a member of another cluster answers at the advertised address " + own,
-                            "set --advertise-addr to the address of this node, not of another");
+                    diagnosis.problem(
+                            "a member of another cluster responds at the advertised address " + own,
+                            "set --advertise-addr to this member's own address");
                 case REFUSED ->
-                    found.problem(
-                            "nobody listens at the advertised address " + own + " (UDP)",
-                            "set --advertise-addr to where --gossip-addr listens, as others reach it; where there is"
-                                    + " address translation, forward this UDP port");
+                    diagnosis.problem(
+                            "nothing is listening at the advertised address " + own + " (UDP)",
+                            "set --advertise-addr to the address at which other members reach --gossip-addr. Behind"
+                                    + " NAT, forward this UDP port");
                 case SILENT -> {
                     if (probe.tcp() == Tcp.SILENT) {
-                        found.problem(
-                                "the advertised address " + own + " answers neither UDP nor TCP",
-                                "set --advertise-addr to an address of the node's machine, or ask from where the other"
-                                        + " members are");
+                        diagnosis.problem(
+                                "the advertised address " + own + " responds to neither UDP nor TCP",
+                                "set --advertise-addr to an address of the member's machine, or run the doctor from the"
+                                        + " members' network");
                     } else {
-                        found.problem(
-                                "UDP to the advertised address " + own
-                                        + " is not answered, while TCP reaches its machine",
-                                "let UDP through to this port in firewalls and security groups, or set"
-                                        + " --advertise-addr to where the node gossips");
+                        diagnosis.problem(
+                                "the advertised address " + own
+                                        + " does not respond to UDP, although its machine is reachable over TCP",
+                                "allow UDP to this port in firewalls and security groups, or set --advertise-addr to the"
+                                        + " member's gossip address");
                     }
                 }
             }
         });
     }
 
-    /** Whether two processes claim to be the same member, or to be at the same address. */
-    static void duplicates(Evidence evidence, Examination found) {
-        if (evidence.node().condition().superseded()) {
-            found.problem(
-                    "another live member has this node's id '"
-                            + evidence.node().self().nodeId() + "' and a greater generation",
-                    "stop one of the two, or give each a --node-id of its own");
+    /** Checks that no two live members share a node id or an address. */
+    static void duplicates(Evidence evidence, Examination diagnosis) {
+        if (evidence.node().health().superseded()) {
+            diagnosis.problem(
+                    "another live member has this member's node id '"
+                            + evidence.node().self().nodeId() + "' and a higher generation",
+                    "stop one of the two members, or give each a unique --node-id");
         }
         repeated(evidence, member -> member.identity().nodeId())
-                .forEach((nodeId, count) -> found.problem(
-                        "node id '" + nodeId + "' is live " + count + " times",
-                        "stop all but one, or give each a --node-id of its own"));
+                .forEach((nodeId, count) -> diagnosis.problem(
+                        "node id '" + nodeId + "' is used by " + count + " live members",
+                        "stop all but one of them, or give each a unique --node-id"));
         repeated(evidence, member -> member.identity().gossipAddress().toString())
-                .forEach((address, count) -> found.warning(
+                .forEach((address, count) -> diagnosis.warning(
                         count + " live members advertise the address " + address,
-                        "give each an --advertise-addr of its own; after a restart under another node id, wait until"
-                                + " the old one is dead"));
+                        "give each a unique --advertise-addr. If a member was restarted with a new node id, wait"
+                                + " until its old identity is declared dead"));
     }
 
     private static Map<String, Integer> repeated(Evidence evidence, Function<ListedMember, String> property) {
@@ -130,46 +134,51 @@ final class NodeChecks {
         return counts;
     }
 
-    /** Whether the digest still fits a datagram well. */
-    static void digest(Evidence evidence, Examination found) {
-        DigestFill digest = evidence.node().digest();
-        boolean isShort = evidence.node().protocolVersion().equals("v2");
-        // In v2 the node's numbers may be those of a question in v0 to somebody who is not live, and a part is enough
-        // for that.
-        if (isShort && V2_BYTES_PER_MEMBER * evidence.members().size() < HIGH_DIGEST * digest.limit()) {
+    /** Checks that the digest fits in a datagram with capacity to spare. */
+    static void digest(Evidence evidence, Examination diagnosis) {
+        DigestSize digest = evidence.node().digest();
+        boolean isCompact = evidence.node().protocolVersion().equals("v2");
+        // With v2, the reported size may be that of a v0 SYN to a member that is not live, for which a partial digest
+        // is sufficient.
+        if (isCompact && V2_BYTES_PER_MEMBER * evidence.members().size() < HIGH_DIGEST * digest.limit()) {
             return;
         }
-        String advice = "use a shorter --dead-node-grace-period"
-                + (isShort ? ", or a greater --max-datagram" : ", shorter node ids, and --protocol auto");
+        String advice = "lower --dead-node-grace-period"
+                + (isCompact ? ", or raise --max-datagram" : ", use shorter node ids, and set --protocol auto");
         if (digest.partial() > 0) {
-            found.problem(
-                    "the digest does not fit a datagram, " + digest.partial() + " messages had only a part of it",
+            diagnosis.problem(
+                    "the digest does not fit in a datagram, so " + digest.partial()
+                            + " messages carried a partial digest",
                     advice);
         } else if (digest.bytes() >= HIGH_DIGEST * digest.limit()) {
-            found.warning("the digest takes " + 100L * digest.bytes() / digest.limit() + " % of a datagram", advice);
+            diagnosis.warning(
+                    "the digest takes " + 100L * digest.bytes() / digest.limit() + " % of a datagram", advice);
         }
     }
 
-    /** Who is dead, and whether the list is mostly of the past. */
-    static void deadMembers(Evidence evidence, Examination found) {
+    /** Reports dead members, and warns if most listed members are dead or have left. */
+    static void deadMembers(Evidence evidence, Examination diagnosis) {
         List<ListedMember> dead = dead(evidence.members());
         if (!dead.isEmpty()) {
-            found.note(
-                    dead.stream().limit(MOST_NAMES).map(NodeChecks::told).collect(Collectors.joining(", "))
-                            + (dead.size() > MOST_NAMES ? " and " + (dead.size() - MOST_NAMES) + " more" : ""),
-                    "start what should run; forget what will not come back with 'gossip remove NODE'");
+            diagnosis.note(
+                    dead.stream()
+                                    .limit(MAX_NAMES)
+                                    .map(NodeChecks::describeDeath)
+                                    .collect(Collectors.joining(", "))
+                            + (dead.size() > MAX_NAMES ? " and " + (dead.size() - MAX_NAMES) + " more" : ""),
+                    "restart the members that should be running, and remove the others with 'gossip remove NODE'");
         }
         long live = evidence.members().stream().filter(ListedMember::isLive).count();
         long gone = evidence.members().size() - live;
         if (gone >= MANY_DEAD && gone > live) {
-            found.warning(
+            diagnosis.warning(
                     gone + " of " + evidence.members().size() + " listed members are dead or have left",
-                    "use a shorter --dead-node-grace-period and node ids that last, or forget single ones with"
-                            + " 'gossip remove NODE'");
+                    "lower --dead-node-grace-period and use stable node ids, or remove individual members"
+                            + " with 'gossip remove NODE'");
         }
     }
 
-    /** Those that did not come back under the same name, the latest first. */
+    /** Returns the dead members that have not restarted under the same node id, most recent first. */
     private static List<ListedMember> dead(List<ListedMember> members) {
         Set<String> running = members.stream()
                 .filter(ListedMember::isLive)
@@ -184,7 +193,7 @@ final class NodeChecks {
                 .toList();
     }
 
-    private static String told(ListedMember member) {
+    private static String describeDeath(ListedMember member) {
         return member.identity().nodeId()
                 + member.since()
                         .map(since -> " has been dead since " + since.truncatedTo(ChronoUnit.SECONDS))

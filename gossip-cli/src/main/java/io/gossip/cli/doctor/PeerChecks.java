@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
-import io.gossip.cli.doctor.Evidence.ClockReading;
+import io.gossip.cli.doctor.Evidence.ClockOffset;
 import io.gossip.cli.doctor.Evidence.ListedMember;
 import io.gossip.cli.doctor.Evidence.PeerReport;
 import io.gossip.cli.doctor.Evidence.ProbeResult;
@@ -16,126 +16,131 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Whether the node and the others understand and reach one another. */
+/** Checks that the examined member and its peers can reach and understand each other. */
 final class PeerChecks {
     private static final long CLOCK_TOLERANCE_MILLIS = 5_000;
 
-    /** What fits the least MTU of IPv6, and so one packet of nearly any network. */
+    /** The UDP payload that fits the minimum MTU of IPv6, and therefore one packet on almost any network. */
     private static final int ONE_PACKET_BYTES = 1_232;
 
     private static final String SECRET_ADVICE =
-            "start both with the same secrets in --secret-file and the same --cluster-id; 'gossip secret status' names their secrets";
+            "start both members with the same secrets in --secret-file and the same --cluster-id."
+                    + " 'gossip secret status' shows the secrets of each member";
 
     private PeerChecks() {}
 
-    /** Whether the peers list the node as it lists itself, and live. */
-    static void opinions(Evidence evidence, Examination found) {
+    /** Checks that the peers list the examined member as live and with its current identity. */
+    static void peerViews(Evidence evidence, Examination diagnosis) {
         List<PeerReport> live =
                 evidence.peers().stream().filter(peer -> peer.member().isLive()).toList();
         live.stream()
-                .filter(peer -> peer.refusal().isEmpty())
-                .forEach(peer -> opinion(evidence.node().self(), peer, found));
-        if (evidence.peers().stream().allMatch(peer -> peer.refusal().isPresent())) {
+                .filter(peer -> peer.error().isEmpty())
+                .forEach(peer -> peerView(evidence.node().self(), peer, diagnosis));
+        if (evidence.peers().stream().allMatch(peer -> peer.error().isPresent())) {
             live.stream()
                     .findFirst()
-                    .ifPresent(first -> found.note(
-                            "no peer could be asked how it sees this node, " + name(first.member()) + " for one: "
-                                    + first.refusal().orElse(""),
-                            "run the doctor where the peers' HTTP ports can be reached; --token-for-peers if they want"
-                                    + " the same token"));
+                    .ifPresent(first -> diagnosis.note(
+                            "no peer could be queried for its view of this member. The request to "
+                                    + name(first.member()) + " failed: "
+                                    + first.error().orElse(""),
+                            "run the doctor on a machine that can reach the peers' HTTP ports. If they require the"
+                                    + " same token, add --token-for-peers"));
         }
     }
 
-    private static void opinion(NodeIdentity self, PeerReport peer, Examination found) {
+    private static void peerView(NodeIdentity self, PeerReport peer, Examination diagnosis) {
         String name = name(peer.member());
         GossipAddress theirs = peer.member().identity().gossipAddress();
-        List<ListedMember> aboutUs = peer.aboutUs();
-        Optional<ListedMember> same = aboutUs.stream()
+        List<ListedMember> examinedMemberEntries = peer.examinedMemberEntries();
+        Optional<ListedMember> same = examinedMemberEntries.stream()
                 .filter(listed -> listed.identity().equals(self))
                 .findFirst();
         if (same.isPresent()) {
             if (!same.get().isLive()) {
-                found.problem(
-                        name + " takes this node for " + same.get().state(),
-                        "see whether UDP between " + self.gossipAddress() + " and " + theirs
-                                + " gets through in both directions");
+                diagnosis.problem(
+                        name + " lists this member as " + same.get().state(),
+                        "check that UDP between " + self.gossipAddress() + " and " + theirs
+                                + " is allowed in both directions");
             }
-        } else if (aboutUs.isEmpty()) {
-            found.problem(
-                    name + " does not list this node",
-                    "if the node has just started, ask again; otherwise let UDP through from " + self.gossipAddress()
-                            + " to " + theirs);
+        } else if (examinedMemberEntries.isEmpty()) {
+            diagnosis.problem(
+                    name + " does not list this member",
+                    "if the member has just started, run the doctor again. Otherwise, allow UDP from "
+                            + self.gossipAddress() + " to " + theirs);
         } else {
-            found.problem(
-                    name + " knows this node as "
-                            + run(aboutUs.get(aboutUs.size() - 1).identity()) + ", not as " + run(self),
-                    "if the node has just started, ask again; otherwise its --generation must be greater than before,"
-                            + " and no other process may have its --node-id");
+            diagnosis.problem(
+                    name + " knows this member as "
+                            + describe(examinedMemberEntries
+                                    .get(examinedMemberEntries.size() - 1)
+                                    .identity()) + ", not as " + describe(self),
+                    "if the member has just started, run the doctor again. Otherwise, restart it with a"
+                            + " higher --generation than before, and check that no other process uses its --node-id");
         }
     }
 
-    private static String run(NodeIdentity identity) {
+    private static String describe(NodeIdentity identity) {
         return "generation " + Long.toUnsignedString(identity.generation()) + " at " + identity.gossipAddress();
     }
 
-    /** Whether the seed nodes are there, and of this cluster. */
-    static void seedNodes(Evidence evidence, Examination found) {
+    /** Checks that the seed nodes are reachable and belong to the same cluster. */
+    static void seedNodes(Evidence evidence, Examination diagnosis) {
         String clusterId = evidence.node().clusterId();
         int tried = 0;
-        int mute = 0;
+        int unresponsive = 0;
         for (GossipAddress seedNode : evidence.node().seedNodes()) {
             Optional<ProbeResult> probe = evidence.probe(seedNode);
             String mismatch = evidence.secretMismatches().get(seedNode);
             if (mismatch != null) {
-                found.problem("seed node " + seedNode + " " + mismatch, SECRET_ADVICE);
+                diagnosis.problem("seed node " + seedNode + " " + mismatch, SECRET_ADVICE);
             } else if (probe.isPresent()) {
                 tried++;
-                mute += probe.get().udp() == Udp.ANSWERS ? 0 : 1;
-                seedNode(clusterId, seedNode, probe.get(), found);
+                unresponsive += probe.get().udp() == Udp.RESPONDS ? 0 : 1;
+                seedNode(clusterId, seedNode, probe.get(), diagnosis);
             }
         }
-        Evidence.Condition condition = evidence.node().condition();
-        if (!condition.answered() && condition.refusals() > 0) {
-            found.problem(
-                    "whom the node says hello to belongs to another cluster than '" + clusterId
-                            + "', its log names them",
-                    "give both the same --cluster-id, or name another --seed");
+        Evidence.Health health = evidence.node().health();
+        if (!health.answered() && health.badClusterResponses() > 0) {
+            diagnosis.problem(
+                    "a peer that this member contacted belongs to a cluster other than '" + clusterId
+                            + "' (the member's log has its address)",
+                    "set the same --cluster-id on both members, or correct --seed");
         }
         if (evidence.secretMismatches().isEmpty()
                 && tried > 0
-                && mute == tried
+                && unresponsive == tried
                 && evidence.others().stream().noneMatch(ListedMember::isLive)) {
-            found.problem(
-                    "the node is alone, and none of its seed nodes is a reachable member of its cluster",
-                    "start one of them, or name others with --seed");
+            diagnosis.problem(
+                    "the member is isolated: none of its seed nodes is a reachable member of its cluster",
+                    "start one of the seed nodes, or set --seed to the gossip address of a running member");
         }
     }
 
-    private static void seedNode(String clusterId, GossipAddress seedNode, ProbeResult probe, Examination found) {
+    private static void seedNode(String clusterId, GossipAddress seedNode, ProbeResult probe, Examination diagnosis) {
         if (probe.udp() == Udp.OTHER_CLUSTER) {
-            found.problem(
-                    "seed node " + seedNode + " belongs to another cluster than '" + clusterId + "'",
-                    "give both the same --cluster-id, or name another --seed");
-        } else if (probe.udp() != Udp.ANSWERS && probe.tcp() == Tcp.CONNECTS) {
-            found.problem(
-                    "seed node " + seedNode + " answers TCP but not UDP",
-                    "let UDP through to this port, or name the gossip port with --seed: HTTP may have another."
-                            + " Also check that both have the same secret or none");
-        } else if (probe.udp() != Udp.ANSWERS) {
-            found.warning(
-                    "seed node " + seedNode + " does not answer",
-                    "start it, check that both have the same secret or none, or take it out of --seed");
+            diagnosis.problem(
+                    "seed node " + seedNode + " belongs to a cluster other than '" + clusterId + "'",
+                    "set the same --cluster-id on both members, or correct --seed");
+        } else if (probe.udp() != Udp.RESPONDS && probe.tcp() == Tcp.CONNECTS) {
+            diagnosis.problem(
+                    "seed node " + seedNode + " responds to TCP but not UDP",
+                    "allow UDP to this port, and check that --seed has the gossip port, which may differ"
+                            + " from the HTTP port. Also check that both members have the same secret or none");
+        } else if (probe.udp() != Udp.RESPONDS) {
+            diagnosis.warning(
+                    "seed node " + seedNode + " does not respond",
+                    "start it, or remove it from --seed. If it is running, check that both members have the"
+                            + " same secret or none");
         }
     }
 
-    /** Whether UDP to other members is blocked while TCP works. */
-    static void reach(Evidence evidence, Examination found) {
+    /** Checks whether UDP to a peer is blocked while TCP works. */
+    static void reachability(Evidence evidence, Examination diagnosis) {
         for (PeerReport peer : evidence.peers()) {
             GossipAddress address = peer.member().identity().gossipAddress();
             String mismatch = evidence.secretMismatches().get(address);
             if (mismatch != null) {
                 if (!evidence.node().seedNodes().contains(address)) {
-                    found.problem(
+                    diagnosis.problem(
                             peer.member().state() + " member " + name(peer.member()) + " " + mismatch, SECRET_ADVICE);
                 }
                 continue;
@@ -143,17 +148,17 @@ final class PeerChecks {
             evidence.probe(address)
                     .filter(probe -> probe.tcp() == Tcp.CONNECTS)
                     .filter(probe -> probe.udp() == Udp.SILENT || probe.udp() == Udp.REFUSED)
-                    .ifPresent(blocked -> found.problem(
-                            peer.member().state() + " member " + name(peer.member()) + " answers TCP but not UDP at "
-                                    + address,
-                            "let UDP through to this port; if the member advertises a wrong address, set its"
-                                    + " --advertise-addr. Also check that both have the same secret or none"));
+                    .ifPresent(blocked -> diagnosis.problem(
+                            peer.member().state() + " member " + name(peer.member())
+                                    + " responds to TCP but not UDP at " + address,
+                            "allow UDP to this port. If that member advertises a wrong address, correct its"
+                                    + " --advertise-addr. Also check that both members have the same secret or none"));
         }
     }
 
-    /** Whether datagrams of a length that the node may send are lost on the way. */
-    static void fragments(Evidence evidence, Examination found) {
-        String addresses = few(evidence.probes().entrySet().stream()
+    /** Checks whether the network drops datagrams of a size that the member may send. */
+    static void fragments(Evidence evidence, Examination diagnosis) {
+        String addresses = abbreviate(evidence.probes().entrySet().stream()
                 .filter(probe -> probe.getValue().lostBytes() > 0)
                 .map(probe -> probe.getKey().toString())
                 .sorted()
@@ -163,59 +168,59 @@ final class PeerChecks {
                 .max()
                 .orElse(0);
         if (bytes > 0) {
-            found.problem(
-                    "the network drops IP fragments: short datagrams reach " + addresses + ", those of about " + bytes
-                            + " bytes do not",
-                    "let fragments through, or start all members with --max-datagram "
-                            + (bytes > ONE_PACKET_BYTES ? ONE_PACKET_BYTES + ", or " : "of ")
-                            + "the path's MTU less 48");
+            diagnosis.problem(
+                    "the network drops IP fragments: small datagrams reach " + addresses + ", but datagrams of about "
+                            + bytes + " bytes do not",
+                    "allow IP fragments, or start all members with --max-datagram "
+                            + (bytes > ONE_PACKET_BYTES ? ONE_PACKET_BYTES + " or " : "set to ")
+                            + "the path MTU minus 48");
         }
     }
 
-    /** Whose state the node does not believe; one finding for each reason. */
-    static void signatures(Evidence evidence, Examination found) {
+    /** Reports members whose state failed signature verification, with one finding per reason. */
+    static void signatures(Evidence evidence, Examination diagnosis) {
         Map<String, List<String>> byReason = new TreeMap<>();
-        new TreeMap<>(evidence.notBelieved())
+        new TreeMap<>(evidence.verificationFailures())
                 .forEach((nodeId, why) -> byReason.computeIfAbsent(why, first -> new ArrayList<>())
                         .add(nodeId));
-        byReason.forEach((why, nodeIds) -> found.problem(
-                "the state of " + few(nodeIds) + " is not believed: " + why,
-                "a member that belongs here needs an --identity-key that is a --trusted-signer of this node,"
-                        + " and the same --signature-form; if it has both, restart it"));
+        byReason.forEach((why, nodeIds) -> diagnosis.problem(
+                "the state of " + abbreviate(nodeIds) + " failed signature verification: " + why,
+                "a legitimate member needs an --identity-key whose public key is a --trusted-signer of"
+                        + " this member, and the same --signature-form. If it has both, restart it"));
     }
 
     /**
-     * Whether clocks agree: generations are start times, so a member that moves to a machine whose clock is behind may come
-     * back with a smaller one. The time that the questions took is no difference.
+     * Checks for clock skew, allowing for the round-trip times. Generations are start times, so a member that moves to
+     * a machine whose clock is behind may restart with a lower generation.
      */
-    static void clocks(Evidence evidence, Examination found) {
-        ClockReading own = evidence.node().clock();
+    static void clocks(Evidence evidence, Examination diagnosis) {
+        ClockOffset own = evidence.node().clock();
         evidence.peers().stream().flatMap(peer -> peer.node().stream()).forEach(node -> {
             long difference = own.aheadMillis() - node.clock().aheadMillis();
-            long doubt = own.uncertaintyMillis() + node.clock().uncertaintyMillis();
-            if (Math.abs(difference) > CLOCK_TOLERANCE_MILLIS + doubt) {
-                found.warning(
-                        "the clock of this node is " + Math.abs(difference) / 1_000 + " s "
+            long uncertainty = own.uncertaintyMillis() + node.clock().uncertaintyMillis();
+            if (Math.abs(difference) > CLOCK_TOLERANCE_MILLIS + uncertainty) {
+                diagnosis.warning(
+                        "the clock of this member is " + Math.abs(difference) / 1_000 + " s "
                                 + (difference > 0 ? "ahead of" : "behind") + " that of "
                                 + node.self().nodeId(),
-                        "have both machines set their clocks by NTP: a restarted member needs a greater generation, and"
-                                + " that is its start time unless --generation is given");
+                        "synchronize both clocks with NTP. A restarted member needs a higher generation, which"
+                                + " is its start time unless --generation is set");
             }
         });
     }
 
-    /** Whether everybody understands the version in which handshakes are opened, and whether all open them in the same. */
-    static void protocols(Evidence evidence, Examination found) {
+    /** Checks that all members support the examined member's protocol version, and that the peers use the same one. */
+    static void protocols(Evidence evidence, Examination diagnosis) {
         String own = evidence.node().protocolVersion();
-        String deaf = names(evidence.others().stream()
+        String incompatible = names(evidence.others().stream()
                 .filter(ListedMember::isLive)
                 .filter(member -> member.protocolVersions()
                         .filter(versions -> !versions.contains(own))
                         .isPresent()));
-        if (!deaf.isEmpty()) {
-            found.problem(
-                    "this node opens handshakes in " + own + ", which " + deaf + " cannot read",
-                    "start this node with another --protocol, or upgrade the others first");
+        if (!incompatible.isEmpty()) {
+            diagnosis.problem(
+                    "this member starts handshakes with protocol " + own + ", which " + incompatible + " cannot read",
+                    "start this member with a --protocol that they support, or upgrade them first");
         }
         String different = names(evidence.peers().stream()
                 .filter(peer -> peer.member().isLive())
@@ -224,9 +229,10 @@ final class PeerChecks {
                         .isPresent())
                 .map(PeerReport::member));
         if (!different.isEmpty()) {
-            found.note(
-                    "this node opens handshakes in " + own + ", " + different + " in another version",
-                    "that works; finish the switch with the same --protocol everywhere");
+            diagnosis.note(
+                    "this member starts handshakes with protocol " + own + ", which differs from that of " + different,
+                    "mixed protocol versions work. To complete the upgrade, set the same --protocol on all"
+                            + " members");
         }
     }
 
@@ -234,12 +240,12 @@ final class PeerChecks {
         return member.identity().nodeId();
     }
 
-    /** The first three by name; empty if there is none. */
+    /** Lists the first three node ids, or returns an empty string if there are none. */
     private static String names(Stream<ListedMember> members) {
-        return few(members.map(PeerChecks::name).toList());
+        return abbreviate(members.map(PeerChecks::name).toList());
     }
 
-    private static String few(List<String> names) {
+    private static String abbreviate(List<String> names) {
         int shown = Math.min(3, names.size());
         return String.join(", ", names.subList(0, shown))
                 + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");

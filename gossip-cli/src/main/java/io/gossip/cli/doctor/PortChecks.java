@@ -29,7 +29,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/** Tests every port that the node and the other live members announce, from the machine of the doctor. Confined. */
+/**
+ * Tests the ports that the examined member and the other live members announce, from the doctor's machine. Not
+ * thread-safe.
+ */
 public final class PortChecks {
     /** Bounds the time for a large cluster whose firewall drops everything. */
     private static final int MAX_MEMBERS = 32;
@@ -41,13 +44,17 @@ public final class PortChecks {
         PEER(
                 "peer port",
                 Level.PROBLEM,
-                "fix the port with peer-port and allow it between all members; locks, shared maps and fast crash detection need it"),
-        BUS("event bus port", Level.PROBLEM, "fix the port with bus-port and allow it between all members"),
+                "set a fixed port with peer-port, and allow TCP to it between all members. Locks, shared"
+                        + " maps and fast crash detection need it"),
+        BUS("event bus port", Level.PROBLEM, "set a fixed port with bus-port, and allow TCP to it between all members"),
         MESSAGES(
                 "port for direct messages",
                 Level.WARNING,
-                "allow it between the members that exchange messages, unless they use a proxy"),
-        HTTP("HTTP port", Level.NOTE, "allow it if clients need it from here, or correct --http-advertise-addr");
+                "allow TCP to it between the members that exchange messages, unless they use a proxy"),
+        HTTP(
+                "HTTP port",
+                Level.NOTE,
+                "allow TCP to it if clients need access from this machine, or correct --http-advertise-addr");
 
         private final String label;
         private final Level level;
@@ -66,7 +73,7 @@ public final class PortChecks {
     private final TcpProbe tcp;
     private final Set<String> unreadable = new LinkedHashSet<>();
 
-    /** {@code timeout} is the wait for each connection. */
+    /** Creates the checks, with the given timeout for each connection attempt. */
     public PortChecks(NodeClient client, Duration timeout) {
         this.client = client;
         this.tcp = new TcpProbe(timeout);
@@ -81,18 +88,18 @@ public final class PortChecks {
                 .toList();
     }
 
-    /** {@return one finding for each port that does not answer} */
+    /** {@return one finding for each port that does not respond} */
     public List<Finding> examine(Evidence evidence) {
         List<ListedMember> members = tested(evidence.node().self(), evidence.members());
         JsonNode bus = optional("/api/v1/bus", Map.of("limit", "1")).path("members");
-        boolean isHere = EvidenceCollector.isHere(client);
+        boolean isLocal = EvidenceCollector.isLocal(client);
         List<Finding> findings = new ArrayList<>();
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
             List<CompletableFuture<Optional<Finding>>> results = new ArrayList<>();
             for (ListedMember member : members) {
-                // The loopback of another machine cannot be tested from here.
-                if (isHere || !EvidenceCollector.isLoopback(member.identity().gossipAddress())) {
+                // Loopback addresses of another machine cannot be tested from here.
+                if (isLocal || !EvidenceCollector.isLoopback(member.identity().gossipAddress())) {
                     gossipPort(evidence, member).ifPresent(findings::add);
                     ports(member, bus)
                             .forEach(port -> results.add(CompletableFuture.supplyAsync(() -> test(port), threads)));
@@ -106,19 +113,19 @@ public final class PortChecks {
                 .findFirst()
                 .ifPresent(why -> findings.add(new Finding(
                         Level.NOTE,
-                        "some ports were not tested, because the node did not list them: " + why,
-                        "ask again; release 0.1.0 does not list event bus ports")));
+                        "some ports were not tested, because the member did not list them: " + why,
+                        "run the doctor again. Release 0.1.0 does not list event bus ports")));
         long live = evidence.members().stream().filter(ListedMember::isLive).count();
         if (live > members.size()) {
             findings.add(new Finding(
                     Level.NOTE,
-                    "the ports of " + members.size() + " of " + live + " live members were tested",
+                    "only the ports of " + members.size() + " of " + live + " live members were tested",
                     "point --url at another member to test its ports"));
         }
         return findings;
     }
 
-    /** Leaves out what {@link NodeChecks} and {@link PeerChecks} report. */
+    /** Checks a member's gossip port, unless {@link NodeChecks} or {@link PeerChecks} already reports on it. */
     private static Optional<Finding> gossipPort(Evidence evidence, ListedMember member) {
         GossipAddress address = member.identity().gossipAddress();
         if (member.identity().equals(evidence.node().self())
@@ -132,22 +139,22 @@ public final class PortChecks {
                 .filter(probe -> !isPeer || probe.tcp() != Tcp.CONNECTS)
                 .map(probe -> new Finding(
                         Level.PROBLEM,
-                        "the gossip port of " + member.identity().nodeId() + " does not answer at " + address
+                        "the gossip port of " + member.identity().nodeId() + " does not respond at " + address
                                 + " (UDP)",
                         "allow UDP to this port between all members, or correct the member's advertise-addr"));
     }
 
     private Optional<Finding> test(Port port) {
-        Tcp result = tcp.ask(port.address().host(), port.address().port());
-        if (result == Tcp.SILENT) { // one lost packet is no finding
-            result = tcp.ask(port.address().host(), port.address().port());
+        Tcp result = tcp.probe(port.address().host(), port.address().port());
+        if (result == Tcp.SILENT) { // retry, because a single lost packet is not a finding
+            result = tcp.probe(port.address().host(), port.address().port());
         }
         return result == Tcp.CONNECTS
                 ? Optional.empty()
                 : Optional.of(new Finding(
                         port.kind().level,
                         "the " + port.kind().label + " of " + port.nodeId()
-                                + (result == Tcp.REFUSED ? " refuses connections" : " does not answer") + " at "
+                                + (result == Tcp.REFUSED ? " refuses connections" : " does not respond") + " at "
                                 + port.address() + " (TCP)",
                         port.kind().advice));
     }
@@ -192,7 +199,7 @@ public final class PortChecks {
         return address((host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port);
     }
 
-    /** Members can announce anything, and others ignore what is no address, too. */
+    /** Parses an announced address. Malformed values are ignored, as they are by other members. */
     private static Stream<HostPort> address(String text) {
         try {
             return Stream.of(HostPort.parse("address", text)).filter(address -> address.port() != 0);
@@ -201,7 +208,10 @@ public final class PortChecks {
         }
     }
 
-    /** Release 0.1.0 has no event bus, and a member may be removed while the doctor runs. */
+    /**
+     * Fetches a resource that may be missing: release 0.1.0 has no event bus route, and a member may be removed while
+     * the doctor runs.
+     */
     private JsonNode optional(String path, Map<String, String> query) {
         try {
             return client.get(path, query);

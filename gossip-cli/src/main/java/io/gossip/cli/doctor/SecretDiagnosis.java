@@ -14,12 +14,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether secrets keep the examined node and another member apart. A member drops a datagram that it cannot decrypt
- * without a response, so a missing or wrong secret looks like a firewall.
+ * Detects whether mismatched secrets separate the examined member from another one. A member silently drops a datagram
+ * that it cannot decrypt, so a missing or wrong secret looks like a firewall.
  *
- * @param node the examined node
+ * @param node the examined member
  * @param own its secrets
- * @param given the secrets of the doctor's {@code --secret-file}
+ * @param given the secrets from the doctor's {@code --secret-file}
  * @param timeout how long to wait for the response to a datagram
  */
 record SecretDiagnosis(NodeReport node, AnnouncedSecrets own, List<SharedSecret> given, Duration timeout) {
@@ -44,7 +44,7 @@ record SecretDiagnosis(NodeReport node, AnnouncedSecrets own, List<SharedSecret>
 
     private Optional<String> compare(AnnouncedSecrets other, String clusterId) {
         if (!own.accepts(other) || !other.accepts(own)) {
-            return Optional.of(describe(other) + ", but this node " + describe(own));
+            return Optional.of(describe(other) + ", but this member " + describe(own));
         }
         return own.encrypting().isPresent() && !clusterId.equals(node.clusterId())
                 ? Optional.of("has the same secret but the cluster id '" + clusterId
@@ -54,17 +54,17 @@ record SecretDiagnosis(NodeReport node, AnnouncedSecrets own, List<SharedSecret>
 
     private Optional<String> probe(GossipAddress address) {
         if (own.encrypting().isPresent() && responds(address, null)) {
-            return Optional.of("responds to unencrypted datagrams only, but this node " + describe(own));
+            return Optional.of("responds to unencrypted datagrams only, but this member " + describe(own));
         }
         return given.stream()
                 .filter(secret -> !own.encrypting().equals(Optional.of(secret.name())))
                 .filter(secret -> responds(address, secret))
                 .findFirst()
-                .map(secret -> "responds to the secret " + secret.name() + ", but this node " + describe(own));
+                .map(secret -> "responds to the secret " + secret.name() + ", but this member " + describe(own));
     }
 
     private boolean responds(GossipAddress address, @Nullable SharedSecret secret) {
-        return new UdpProbe(node, secret, timeout).ask(address) == Udp.ANSWERS;
+        return new UdpProbe(node, secret, timeout).probe(address) == Udp.RESPONDS;
     }
 
     private static String describe(AnnouncedSecrets secrets) {

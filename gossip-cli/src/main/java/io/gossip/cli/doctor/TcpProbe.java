@@ -8,29 +8,29 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 
-/** Connects and says nothing. */
+/** Tests a TCP port by opening a connection and closing it without sending data. */
 public final class TcpProbe {
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
-     * A probe.
+     * Creates a probe.
      *
-     * @param patience how long to wait for a connection
+     * @param timeout how long to wait for a connection
      */
-    public TcpProbe(Duration patience) {
-        this.patience = patience;
+    public TcpProbe(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /**
-     * Asks one address.
+     * Probes one address.
      *
-     * @param host name or IP address
-     * @param port above 0
-     * @return what came of it
+     * @param host a host name or IP address
+     * @param port a port above 0
+     * @return the result of the connection attempt
      */
-    public Tcp ask(String host, int port) {
+    public Tcp probe(String host, int port) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), (int) patience.toMillis());
+            socket.connect(new InetSocketAddress(host, port), (int) timeout.toMillis());
             return Tcp.CONNECTS;
         } catch (ConnectException refused) {
             return Tcp.REFUSED;

@@ -31,86 +31,92 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens handshakes from a socket of its own, and does not go on with them. What peers say would not tell whether a node
- * can be reached: gossip comes back through any hole that the node itself has opened. The SYN tells no news, so
- * nobody is listed or believed because of it; the answer is looked at and forgotten.
+ * Tests a gossip port by sending a SYN from a separate socket, without completing the handshake.
  *
- * <p>A member may withhold a SYN-ACK from strangers, because of its reply limit, but not the short refusal of a foreign
- * cluster. So the last attempt names a cluster that does not exist.
+ * <p>The peers' member lists cannot show that a member is reachable, because responses pass through the firewall or NAT
+ * mappings that the member itself has opened. The SYN carries no updates, so it does not change any member list, and
+ * the response is discarded.
+ *
+ * <p>A member's reply limit may suppress the SYN-ACK to an unverified sender, but not the short BadCluster response.
+ * The last attempt therefore uses a cluster id that does not exist.
  */
 final class UdpProbe {
     private static final int MAX_DATAGRAM = 65_507;
     private static final int MAX_STREAM = 1 << 24;
     private static final String NO_CLUSTER = "gossip doctor asks whether anybody is here";
 
-    /** More than one packet holds, jumbo frames included. */
+    /** Larger than one packet, even with jumbo frames. */
     private static final int LONG_BYTES = 9_500;
 
     private static final int SHORT = 0;
 
     private final NodeReport node;
     private final @Nullable SharedSecret secret;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
-     * A probe.
+     * Creates a probe.
      *
-     * @param node the one that is examined. Handshakes are opened in its cluster only if it has met somebody, for it would count
-     *     itself as met. Otherwise an answer shows only that some member is there
-     * @param secret with which it seals; null if it does not
-     * @param patience how long to wait for an answer to each of three attempts
+     * @param node the examined member. Its cluster id is used only if gossip is encrypted or a peer has already
+     *     responded to it, because it would otherwise count the probe as its first contact. Without the cluster id, a
+     *     response shows only that some member is listening
+     * @param secret the secret with which it encrypts, or null
+     * @param timeout how long to wait for the response to each of three attempts
      */
-    UdpProbe(NodeReport node, @Nullable SharedSecret secret, Duration patience) {
+    UdpProbe(NodeReport node, @Nullable SharedSecret secret, Duration timeout) {
         this.node = node;
         this.secret = secret;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
-    /** Asks one address. Blocks for three times the patience at most. Returns what came back. */
-    Udp ask(GossipAddress address) {
-        return ask(address, SHORT);
+    /** Probes one address. Blocks for at most three times the timeout. */
+    Udp probe(GossipAddress address) {
+        return probe(address, SHORT);
     }
 
     /**
-     * Asks an address that answers with datagrams that are long, but no longer than the node may send. Chance is ruled out by
-     * asking by turns: long, short, long, short.
+     * Probes a responsive address with large datagrams, up to the member's maximum size. Large and small datagrams
+     * alternate twice to rule out random loss.
      *
-     * @return their length if only the short ones arrive, else 0
+     * @return the size of the large datagrams if only the small ones arrive, otherwise 0
      */
     int lostBytes(GossipAddress address) {
         int bytes = Math.min(LONG_BYTES, node.digest().limit());
         for (int turn = 0; turn < 2; turn++) {
-            if (ask(address, bytes) != Udp.SILENT || ask(address) != Udp.ANSWERS) {
+            if (probe(address, bytes) != Udp.SILENT || probe(address) != Udp.RESPONDS) {
                 return 0;
             }
         }
         return bytes;
     }
 
-    private Udp ask(GossipAddress address, int bytes) {
+    private Udp probe(GossipAddress address, int bytes) {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port()));
-            for (int i = 0; i < 2 && (secret != null || node.condition().answered()); i++) {
+            for (int i = 0; i < 2 && (secret != null || node.health().answered()); i++) {
                 Udp answer = attempt(socket, syn(node.clusterId(), bytes));
                 if (answer != Udp.SILENT) {
                     return answer;
                 }
             }
-            return attempt(socket, syn(NO_CLUSTER, bytes)) == Udp.SILENT ? Udp.SILENT : Udp.ANSWERS;
-        } catch (PortUnreachableException nobody) {
+            return attempt(socket, syn(NO_CLUSTER, bytes)) == Udp.SILENT ? Udp.SILENT : Udp.RESPONDS;
+        } catch (PortUnreachableException closed) {
             return Udp.REFUSED;
         } catch (IOException | IllegalArgumentException unreachable) {
             return Udp.SILENT;
         }
     }
 
-    /** Filled up to nearly so many bytes with an entry that tells nothing: the node has a heartbeat of 0. */
+    /**
+     * Builds a SYN that is padded to almost the given size. The padding entries list the examined member with heartbeat
+     * 0, so they carry no information.
+     */
     private byte[] syn(String cluster, int bytes) {
-        int room = Math.max(0, bytes - synOfEntries(cluster, 0).length);
-        return synOfEntries(cluster, room / (node.self().wireLength() + 3 * Long.BYTES));
+        int paddingBytes = Math.max(0, bytes - synOfEntries(cluster, 0).length);
+        return synOfEntries(cluster, paddingBytes / (node.self().wireLength() + 3 * Long.BYTES));
     }
 
-    // Not by the codec, which names a member once.
+    // Bypasses the codec, which would list each member only once.
     private byte[] synOfEntries(String cluster, int entries) {
         DigestImage digest = new DigestImage();
         digest.layout(Collections.nCopies(entries, node.self()));
@@ -126,9 +132,9 @@ final class UdpProbe {
 
     private Udp attempt(DatagramSocket socket, byte[] syn) throws IOException {
         socket.send(new DatagramPacket(syn, syn.length));
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         byte[] buffer = new byte[MAX_DATAGRAM];
-        for (long left = patience.toNanos(); left > 0; left = deadline - System.nanoTime()) {
+        for (long left = timeout.toNanos(); left > 0; left = deadline - System.nanoTime()) {
             socket.setSoTimeout((int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(left)));
             DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
             try {
@@ -138,12 +144,12 @@ final class UdpProbe {
             }
             byte[] answer = Arrays.copyOf(buffer, packet.getLength());
             if (secret != null && DatagramEncryption.isEncrypted(answer)) {
-                return Udp.ANSWERS; // the question that a seal puts to every sender that it does not know
+                return Udp.RESPONDS; // the challenge that an encrypting member sends to every unknown sender
             }
             Decoded decoded = new MessageCodec(MAX_STREAM, new IdentityTable()).decode(answer);
             if (decoded instanceof Envelope envelope) {
                 if (envelope.message() instanceof Message.SynAck) {
-                    return Udp.ANSWERS;
+                    return Udp.RESPONDS;
                 }
                 if (envelope.message() instanceof Message.BadCluster) {
                     return Udp.OTHER_CLUSTER;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What is wrong with a node and its place in the cluster: evidence, and checks that judge it. Evidence is
- * collected by one class, and the checks know nothing of how.
+ * The diagnostics behind {@code gossip doctor}: probes that collect evidence, and checks that turn it into findings.
  */
 @NullMarked
 package io.gossip.cli.doctor;

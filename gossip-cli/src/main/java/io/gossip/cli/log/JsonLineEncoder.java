@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
-/** Writes each event as one line of JSON. Logback's own encoder leaves the gaps in messages that have arguments. */
+/** Encodes each log event as one line of JSON. Logback's own JSON encoder does not substitute message arguments. */
 final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
     private static final byte[] NOTHING = {};
 

@@ -17,8 +17,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets Logback up without a file: lines in UTF-8 on standard error, their levels and form from {@code GOSSIP_LOG}. A thread of its
- * own writes them, for event loops log as well, and whoever reads standard error may stop: then further lines are dropped.
+ * Configures Logback without a configuration file. Logs go to standard error in UTF-8, with the levels and format from
+ * {@code GOSSIP_LOG}.
+ *
+ * <p>A dedicated thread writes the lines, because event loops log too and must not block if the reader of standard
+ * error stalls. Lines are dropped while the queue is full.
  */
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
     private static final String QUEUE = "queue";
@@ -27,13 +30,13 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     private static final String PATTERN =
             "%date{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{24} - %message%n%ex{8}";
 
-    /** That of this process; null while nothing was logged. */
+    /** The appender of this process, or null until logging is initialized. */
     private static volatile @Nullable AsyncAppender queue;
 
     /** Called by Logback. */
     public LogConfigurator() {}
 
-    /** Configures the loggers. Returns that no other configurator is to be asked. */
+    /** Configures the loggers, and tells Logback to skip all other configurators. */
     @Override
     public ExecutionStatus configure(LoggerContext context) {
         LogLevels settings = LogLevels.parse(
@@ -47,15 +50,15 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    /** Has lines written as JSON, or for people, from now on. */
-    static void form(LoggerContext context, boolean json) {
+    /** Switches the log format between JSON and text. */
+    static void setFormat(LoggerContext context, boolean json) {
         if (context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(QUEUE) instanceof AsyncAppender queue
                 && queue.getAppender(STANDARD_ERROR) instanceof ConsoleAppender<ILoggingEvent> appender) {
             appender.setEncoder(encoder(context, json));
         }
     }
 
-    /** Has what was logged written, for the process is about to end; gives up after a second. Nothing is logged any more. */
+    /** Flushes the log before the process exits, waiting at most one second. Later log events are discarded. */
     public static void finish() {
         AsyncAppender open = queue;
         if (open != null) {

@@ -12,18 +12,19 @@ import java.util.Map;
 import org.slf4j.LoggerFactory;
 
 /**
- * What {@code GOSSIP_LOG} or {@code --log} asks for: a level for this product, {@code logger=level} pairs for anything else,
- * and {@code json} for lines of JSON, separated by commas. {@code GOSSIP_LOG=debug,io.netty=info,json}
+ * The parsed value of {@code GOSSIP_LOG} or {@code --log}. It is a comma-separated list of a level for this product,
+ * {@code logger=level} pairs for other loggers, and {@code json} for JSON output, such as
+ * {@code debug,io.netty=info,json}.
  *
- * @param levels levels by logger name
- * @param json whether each line is to be a JSON object
- * @param complaints parts that were not understood, one line each
+ * @param levels the levels by logger name
+ * @param json whether each line is a JSON object
+ * @param complaints one message for each invalid item
  */
 public record LogLevels(Map<String, Level> levels, boolean json, List<String> complaints) {
     /** The environment variable. */
     public static final String VARIABLE = "GOSSIP_LOG";
 
-    private static final String OURS = "io.gossip";
+    private static final String PRODUCT_LOGGER = "io.gossip";
     private static final String ROOT = "ROOT";
     private static final String JSON = "json";
     private static final Map<String, Level> NAMES = Map.of(
@@ -39,15 +40,16 @@ public record LogLevels(Map<String, Level> levels, boolean json, List<String> co
         complaints = List.copyOf(complaints);
     }
 
-    /** {@return the levels for a value of the variable; the defaults stand for what it does not name} */
+    /** {@return the parsed settings, with default levels for the loggers that the text does not name} */
     public static LogLevels parse(String text) {
-        Map<String, Level> levels = new LinkedHashMap<>(Map.of(ROOT, Level.WARN, OURS, Level.INFO));
+        Map<String, Level> levels = new LinkedHashMap<>(Map.of(ROOT, Level.WARN, PRODUCT_LOGGER, Level.INFO));
         List<String> complaints = new ArrayList<>();
         boolean json = false;
         for (String part : text.split(",", -1)) {
             String setting = part.strip();
             int equals = setting.indexOf('=');
-            String logger = equals < 0 ? OURS : setting.substring(0, equals).strip();
+            String logger =
+                    equals < 0 ? PRODUCT_LOGGER : setting.substring(0, equals).strip();
             String name = setting.substring(equals + 1).strip().toLowerCase(Locale.ROOT);
             Level level = NAMES.get(name);
             if (setting.equalsIgnoreCase(JSON)) {
@@ -55,23 +57,24 @@ public record LogLevels(Map<String, Level> levels, boolean json, List<String> co
             } else if (level != null && !logger.isEmpty()) {
                 levels.put(logger.equalsIgnoreCase(ROOT) ? ROOT : logger, level);
             } else if (!setting.isEmpty()) {
-                complaints.add("'" + setting + "' is neither error, warn, info, debug, trace nor off,"
-                        + " nor LOGGER=LEVEL with one of these, nor json");
+                complaints.add("'" + setting
+                        + "' is not a log setting: expected a level (off, error, warn, info, debug or trace),"
+                        + " LOGGER=LEVEL, or json");
             }
         }
         return new LogLevels(levels, json, complaints);
     }
 
-    /** Sets those of this process, if Logback writes its log. */
+    /** Applies these settings to this process, if its logging backend is Logback. */
     public void apply() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             apply(context);
         }
     }
 
-    /** Sets the form of lines and the levels of all loggers; those that are not named follow the ones above them. */
+    /** Applies the log format and all levels. Loggers that are not named inherit their parent's level. */
     public void apply(LoggerContext context) {
-        LogConfigurator.form(context, json);
+        LogConfigurator.setFormat(context, json);
         for (Logger logger : context.getLoggerList()) {
             if (!logger.getName().equals(ROOT) && !levels.containsKey(logger.getName())) {
                 logger.setLevel(null);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The log of the program: lines for people or of JSON on standard error. */
+/** The program's logging configuration: text or JSON lines on standard error. */
 @NullMarked
 package io.gossip.cli.log;
 

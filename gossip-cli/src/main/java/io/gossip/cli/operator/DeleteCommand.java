@@ -8,13 +8,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code gossip delete}: takes a key of the node that is asked away. */
-@Command(name = "delete", description = "Delete a key of the node asked.")
+/** {@code gossip delete}: deletes a key of the contacted member. */
+@Command(name = "delete", description = "Delete a key of the contacted member.")
 public final class DeleteCommand extends OperatorCommand {
-    @Parameters(paramLabel = "KEY", description = "the key")
+    @Parameters(paramLabel = "KEY", description = "The key to delete.")
     String key = "";
 
-    @Option(names = "--ttl", description = "keep it readable until the tombstone grace period is over")
+    @Option(names = "--ttl", description = "Keep the key readable until the tombstone grace period ends.")
     boolean ttl;
 
     public DeleteCommand(Streams streams) {
@@ -23,11 +23,11 @@ public final class DeleteCommand extends OperatorCommand {
 
     @Override
     int run(NodeClient node) {
-        NodeClient.Answer answer =
+        NodeClient.Response response =
                 node.send("DELETE", "/api/v1/keys", parameters("key", key, "ttl", ttl ? "true" : null));
         return show(
-                answer,
+                response,
                 TextTable.visible(key) + ": " + (ttl ? "marked" : "deleted") + ", version "
-                        + answer.json().path("version").asText() + "\n");
+                        + response.json().path("version").asText() + "\n");
     }
 }

@@ -27,34 +27,37 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code gossip doctor}: what is wrong with a node and its place in the cluster. */
+/** {@code gossip doctor}: diagnoses problems with a member and its network. */
 @Command(
         name = "doctor",
         description = {
-            "Look for what is wrong with the node asked, and print one line of advice for each finding. Asks the node, a"
-                    + " few of its peers by HTTP, and sends SYNs by UDP to its advertised address, its seed nodes and those"
-                    + " peers. Tests every port that live members announce.",
-            "Exit status: 0 nothing is wrong, 1 something is, 2 wrong usage."
+            "Diagnose problems with a member and its network.",
+            "Queries the member and some of its peers over HTTP, sends UDP probes to its advertised"
+                    + " address, its seed nodes and its peers, and tests the ports that live members announce."
+                    + " Prints one line with advice for each finding. Probes are sent from this machine, so"
+                    + " run the command on the member's machine first.",
+            "Exit status: 0 healthy, 1 problems or warnings found, 2 usage error."
         })
 public final class DoctorCommand extends OperatorCommand {
-    private static final int SOMETHING_IS_WRONG = 1;
+    private static final int UNHEALTHY = 1;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Option(
             names = "--token-for-peers",
-            description = "show the token to other members, too; they are asked where they say that they serve HTTP")
+            description = "Also send the token to other members, at the HTTP addresses that they advertise. Use"
+                    + " this only if you trust all members.")
     boolean tokenForPeers;
 
     @Option(
             names = "--patience",
             paramLabel = "DURATION",
-            description = "how long to wait for each of three datagrams to be answered (default: 500ms)")
-    Duration patience = Duration.ofMillis(500);
+            description = "Timeout of each probe. A UDP probe is sent up to three times (default: 500ms).")
+    Duration probeTimeout = Duration.ofMillis(500);
 
     @Option(
             names = "--secret-file",
             paramLabel = "FILE",
-            description = "the node's secrets, to try UDP where gossip is sealed")
+            description = "The member's secret file. Required for UDP probes if gossip is encrypted.")
     @Nullable
     Path secretFile;
 
@@ -64,10 +67,10 @@ public final class DoctorCommand extends OperatorCommand {
 
     @Override
     int run(NodeClient node) {
-        Evidence evidence = new EvidenceCollector(node, tokenForPeers, patience, secrets()).collect();
+        Evidence evidence = new EvidenceCollector(node, tokenForPeers, probeTimeout, secrets()).collect();
         List<Finding> findings = new ArrayList<>(Examination.of(evidence));
-        findings.addAll(new PortChecks(node, patience).examine(evidence));
-        findings.addAll(groupTrouble(node));
+        findings.addAll(new PortChecks(node, probeTimeout).examine(evidence));
+        findings.addAll(groupFindings(node));
         boolean healthy = findings.stream().allMatch(finding -> finding.level() == Finding.Level.NOTE);
         if (json) {
             streams.line(json(findings, healthy));
@@ -77,21 +80,21 @@ public final class DoctorCommand extends OperatorCommand {
                 streams.line((findings.isEmpty() ? "" : "otherwise ") + "nothing is wrong with " + node.url());
             }
         }
-        return healthy ? DONE : SOMETHING_IS_WRONG;
+        return healthy ? DONE : UNHEALTHY;
     }
 
-    private static List<Finding> groupTrouble(NodeClient node) {
+    private static List<Finding> groupFindings(NodeClient node) {
         try {
             JsonNode group = node.get("/api/v1/group", Map.of());
             return group.path("takes_part").asBoolean() && group.hasNonNull("trouble")
                     ? List.of(new Finding(
                             Finding.Level.PROBLEM,
-                            "consistent data fails here: "
+                            "consistent data is unavailable on this member: "
                                     + group.path("trouble").asText(),
-                            "see gossip group status, and start the members that are missing"))
+                            "run 'gossip group status', and start the voters that are missing"))
                     : List.of();
         } catch (RunException unanswered) {
-            // Older nodes have no such route.
+            // Older releases do not have this route.
             return List.of();
         }
     }

@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Events as lines: for people one for each change, for programs one object for each event. */
+/** Formats server-sent events as text with one line per change, or as JSON with one object per event. */
 final class EventLines {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> MEMBER_CHANGES = List.of("joined", "alive", "dead", "left", "removed");
 
     private final Clock clock;
 
-    /** {@code clock} tells when a line is printed. */
+    /** Creates a formatter that takes the timestamps of text lines from the given clock. */
     EventLines(Clock clock) {
         this.clock = clock;
     }
@@ -33,15 +33,15 @@ final class EventLines {
             return List.of(line.toString());
         }
         String time = clock.instant().truncatedTo(ChronoUnit.SECONDS) + " ";
-        return forPeople(event, data).stream().map(line -> time + line).toList();
+        return asText(event, data).stream().map(line -> time + line).toList();
     }
 
-    private static List<String> forPeople(ServerSentEvents.Event event, JsonNode data) {
+    private static List<String> asText(ServerSentEvents.Event event, JsonNode data) {
         return switch (event.type()) {
             case "members" -> members(data);
             case "keys" -> keys(data);
             case "reset" ->
-                List.of("reset: some events may be missing, read the state anew ("
+                List.of("reset: events may have been missed, read the current state again ("
                         + TextTable.visible(data.path("reason").asText()) + ")");
             case "end" ->
                 List.of("end: " + TextTable.visible(data.path("reason").asText()));
@@ -65,7 +65,7 @@ final class EventLines {
         String node = TextTable.visible(data.path("node").path("node_id").asText());
         List<String> lines = new ArrayList<>();
         if (data.path("reset").asBoolean()) {
-            lines.add("cleared " + node + ": all its keys, those it has now follow");
+            lines.add("cleared " + node + ": all keys were reset, the current keys follow");
         }
         for (JsonNode change : data.path("changes")) {
             String status = change.path("status").asText().toLowerCase(Locale.ROOT);

@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
-/** {@code gossip events}: follows what changes. */
+/** {@code gossip events}: streams membership and key changes. */
 @Command(
         name = "events",
-        description =
-                "Print what changes from now on, a line each, until interrupted. After a broken connection it goes"
-                        + " on where it was.")
+        description = {
+            "Stream membership and key changes.",
+            "Prints one line per change until interrupted. If the connection breaks, reconnects and"
+                    + " resumes after the last event received."
+        })
 public final class EventsCommand extends OperatorCommand {
     private final EventLines text = new EventLines(Clock.systemUTC());
     private String lastId = "";
@@ -28,13 +30,13 @@ public final class EventsCommand extends OperatorCommand {
     @Override
     int run(NodeClient node) {
         Retries retries = new Retries(streams);
-        return retries.keepOn(() -> {
-            follow(node).ifPresent(retries::pauseFor);
+        return retries.run(() -> {
+            follow(node).ifPresent(retries::setDelay);
             retries.pause();
         });
     }
 
-    /** Prints until the stream ends. {@return how long to wait before coming back, if the node said so} */
+    /** Prints events until the stream ends. Returns the reconnection delay, if the member has set one. */
     private Optional<Duration> follow(NodeClient node) {
         Map<String, String> headers = lastId.isEmpty() ? Map.of() : Map.of("Last-Event-ID", lastId);
         ServerSentEvents events = new ServerSentEvents(lastId);

@@ -9,13 +9,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code gossip get}: one value. */
-@Command(name = "get", description = "Print the value of a key and a line end.")
+/** {@code gossip get}: prints the value of one key. */
+@Command(name = "get", description = "Print the value of a key, followed by a newline.")
 public final class GetCommand extends OperatorCommand {
-    @Parameters(paramLabel = "KEY", description = "the key")
+    @Parameters(paramLabel = "KEY", description = "The key to read.")
     String key = "";
 
-    @Option(names = "--node", paramLabel = "ID", description = "whose key (default: that of the node asked)")
+    @Option(
+            names = "--node",
+            paramLabel = "ID",
+            description = "Node id of the key's owner (default: the contacted member).")
     @Nullable
     String nodeId;
 
@@ -26,10 +29,10 @@ public final class GetCommand extends OperatorCommand {
     @Override
     int run(NodeClient node) {
         try {
-            NodeClient.Answer answer = node.send("GET", "/api/v1/keys", parameters("key", key, "node_id", nodeId));
-            return show(answer, answer.json().path("value").asText() + "\n");
+            NodeClient.Response response = node.send("GET", "/api/v1/keys", parameters("key", key, "node_id", nodeId));
+            return show(response, response.json().path("value").asText() + "\n");
         } catch (RunException failure) {
-            if (failure.isPassing()) {
+            if (failure.isRetryable()) {
                 throw failure;
             }
             throw UnverifiedState.explain(node, nodeId)

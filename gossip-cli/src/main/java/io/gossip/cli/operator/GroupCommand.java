@@ -12,15 +12,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code gossip group}: the members that keep consistent data. */
+/** {@code gossip group}: inspects or restarts the Raft group. */
 @Command(
         name = "group",
-        description = "See the group that keeps locks, counters and consistent maps, or restart it.",
+        description = "Inspect or restart the Raft group that stores locks, counters and consistent maps.",
         mixinStandardHelpOptions = true)
 public final class GroupCommand {
     private GroupCommand() {}
 
-    /** {@return the command with those below it} */
+    /** {@return the command with its subcommands} */
     public static CommandLine create(Streams streams) {
         return new CommandLine(new GroupCommand())
                 .addSubcommand(new Status(streams))
@@ -29,8 +29,12 @@ public final class GroupCommand {
 
     @Command(
             name = "status",
-            description =
-                    "Show group, leader, voters, their zones, refused operations and warnings. Exit status 1 if operations fail there.")
+            description = {
+                "Show the status of the Raft group.",
+                "Prints the group id, the leader, the voters and their zones, the number of rejected"
+                        + " operations, and warnings. Exits with status 1 if consistent operations are failing on"
+                        + " the contacted member."
+            })
     static final class Status extends OperatorCommand {
         Status(Streams streams) {
             super(streams);
@@ -38,16 +42,17 @@ public final class GroupCommand {
 
         @Override
         int run(NodeClient node) {
-            NodeClient.Answer answer = node.send("GET", "/api/v1/group", Map.of());
-            JsonNode group = answer.json();
+            NodeClient.Response response = node.send("GET", "/api/v1/group", Map.of());
+            JsonNode group = response.json();
             if (!group.path("takes_part").asBoolean()) {
-                throw new RunException(
-                        "this member takes no part in consistent data: ask one that has expectedMembers, see --url");
+                throw new RunException("the member at " + node.url()
+                        + " does not take part in consistent data. Point --url at a member that has"
+                        + " expected-members set");
             }
             StringJoiner voters = new StringJoiner(", ").setEmptyValue("none");
             group.path("voters").forEach(voter -> voters.add(text(voter)));
             show(
-                    answer,
+                    response,
                     "group:   " + text(group.path("group")) + "\nleader:  " + text(group.path("leader")) + "\nvoters:  "
                             + voters + "\nrefused: " + text(group.path("refused")) + "\n" + zones(group)
                             + warnings(group));
@@ -80,21 +85,25 @@ public final class GroupCommand {
 
     @Command(
             name = "restart",
-            description =
-                    "Make a new group of the member asked, when a majority of the voters is lost for good or there"
-                            + " are two groups. All locks are free, and what was confirmed last may be missing. Never while the"
-                            + " lost voters may live.")
+            description = {
+                "Start a new Raft group from the data of the contacted member.",
+                "Use this only if the quorum is permanently lost or the cluster has two groups. All"
+                        + " locks are released, and the most recent acknowledged writes may be lost. Never run it"
+                        + " while the lost voters might still be running."
+            })
     static final class Restart extends OperatorCommand {
         @Option(
                 names = "--node",
                 paramLabel = "ID",
                 required = true,
-                description = "the member asked, whose maps and counters all others go on from")
+                description = "Node id of the contacted member, as a confirmation. All other members continue from its"
+                        + " maps and counters.")
         String nodeId = "";
 
         @Option(
                 names = "--allow-empty",
-                description = "also if the member has no data and sees no voter: all maps and counters are lost")
+                description = "Restart even if the member has no data and sees no voter. All consistent maps and"
+                        + " counters are lost.")
         boolean allowEmpty;
 
         Restart(Streams streams) {
@@ -103,12 +112,12 @@ public final class GroupCommand {
 
         @Override
         int run(NodeClient node) {
-            NodeClient.Answer answer = node.send(
+            NodeClient.Response response = node.send(
                     "POST",
                     "/api/v1/group/restart",
                     Map.of("node_id", nodeId, "allow_empty", String.valueOf(allowEmpty)));
-            String data = answer.json().path("data_kept").asBoolean() ? "with its maps and counters" : "empty";
-            return show(answer, "the group is restarted at " + TextTable.visible(nodeId) + ", " + data + "\n");
+            String data = response.json().path("data_kept").asBoolean() ? "with its maps and counters" : "empty";
+            return show(response, "restarted the Raft group on " + TextTable.visible(nodeId) + ", " + data + "\n");
         }
     }
 }

@@ -18,10 +18,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip identity}: the keys with which members sign their state. */
+/** {@code gossip identity}: manages the keys with which members sign their state. */
 @Command(
         name = "identity",
-        description = "Make a key for --identity-key, or print its public key for --trusted-signer.",
+        description = "Generate a signing key for --identity-key, or print its public key for --trusted-signer.",
         mixinStandardHelpOptions = true)
 public final class IdentityCommand implements Callable<Integer> {
     private final Streams streams;
@@ -36,11 +36,13 @@ public final class IdentityCommand implements Callable<Integer> {
 
     @Command(
             name = "new",
-            description = "Write a new key into a file, and print its public key.",
+            description = "Generate a signing key, write it to FILE, and print its public key.",
             mixinStandardHelpOptions = true)
-    int create(@Parameters(paramLabel = "FILE", description = "must not be there yet") Path file) {
+    int create(@Parameters(paramLabel = "FILE", description = "The key file to create. It must not exist.") Path file) {
         if (Files.exists(file)) {
-            throw new RunException("'" + file + "' is there already, and stays as it is");
+            throw new RunException("'" + file
+                    + "' already exists and was not overwritten. Choose another file name, or print its public"
+                    + " key with 'gossip identity show'");
         }
         try {
             IdentityKeyFile.create(file);
@@ -50,8 +52,8 @@ public final class IdentityCommand implements Callable<Integer> {
         return show(file);
     }
 
-    @Command(name = "show", description = "Print the public key of a file.", mixinStandardHelpOptions = true)
-    int show(@Parameters(paramLabel = "FILE", description = "as for --identity-key") Path file) {
+    @Command(name = "show", description = "Print the public key of a signing key.", mixinStandardHelpOptions = true)
+    int show(@Parameters(paramLabel = "FILE", description = "The key file, as passed to --identity-key.") Path file) {
         try {
             streams.line(TrustedSigner.of(IdentityKeyFile.read(file).key().getPublic())
                     .publicKey());
@@ -65,6 +67,6 @@ public final class IdentityCommand implements Callable<Integer> {
     public Integer call() {
         throw new ParameterException(
                 Objects.requireNonNull(spec).commandLine(),
-                "say what: gossip identity new FILE, or gossip identity show FILE");
+                "missing subcommand: use 'gossip identity new FILE' or 'gossip identity show FILE'");
     }
 }

@@ -11,18 +11,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code gossip keys}: what a member shows. */
-@Command(name = "keys", description = "List the keys of a member, as a node knows them.")
+/** {@code gossip keys}: lists the keys of a member. */
+@Command(name = "keys", description = "List the keys of a member, as the contacted member sees them.")
 public final class KeysCommand extends OperatorCommand {
-    @Parameters(arity = "0..1", paramLabel = "NODE", description = "whose keys (default: those of the node asked)")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "NODE",
+            description = "Node id of the keys' owner (default: the contacted member).")
     @Nullable
     String nodeId;
 
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "keys that begin so")
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "List only keys that start with PREFIX.")
     @Nullable
     String prefix;
 
-    @Option(names = "--reserved", description = "keys that begin with gossip:, too")
+    @Option(names = "--reserved", description = "Include reserved keys, which start with 'gossip:'.")
     boolean reserved;
 
     public KeysCommand(Streams streams) {
@@ -33,14 +36,14 @@ public final class KeysCommand extends OperatorCommand {
     int run(NodeClient node) {
         Map<String, String> parameters =
                 parameters("node_id", nodeId, "prefix", prefix, "reserved", reserved ? "true" : null);
-        NodeClient.Answer answer = node.send("GET", "/api/v1/keys", parameters);
+        NodeClient.Response response = node.send("GET", "/api/v1/keys", parameters);
         UnverifiedState.explain(node, nodeId).ifPresent(streams::remark);
-        return show(answer, table(answer.json()));
+        return show(response, table(response.json()));
     }
 
-    private static String table(JsonNode answer) {
+    private static String table(JsonNode response) {
         TextTable table = new TextTable("KEY", "VERSION", "STATUS", "VALUE");
-        for (JsonNode entry : answer.path("keys")) {
+        for (JsonNode entry : response.path("keys")) {
             table.row(
                     entry.path("key").asText(),
                     entry.path("version").asText(),

@@ -9,13 +9,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code gossip leave}: a member says goodbye. */
+/** {@code gossip leave}: makes a member leave gracefully. */
 @Command(
         name = "leave",
-        description = "Make the node asked say goodbye to its cluster. A process of 'gossip node' then stops with exit"
-                + " status 0.")
+        description = {
+            "Make the contacted member leave the cluster gracefully.",
+            "A 'gossip node' process then exits with status 0."
+        })
 public final class LeaveCommand extends OperatorCommand {
-    @Option(names = "--node", paramLabel = "ID", description = "leave only if this is the member asked")
+    @Option(names = "--node", paramLabel = "ID", description = "Leave only if the contacted member has this node id.")
     @Nullable
     String expected;
 
@@ -28,9 +30,10 @@ public final class LeaveCommand extends OperatorCommand {
         String self =
                 node.get("/api/v1/node", Map.of()).path("self").path("node_id").asText();
         if (expected != null && !expected.equals(self)) {
-            throw new RunException("the member at this address is " + self + ", not " + expected + ": see --url");
+            throw new RunException("the member at " + node.url() + " is " + self + ", not " + expected
+                    + ", so it was not asked to leave. Check --url and --node");
         }
-        NodeClient.Answer answer = node.send("POST", "/api/v1/leave", Map.of("node_id", self));
-        return show(answer, identity(answer.json().path("left")) + " has left\n");
+        NodeClient.Response response = node.send("POST", "/api/v1/leave", Map.of("node_id", self));
+        return show(response, identity(response.json().path("left")) + " has left\n");
     }
 }

@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code gossip members}: whom a node lists. */
-@Command(name = "members", description = "List the live members that a node knows.")
+/** {@code gossip members}: prints the member list of the contacted member. */
+@Command(name = "members", description = "List the live members, as the contacted member sees them.")
 public final class MembersCommand extends OperatorCommand {
     private static final String PATH = "/api/v1/members";
     private static final Duration WAIT = Duration.ofSeconds(30);
 
-    @Option(names = "--all", description = "dead members and those that left, too")
+    @Option(names = "--all", description = "Include members that are dead or have left.")
     boolean all;
 
-    @Option(names = "--service", paramLabel = "NAME", description = "those that offer this service")
+    @Option(names = "--service", paramLabel = "NAME", description = "List only members that offer this service.")
     @Nullable
     String service;
 
-    @Option(names = "--watch", description = "print the list again whenever it has changed, until interrupted")
+    @Option(names = "--watch", description = "Print the list again after each change, until interrupted.")
     boolean watch;
 
     public MembersCommand(Streams streams) {
@@ -39,34 +39,34 @@ public final class MembersCommand extends OperatorCommand {
 
     private int list(NodeClient node, Map<String, String> parameters) {
         return node.await(PATH, parameters, "", Duration.ZERO)
-                .map(answer -> show(answer, table(answer.json())))
+                .map(response -> show(response, table(response.json())))
                 .orElse(DONE);
     }
 
-    // Keys change the tag, too; only another list is worth a line.
+    // The ETag also changes when a key changes, so the list is printed only if it differs from the previous one.
     private int watch(NodeClient node, Map<String, String> parameters) {
         parameters.put("wait", WAIT.toSeconds() + "s");
         String[] known = {"", ""};
         return new Retries(streams)
-                .keepOn(() -> node.await(PATH, parameters, known[0], WAIT).ifPresent(answer -> {
-                    known[0] = answer.tag();
-                    String shown = json ? answer.json().path("members").toString() : table(answer.json());
+                .run(() -> node.await(PATH, parameters, known[0], WAIT).ifPresent(response -> {
+                    known[0] = response.tag();
+                    String shown = json ? response.json().path("members").toString() : table(response.json());
                     if (!shown.equals(known[1])) {
                         String gap = json || known[1].isEmpty() ? "" : "\n";
                         known[1] = shown;
                         streams.print(gap);
-                        show(answer, shown);
+                        show(response, shown);
                     }
                 }));
     }
 
-    private static String table(JsonNode answer) {
+    private static String table(JsonNode response) {
         // The zone comes last, and only if there is one, so that scripts find the other columns where they were.
-        boolean hasZones = answer.path("members").findValue("zone") != null;
+        boolean hasZones = response.path("members").findValue("zone") != null;
         String[] headings = {"NODE", "STATE", "GENERATION", "ADDRESS", "SERVICE", "KEYS", "HTTP", hasZones ? "ZONE" : ""
         };
         TextTable table = new TextTable(headings);
-        for (JsonNode member : answer.path("members")) {
+        for (JsonNode member : response.path("members")) {
             JsonNode id = member.path("id");
             table.row(
                     id.path("node_id").asText(),

@@ -14,12 +14,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What every operator's command has: a node to ask, and a choice of streams. Exit status 0, or an exception. */
+/** The base class of commands that call a member's HTTP API. It provides the connection options and {@code --json}. */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 abstract class OperatorCommand implements Callable<Integer> {
     static final int DONE = 0;
 
-    @Option(names = "--json", description = "print JSON, as the node answers it, instead of text for people")
+    @Option(names = "--json", description = "Print JSON instead of text.")
     boolean json;
 
     @Mixin
@@ -32,7 +32,7 @@ abstract class OperatorCommand implements Callable<Integer> {
     }
 
     /**
-     * Asks the node and prints.
+     * Sends the command's requests and prints the result.
      *
      * @return the exit status
      */
@@ -43,17 +43,17 @@ abstract class OperatorCommand implements Callable<Integer> {
         return run(connection.connect());
     }
 
-    /** Prints an answer as it came, or for people. */
-    final int show(NodeClient.Answer answer, String forPeople) {
+    /** Prints the raw response if {@code --json} is set, and the given text otherwise. */
+    final int show(NodeClient.Response response, String asText) {
         if (json) {
-            streams.line(answer.text().strip());
+            streams.line(response.text().strip());
         } else {
-            streams.print(forPeople);
+            streams.print(asText);
         }
         return DONE;
     }
 
-    /** {@return the parameters of a question, given as names and values; one whose value is null is left out} */
+    /** {@return query parameters from alternating names and values, omitting those whose value is null} */
     static Map<String, String> parameters(@Nullable String... namesAndValues) {
         Map<String, String> parameters = new HashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -65,7 +65,7 @@ abstract class OperatorCommand implements Callable<Integer> {
         return parameters;
     }
 
-    /** {@return one run of a member in words: {@code NAME, generation N, at HOST:PORT,}} */
+    /** {@return a member's identity in the form {@code NAME, generation N, at HOST:PORT,}} */
     static String identity(JsonNode id) {
         return TextTable.visible(id.path("node_id").asText()) + ", generation "
                 + id.path("generation_id").asText() + ", at "

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 
-/** {@code gossip reload}: a node reads its configuration again. */
-@Command(name = "reload", description = "Make the node asked read its configuration again.")
+/** {@code gossip reload}: makes a member reload its configuration. */
+@Command(name = "reload", description = "Make the contacted member reload its configuration.")
 public final class ReloadCommand extends OperatorCommand {
     private static final String ALREADY_READ =
-            "The node has read its configuration since it was last changed: it watches its files.\n";
+            "The configuration is up to date. The member watches its files and reloads them" + " automatically.\n";
 
     public ReloadCommand(Streams streams) {
         super(streams);
@@ -21,11 +21,11 @@ public final class ReloadCommand extends OperatorCommand {
 
     @Override
     int run(NodeClient node) {
-        NodeClient.Answer answer = node.send("POST", "/api/v1/reload", Map.of());
-        JsonNode applied = answer.json().path("applied");
-        JsonNode needRestart = answer.json().path("need_restart");
+        NodeClient.Response response = node.send("POST", "/api/v1/reload", Map.of());
+        JsonNode applied = response.json().path("applied");
+        JsonNode needRestart = response.json().path("need_restart");
         return show(
-                answer,
+                response,
                 "applied       " + names(applied) + "\n" + "need restart  " + names(needRestart) + "\n"
                         + (applied.isEmpty() && needRestart.isEmpty() ? ALREADY_READ : ""));
     }

@@ -9,21 +9,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code gossip remove}: a node forgets a dead member. That node alone: a message that made all others forget could be
- * sent by an enemy, too.
+ * {@code gossip remove}: removes a dead member from the contacted member's list. The removal is not gossiped, because
+ * an attacker could forge a message that removes a member everywhere.
  */
 @Command(
         name = "remove",
-        description = "Make the node asked forget a member that is dead or has left, now instead of after the grace"
-                + " period. Other nodes go on listing it until they are asked, too.")
+        description = {
+            "Remove a dead or departed member from the contacted member's list.",
+            "The removal does not wait for the dead node grace period. Other members keep listing"
+                    + " the member until that period ends, or until you run this command against them."
+        })
 public final class RemoveCommand extends OperatorCommand {
-    @Parameters(paramLabel = "NODE", description = "the member to forget")
+    @Parameters(paramLabel = "NODE", description = "Node id of the member to remove.")
     String nodeId = "";
 
     @Option(
             names = "--generation",
             paramLabel = "N",
-            description = "which of several generations (default: the live one, or the highest)")
+            description =
+                    "The generation to remove, if there are several (default: the live one, or else the highest).")
     @Nullable
     String generation;
 
@@ -33,8 +37,8 @@ public final class RemoveCommand extends OperatorCommand {
 
     @Override
     int run(NodeClient node) {
-        NodeClient.Answer answer =
+        NodeClient.Response response =
                 node.send("DELETE", "/api/v1/members", parameters("node_id", nodeId, "generation", generation));
-        return show(answer, identity(answer.json().path("removed")) + " is no longer listed\n");
+        return show(response, identity(response.json().path("removed")) + " is no longer listed\n");
     }
 }

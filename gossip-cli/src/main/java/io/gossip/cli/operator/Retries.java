@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Does something again and again until the thread is interrupted, or until nobody reads what is printed. Once it went well,
- * what passes by is waited out: the first failure of a row is told, the others are not.
+ * Repeats an action until the thread is interrupted or the reader of standard output closes. After the first success,
+ * temporary failures are retried, and only the first of consecutive failures is reported.
  */
 final class Retries {
     private final Streams streams;
@@ -20,29 +20,29 @@ final class Retries {
     }
 
     /**
-     * Goes on.
+     * Runs the loop.
      *
-     * @return the exit status, when interrupted
-     * @throws RunException if it fails before it ever went well, or for good
+     * @return the exit status, once the thread is interrupted
+     * @throws RunException if the action fails before its first success, or fails permanently
      */
-    int keepOn(Runnable attempt) {
+    int run(Runnable attempt) {
         StandardOutput.endWithReader(streams.out());
-        boolean wentWell = false;
+        boolean hasSucceeded = false;
         boolean failing = false;
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 attempt.run();
-                wentWell = true;
+                hasSucceeded = true;
                 failing = false;
             } catch (RunException failure) {
                 if (Thread.currentThread().isInterrupted()) {
                     break;
                 }
-                if (!wentWell || !failure.isPassing()) {
+                if (!hasSucceeded || !failure.isRetryable()) {
                     throw failure;
                 }
                 if (!failing) {
-                    streams.remark(failure.getMessage() + "; trying again");
+                    streams.remark(failure.getMessage() + " (retrying)");
                 }
                 failing = true;
                 pause();
@@ -51,13 +51,13 @@ final class Retries {
         return OperatorCommand.DONE;
     }
 
-    /** Waits before the next attempt; not if the thread is interrupted. */
+    /** Waits for the retry delay, or until the thread is interrupted. */
     void pause() {
         LockSupport.parkNanos(pause.toNanos());
     }
 
-    /** Says how long that takes from now on. */
-    void pauseFor(Duration value) {
+    /** Sets the retry delay. */
+    void setDelay(Duration value) {
         pause = value;
     }
 }

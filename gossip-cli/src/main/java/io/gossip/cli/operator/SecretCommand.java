@@ -12,10 +12,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip secret}: the secrets that close a cluster to strangers. */
+/** {@code gossip secret}: manages the shared secrets that encrypt and authenticate cluster traffic. */
 @Command(
         name = "secret",
-        description = "Make a secret for --secret-file, or see which ones the members have.",
+        description = "Generate a secret for --secret-file, or show which secrets the members have.",
         mixinStandardHelpOptions = true)
 public final class SecretCommand implements Callable<Integer> {
     private final Streams streams;
@@ -30,7 +30,7 @@ public final class SecretCommand implements Callable<Integer> {
 
     @Command(
             name = "new",
-            description = "Print a new secret: a line for the file of each member.",
+            description = "Print a new random secret. Add it as a line to the secret file of every member.",
             mixinStandardHelpOptions = true)
     int create() {
         streams.line(SharedSecret.create(new SecureRandom()));
@@ -40,6 +40,7 @@ public final class SecretCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         throw new ParameterException(
-                Objects.requireNonNull(spec).commandLine(), "say what: gossip secret new, or gossip secret status");
+                Objects.requireNonNull(spec).commandLine(),
+                "missing subcommand: use 'gossip secret new' or 'gossip secret status'");
     }
 }

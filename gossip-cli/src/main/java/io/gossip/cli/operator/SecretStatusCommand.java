@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gossip.cli.client.NodeClient;
 import io.gossip.cli.console.Streams;
 import io.gossip.cli.console.TextTable;
-import io.gossip.cli.operator.SecretSteps.Holder;
+import io.gossip.cli.operator.SecretSteps.MemberSecrets;
 import io.gossip.cli.operator.SecretSteps.Step;
 import io.gossip.core.engine.ReservedKeys;
 import java.util.ArrayList;
@@ -16,10 +16,11 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
-/** {@code gossip secret status}: who has which secret, and what may be done next. */
+/** {@code gossip secret status}: shows the secrets of each member and the rotation steps that are safe. */
 @Command(
         name = "status",
-        description = "Show by which secrets the live members seal and open datagrams, and which steps are safe now.")
+        description = "Show the secrets with which each live member encrypts and decrypts datagrams, and which"
+                + " rotation steps are safe now.")
 public final class SecretStatusCommand extends OperatorCommand {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -29,24 +30,23 @@ public final class SecretStatusCommand extends OperatorCommand {
 
     @Override
     int run(NodeClient node) {
-        List<Holder> holders = new ArrayList<>();
-        List<Holder> unknown = new ArrayList<>();
-        List<String> notBelieved = node.get("/api/v1/vitals", Map.of()).findParents("not_believed").stream()
+        List<MemberSecrets> holders = new ArrayList<>();
+        List<MemberSecrets> unknown = new ArrayList<>();
+        List<String> unverified = node.get("/api/v1/vitals", Map.of()).findParents("not_believed").stream()
                 .map(member -> member.findPath("node_id").asText())
                 .toList();
         for (JsonNode member :
                 node.get("/api/v1/members", Map.of("state", "live")).path("members")) {
             String name = member.path("id").path("node_id").asText();
-            Holder holder = Holder.of(name, told(node, name));
+            MemberSecrets holder = MemberSecrets.of(name, announcement(node, name));
             holders.add(holder);
-            if (notBelieved.contains(name)
-                    || member.path("max_version").asText().equals("0")) {
+            if (unverified.contains(name) || member.path("max_version").asText().equals("0")) {
                 unknown.add(holder);
             }
         }
-        List<Holder> known =
+        List<MemberSecrets> known =
                 holders.stream().filter(holder -> !unknown.contains(holder)).toList();
-        List<Step> steps = SecretSteps.doubted(SecretSteps.next(known), unknown);
+        List<Step> steps = SecretSteps.markUnsafeIfUnknown(SecretSteps.next(known), unknown);
         if (json) {
             streams.line(json(holders, steps));
         } else {
@@ -55,22 +55,22 @@ public final class SecretStatusCommand extends OperatorCommand {
         return DONE;
     }
 
-    private static String told(NodeClient node, String nodeId) {
-        Map<String, String> question = Map.of("node_id", nodeId, "prefix", ReservedKeys.SECRETS, "reserved", "true");
-        return node.get("/api/v1/keys", question)
+    private static String announcement(NodeClient node, String nodeId) {
+        Map<String, String> query = Map.of("node_id", nodeId, "prefix", ReservedKeys.SECRETS, "reserved", "true");
+        return node.get("/api/v1/keys", query)
                 .path("keys")
                 .path(0)
                 .path("value")
                 .asText();
     }
 
-    private static String table(List<Holder> holders, List<Holder> unknown) {
-        TextTable table = new TextTable("NODE", "SEALS WITH", "OPENS, TOO", "PLAIN DATAGRAMS");
-        for (Holder holder : holders) {
+    private static String table(List<MemberSecrets> holders, List<MemberSecrets> unknown) {
+        TextTable table = new TextTable("NODE", "ENCRYPTS WITH", "ALSO DECRYPTS", "PLAIN DATAGRAMS");
+        for (MemberSecrets holder : holders) {
             if (unknown.contains(holder)) {
                 table.row(holder.name(), "?", "?", "?");
             } else {
-                table.row(holder.name(), shown(holder.sealing()), shown(holder.others()), holder.plain());
+                table.row(holder.name(), shown(holder.encrypting()), shown(holder.others()), holder.plain());
             }
         }
         return table.toString();
@@ -82,21 +82,21 @@ public final class SecretStatusCommand extends OperatorCommand {
 
     private static String next(List<Step> steps) {
         TextTable table = new TextTable("NEXT STEP", "", "");
-        steps.forEach(step -> table.row(step.what(), step.isSafe() ? "safe" : "not safe", step.why()));
+        steps.forEach(step -> table.row(step.action(), step.isSafe() ? "safe" : "not safe", step.why()));
         return table.toString();
     }
 
-    private static String json(List<Holder> holders, List<Step> steps) {
+    private static String json(List<MemberSecrets> holders, List<Step> steps) {
         ObjectNode result = JSON.createObjectNode();
         ArrayNode members = result.putArray("members");
-        for (Holder holder : holders) {
+        for (MemberSecrets holder : holders) {
             ObjectNode member = members.addObject().put("node_id", holder.name());
             holder.secrets().forEach(member.putArray("secrets")::add);
             member.put("plain", holder.plain());
         }
         ArrayNode next = result.putArray("steps");
         steps.forEach(step -> next.addObject()
-                .put("step", step.what())
+                .put("step", step.action())
                 .put("safe", step.isSafe())
                 .put("why", step.why()));
         return result.toString();

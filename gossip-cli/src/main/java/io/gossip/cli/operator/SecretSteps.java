@@ -8,29 +8,29 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Which changes of secrets cut nobody off, as far as the live members tell what they have. */
+/** Determines which secret rotation steps disconnect no member, based on the secrets that live members announce. */
 final class SecretSteps {
     private static final String SEND = "send";
     private static final String REFUSE = "refuse";
-    private static final int MOST_NAMES = 3;
+    private static final int MAX_NAMES = 3;
 
     private SecretSteps() {}
 
     /**
-     * What a member can open and seal.
+     * The secrets of one member.
      *
      * @param name its node id
-     * @param secrets names of its secrets, first the one that seals; empty for who has none
-     * @param plain what it does about plain datagrams: {@code refuse}, {@code accept} or {@code send}
+     * @param secrets the names of its secrets, first the one that encrypts; empty if it has none
+     * @param plain its policy for unencrypted datagrams: {@code refuse}, {@code accept} or {@code send}
      */
-    record Holder(String name, List<String> secrets, String plain) {
-        /** {@code told} is what it says in its reserved key, empty if nothing. */
-        static Holder of(String name, String told) {
-            AnnouncedSecrets announced = AnnouncedSecrets.parse(told);
-            return new Holder(name, announced.names(), announced.plain());
+    record MemberSecrets(String name, List<String> secrets, String plain) {
+        /** Parses the value of the member's {@code gossip:secrets} key, which is empty if the key is absent. */
+        static MemberSecrets of(String name, String announcement) {
+            AnnouncedSecrets announced = AnnouncedSecrets.parse(announcement);
+            return new MemberSecrets(name, announced.names(), announced.plain());
         }
 
-        List<String> sealing() {
+        List<String> encrypting() {
             return secrets.stream().limit(1).toList();
         }
 
@@ -40,37 +40,41 @@ final class SecretSteps {
     }
 
     /**
-     * A change of all members, one after the other.
+     * A change to roll out to all members, one at a time.
      *
-     * @param why what stands against it, or for it
+     * @param why the reason that the step is safe or unsafe
      */
-    record Step(String what, boolean isSafe, String why) {}
+    record Step(String action, boolean isSafe, String why) {}
 
-    /** {@return what could be done next; nothing where nobody has a secret} */
-    static List<Step> next(List<Holder> holders) {
+    /** {@return the possible next steps; empty if no member has a secret} */
+    static List<Step> next(List<MemberSecrets> holders) {
         Set<String> secrets = new LinkedHashSet<>();
-        holders.forEach(holder -> secrets.addAll(holder.sealing()));
+        holders.forEach(holder -> secrets.addAll(holder.encrypting()));
         holders.forEach(holder -> secrets.addAll(holder.secrets()));
         List<Step> steps = new ArrayList<>();
         for (String secret : secrets) {
-            Predicate<Holder> seals = holder -> holder.sealing().contains(secret);
+            Predicate<MemberSecrets> encrypts = holder -> holder.encrypting().contains(secret);
             // All names, because the operator has to visit each of these members.
             List<String> lacking = holders.stream()
                     .filter(holder -> !holder.secrets().contains(secret))
-                    .map(Holder::name)
+                    .map(MemberSecrets::name)
                     .toList();
             if (!lacking.isEmpty()) {
                 steps.add(new Step("add " + secret, true, "missing on: " + String.join(", ", lacking)));
             }
-            if (!holders.stream().allMatch(seals)) {
+            if (!holders.stream().allMatch(encrypts)) {
                 steps.add(step(
                         "put " + secret + " first",
                         names(holders, holder -> !holder.secrets().contains(secret)),
-                        "without it",
-                        "all have it"));
+                        "missing on",
+                        "all members have it"));
             }
             if (secrets.size() > 1) {
-                steps.add(step("remove " + secret, names(holders, seals), "sealing with it", "nobody seals with it"));
+                steps.add(step(
+                        "remove " + secret,
+                        names(holders, encrypts),
+                        "used for encryption by",
+                        "no member encrypts with it"));
             }
         }
         if (!secrets.isEmpty()) {
@@ -79,54 +83,58 @@ final class SecretSteps {
         return steps;
     }
 
-    /** {@return the steps, none of them safe while the state of a live member is unknown} */
-    static List<Step> doubted(List<Step> steps, List<Holder> unknown) {
-        String why = "state not believed or not arrived: " + names(unknown, holder -> true);
+    /** {@return the steps, all marked unsafe if the state of any live member is unknown} */
+    static List<Step> markUnsafeIfUnknown(List<Step> steps, List<MemberSecrets> unknown) {
+        String why = "state not verified or not yet received: " + names(unknown, holder -> true);
         return unknown.isEmpty()
                 ? steps
                 : steps.stream()
-                        .map(step -> step.isSafe() ? new Step(step.what(), false, why) : step)
+                        .map(step -> step.isSafe() ? new Step(step.action(), false, why) : step)
                         .toList();
     }
 
-    private static void addPlain(List<Holder> holders, List<Step> steps) {
+    private static void addPlain(List<MemberSecrets> holders, List<Step> steps) {
         String senders = names(holders, holder -> holder.plain().equals(SEND));
         if (holders.stream().allMatch(holder -> holder.plain().equals(REFUSE))) {
-            steps.add(new Step("plain: accept", true, "cuts nobody off, but lets strangers in"));
+            steps.add(new Step("plain: accept", true, "disconnects no member, but admits unauthenticated senders"));
         }
         if (!senders.isEmpty()) {
-            Set<String> sealing = new LinkedHashSet<>();
-            holders.forEach(holder -> sealing.addAll(holder.sealing()));
+            Set<String> encrypting = new LinkedHashSet<>();
+            holders.forEach(holder -> encrypting.addAll(holder.encrypting()));
             steps.add(step(
                     "plain: accept",
-                    names(holders, holder -> !holder.secrets().containsAll(sealing)),
-                    "without a secret that seals",
-                    "all have what seals"));
+                    names(holders, holder -> !holder.secrets().containsAll(encrypting)),
+                    "an encryption secret is missing on",
+                    "all members have every encryption secret"));
             steps.add(step(
                     "no secret-file",
                     names(holders, holder -> !holder.plain().equals(SEND)),
-                    "sealing",
-                    "all send plain datagrams"));
+                    "still encrypting",
+                    "all members send plain datagrams"));
         }
         if (holders.stream().anyMatch(holder -> !holder.plain().equals(REFUSE))) {
-            steps.add(step("plain: refuse", senders, "sending plain datagrams", "nobody sends plain datagrams"));
+            steps.add(step("plain: refuse", senders, "sending plain datagrams", "no member sends plain datagrams"));
         }
         if (holders.stream().anyMatch(holder -> !holder.plain().equals(SEND))) {
             steps.add(step(
                     "plain: send",
                     names(holders, holder -> holder.plain().equals(REFUSE)),
-                    "refusing plain datagrams",
-                    "all accept plain datagrams"));
+                    "rejecting plain datagrams",
+                    "all members accept plain datagrams"));
         }
     }
 
-    private static Step step(String what, String obstacles, String against, String speaksFor) {
-        return new Step(what, obstacles.isEmpty(), obstacles.isEmpty() ? speaksFor : against + ": " + obstacles);
+    private static Step step(String action, String blockingMembers, String unsafeReason, String safeReason) {
+        return new Step(
+                action,
+                blockingMembers.isEmpty(),
+                blockingMembers.isEmpty() ? safeReason : unsafeReason + ": " + blockingMembers);
     }
 
-    private static String names(List<Holder> holders, Predicate<Holder> which) {
-        List<String> names = holders.stream().filter(which).map(Holder::name).toList();
-        return String.join(", ", names.subList(0, Math.min(MOST_NAMES, names.size())))
-                + (names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
+    private static String names(List<MemberSecrets> holders, Predicate<MemberSecrets> which) {
+        List<String> names =
+                holders.stream().filter(which).map(MemberSecrets::name).toList();
+        return String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())))
+                + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
     }
 }

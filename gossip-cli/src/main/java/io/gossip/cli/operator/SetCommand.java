@@ -13,22 +13,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code gossip set}: writes a key of the node that is asked. */
-@Command(name = "set", description = "Set a key of the node asked.")
+/** {@code gossip set}: sets a key of the contacted member. */
+@Command(name = "set", description = "Set a key of the contacted member.")
 public final class SetCommand extends OperatorCommand {
     private static final String FROM_INPUT = "-";
-    private static final int MAX_BYTES = 256 * 1024; // the node takes no more
+    private static final int MAX_BYTES = 256 * 1024; // the limit of the HTTP API
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "the key")
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key to set.")
     String key = "";
 
     @Parameters(
             index = "1",
             paramLabel = "VALUE|-",
-            description = "the value; - for all of standard input, in UTF-8, line ends included")
+            description = "The value, or - to read all of standard input as UTF-8, including line breaks.")
     String value = "";
 
-    @Option(names = "--ttl", description = "have it collected when the tombstone grace period is over")
+    @Option(names = "--ttl", description = "Let the key expire after the tombstone grace period.")
     boolean ttl;
 
     public SetCommand(Streams streams) {
@@ -39,22 +39,23 @@ public final class SetCommand extends OperatorCommand {
     int run(NodeClient node) {
         byte[] bytes = value.equals(FROM_INPUT) ? input() : value.getBytes(StandardCharsets.UTF_8);
         Map<String, String> parameters = parameters("key", key, "ttl", ttl ? "true" : null);
-        NodeClient.Answer answer = node.send("PUT", "/api/v1/keys", parameters, BodyPublishers.ofByteArray(bytes));
+        NodeClient.Response response = node.send("PUT", "/api/v1/keys", parameters, BodyPublishers.ofByteArray(bytes));
         return show(
-                answer,
-                TextTable.visible(key) + ": " + answer.json().path("outcome").asText() + ", version "
-                        + answer.json().path("version").asText() + "\n");
+                response,
+                TextTable.visible(key) + ": " + response.json().path("outcome").asText() + ", version "
+                        + response.json().path("version").asText() + "\n");
     }
 
     private byte[] input() {
         try {
             byte[] bytes = streams.in().readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new RunException("standard input has more than " + MAX_BYTES + " bytes, no node takes that");
+                throw new RunException("the value on standard input exceeds the limit of " + MAX_BYTES
+                        + " bytes. Store large data elsewhere, and set a reference to it");
             }
             return bytes;
         } catch (IOException unreadable) {
-            throw new RunException("standard input cannot be read: " + unreadable.getMessage());
+            throw new RunException("cannot read standard input: " + unreadable.getMessage());
         }
     }
 }

@@ -20,9 +20,9 @@ public final class SingletonsCommand extends OperatorCommand {
 
     @Override
     int run(NodeClient node) {
-        NodeClient.Answer answer = node.send("GET", "/api/v1/singletons", Map.of());
+        NodeClient.Response response = node.send("GET", "/api/v1/singletons", Map.of());
         TextTable table = new TextTable("NAME", "OWNER", "TOKEN", "CANDIDATES", "FAILED AT");
-        for (JsonNode singleton : answer.json().path("singletons")) {
+        for (JsonNode singleton : response.json().path("singletons")) {
             table.row(
                     singleton.path("name").asText(),
                     singleton.path("owner").asText(NONE),
@@ -30,7 +30,7 @@ public final class SingletonsCommand extends OperatorCommand {
                     String.valueOf(singleton.path("candidates").size()),
                     names(singleton.path("failed")));
         }
-        return show(answer, table.toString());
+        return show(response, table.toString());
     }
 
     private static String names(JsonNode members) {

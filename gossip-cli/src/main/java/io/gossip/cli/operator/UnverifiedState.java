@@ -22,7 +22,8 @@ final class UnverifiedState {
                 if (member.path("id").path("node_id").asText().equals(nodeId) && member.hasNonNull("not_believed")) {
                     return Optional.of("the signature of " + nodeId + " is not trusted ("
                             + member.path("not_believed").asText() + "), so " + node.url()
-                            + " hides its unverified keys. Its --identity-key must be a --trusted-signer of that node");
+                            + " hides its unverified keys. Add the public key of the owner's"
+                            + " --identity-key to --trusted-signer on the contacted member");
                 }
             }
             return Optional.empty();

@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * The operator's commands: they ask a running node over HTTP, print what it answers, and know nothing of how a node is
- * run.
- */
+/** The operator commands, most of which call a running member's HTTP API and print the response. */
 @NullMarked
 package io.gossip.cli.operator;
 

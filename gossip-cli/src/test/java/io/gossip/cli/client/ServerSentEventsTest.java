@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** HTML standard, §9.2.6, rule by rule. */
+/** Tests each rule of the HTML standard, §9.2.6. */
 final class ServerSentEventsTest {
     private final ServerSentEvents events = new ServerSentEvents("");
 
@@ -21,7 +21,7 @@ final class ServerSentEventsTest {
     }
 
     @Test
-    void anIdCountsWhenItsEventIsWhole() {
+    void idTakesEffectWhenEventIsComplete() {
         assertThat(read("event: keys", "id: 7-1", "data: {}", "")).containsExactly(new Event("keys", "7-1", "{}"));
 
         assertThat(read("event: keys", "id: 7-2", "data: {}")).isEmpty();
@@ -30,7 +30,7 @@ final class ServerSentEventsTest {
     }
 
     @Test
-    void anIdAloneCountsAndIsNoEvent() {
+    void idWithoutDataTakesEffectWithoutEvent() {
         assertThat(read("id: 7-1", "", ": keep alive", "")).isEmpty();
 
         assertThat(events.lastId()).isEqualTo("7-1");
@@ -38,7 +38,7 @@ final class ServerSentEventsTest {
     }
 
     @Test
-    void anIdWithoutValueTakesItBackAndOneWithNulIsIgnored() {
+    void emptyIdResetsAndIdWithNulIsIgnored() {
         read("id: 7-1", "");
         read("id: 7\u00002", "");
         assertThat(events.lastId()).isEqualTo("7-1");
@@ -48,19 +48,19 @@ final class ServerSentEventsTest {
     }
 
     @Test
-    void joinsLinesOfDataAndTakesAwayOneSpace() {
+    void joinsDataLinesAndStripsOneSpace() {
         assertThat(read("data:a", "data:  b", "data", "", "data", "", "event: keys", "", "data: c", ""))
                 .extracting(Event::data)
                 .containsExactly("a\n b\n", "", "c");
     }
 
     @Test
-    void aByteOrderMarkMayStandBeforeTheFirstLine() {
+    void skipsByteOrderMarkOnlyOnFirstLine() {
         assertThat(read("\uFEFFdata: a", "", "\uFEFFdata: b", "")).hasSize(1);
     }
 
     @Test
-    void aServerSaysHowLongToWait() {
+    void parsesReconnectionTime() {
         read("retry: soon", "retry: -5", "retry: 1.5");
         assertThat(events.reconnectionTime()).isEmpty();
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of how a node is asked. */
+/** Tests of the HTTP client. */
 @NullMarked
 package io.gossip.cli.client;
 

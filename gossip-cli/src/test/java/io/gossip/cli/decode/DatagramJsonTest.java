@@ -22,17 +22,17 @@ class DatagramJsonTest {
 
     @ParameterizedTest
     @MethodSource("valid")
-    void describesAVectorMemberByMember(Path file) throws IOException {
+    void matchesGoldenVectorFieldByField(Path file) throws IOException {
         JsonNode vector = JSON.readTree(file.toFile());
         JsonNode described = DatagramJson.toJson(DatagramJson.dissect(datagram(vector)));
         assertThat(described).isEqualTo(vector.get("decoded"));
-        // As text, so that the order of members counts as well.
+        // Compare as text, so that the order of the fields matters too.
         assertThat(described.toString()).isEqualTo(vector.get("decoded").toString());
     }
 
     @ParameterizedTest
     @MethodSource("malformed")
-    void refusesAMalformedVectorWithItsCode(Path file) throws IOException {
+    void rejectsMalformedVectorWithItsCode(Path file) throws IOException {
         JsonNode vector = JSON.readTree(file.toFile());
         JsonNode error =
                 DatagramJson.toJson(DatagramJson.dissect(datagram(vector))).get("error");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of datagrams as JSON. */
+/** Tests of datagram decoding. */
 @NullMarked
 package io.gossip.cli.decode;
 

@@ -3,9 +3,9 @@ package io.gossip.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cli.doctor.Evidence.ClockReading;
-import io.gossip.cli.doctor.Evidence.Condition;
-import io.gossip.cli.doctor.Evidence.DigestFill;
+import io.gossip.cli.doctor.Evidence.ClockOffset;
+import io.gossip.cli.doctor.Evidence.DigestSize;
+import io.gossip.cli.doctor.Evidence.Health;
 import io.gossip.cli.doctor.Evidence.ListedMember;
 import io.gossip.cli.doctor.Evidence.NodeReport;
 import io.gossip.cli.doctor.Evidence.PeerReport;
@@ -24,30 +24,30 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is found in which evidence: it begins as that of a healthy cluster, and each test spoils one thing. */
+/** Tests the doctor's checks. Each test starts from the evidence of a healthy cluster and breaks one thing. */
 final class ExaminationTest {
     private static final GossipAddress SEED_NODE = GossipAddress.parse("10.0.0.9:7000");
     private static final Instant SINCE = Instant.parse("2026-11-21T12:00:07.123Z");
     private static final Set<String> BOTH = Set.of("v0", "v1");
-    private static final Condition WELL =
-            new Condition("open", Optional.empty(), true, "", true, false, 0, Optional.empty());
+    private static final Health HEALTHY =
+            new Health("open", Optional.empty(), true, "", true, false, 0, Optional.empty());
 
     private NodeIdentity self = identity("one", 7, "10.0.0.1:7000");
     private final ListedMember two = member("two", "10.0.0.2:7000", "live");
-    private DigestFill digest = new DigestFill(1_000, 65_507, 0);
-    private Condition condition = WELL;
+    private DigestSize digest = new DigestSize(1_000, 65_507, 0);
+    private Health health = HEALTHY;
     private String protocol = "v0";
     private final List<ListedMember> members = new ArrayList<>();
     private final List<PeerReport> peers = new ArrayList<>();
     private final Map<GossipAddress, ProbeResult> probes = new HashMap<>();
 
     @BeforeEach
-    void beHealthy() {
+    void setUpHealthyCluster() {
         members.addAll(List.of(listed(self, "live"), two));
         peers.add(peer(two, 0, "v0", listed(self, "live")));
-        probes.put(self.gossipAddress(), new ProbeResult(Udp.ANSWERS, Tcp.CONNECTS));
-        probes.put(two.identity().gossipAddress(), new ProbeResult(Udp.ANSWERS, Tcp.CONNECTS));
-        probes.put(SEED_NODE, new ProbeResult(Udp.ANSWERS, Tcp.REFUSED));
+        probes.put(self.gossipAddress(), new ProbeResult(Udp.RESPONDS, Tcp.CONNECTS));
+        probes.put(two.identity().gossipAddress(), new ProbeResult(Udp.RESPONDS, Tcp.CONNECTS));
+        probes.put(SEED_NODE, new ProbeResult(Udp.RESPONDS, Tcp.REFUSED));
     }
 
     private static NodeIdentity identity(String name, long generation, String address) {
@@ -62,17 +62,18 @@ final class ExaminationTest {
         return listed(identity(name, 1, address), state);
     }
 
-    private NodeReport report(NodeIdentity who, long aheadMillis, String opensIn) {
+    private NodeReport report(NodeIdentity identity, long aheadMillis, String protocolVersion) {
         return new NodeReport(
-                who, "c", new ClockReading(aheadMillis, 10), opensIn, List.of(SEED_NODE), digest, condition);
+                identity, "c", new ClockOffset(aheadMillis, 10), protocolVersion, List.of(SEED_NODE), digest, health);
     }
 
-    private PeerReport peer(ListedMember member, long aheadMillis, String opensIn, ListedMember... aboutUs) {
+    private PeerReport peer(
+            ListedMember member, long aheadMillis, String protocolVersion, ListedMember... examinedMemberEntries) {
         return new PeerReport(
                 member,
                 Optional.empty(),
-                Optional.of(report(member.identity(), aheadMillis, opensIn)),
-                List.of(aboutUs));
+                Optional.of(report(member.identity(), aheadMillis, protocolVersion)),
+                List.of(examinedMemberEntries));
     }
 
     private void assertFinds(Finding.Level level, String text, String advice) {
@@ -86,137 +87,139 @@ final class ExaminationTest {
     }
 
     @Test
-    void aHealthyClusterHasNoFinding() {
+    void findsNothingInHealthyCluster() {
         assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .isEmpty();
     }
 
     @Test
-    void whatIsUnknownIsNoFinding() {
+    void ignoresMissingEvidence() {
         assertThat(Examination.of(new Evidence(report(self, 0, protocol), List.of(), List.of(), Map.of(), Map.of())))
                 .isEmpty();
     }
 
     @Test
-    void partsOfLongDigestsDoNotMatterWhereAllReadShortOnes() {
-        digest = new DigestFill(1_100, 1_232, 40);
+    void ignoresPartialDigestsWithProtocolV2() {
+        digest = new DigestSize(1_100, 1_232, 40);
         assertThat(Examination.of(new Evidence(
                         report(self, 0, "v2"), List.of(listed(self, "live")), List.of(), Map.of(), Map.of())))
                 .isEmpty();
     }
 
     @Test
-    void longDatagramsAreLost() {
-        probes.put(SEED_NODE, new ProbeResult(Udp.ANSWERS, Tcp.REFUSED, 9_500));
+    void reportsDroppedFragments() {
+        probes.put(SEED_NODE, new ProbeResult(Udp.RESPONDS, Tcp.REFUSED, 9_500));
         assertFinds(
-                Finding.Level.PROBLEM, "drops IP fragments: short datagrams reach " + SEED_NODE, "--max-datagram 1232");
-        probes.put(SEED_NODE, new ProbeResult(Udp.ANSWERS, Tcp.REFUSED, 1_232));
-        assertFinds(Finding.Level.PROBLEM, "about 1232 bytes do not", "--max-datagram of the path's MTU");
+                Finding.Level.PROBLEM, "drops IP fragments: small datagrams reach " + SEED_NODE, "--max-datagram 1232");
+        probes.put(SEED_NODE, new ProbeResult(Udp.RESPONDS, Tcp.REFUSED, 1_232));
+        assertFinds(Finding.Level.PROBLEM, "about 1232 bytes do not", "--max-datagram set to the path MTU");
     }
 
     @Test
-    void nobodyListensAtTheAdvertisedAddress() {
+    void reportsClosedAdvertisedPort() {
         probes.put(self.gossipAddress(), new ProbeResult(Udp.REFUSED, Tcp.CONNECTS));
         assertFinds(
-                Finding.Level.PROBLEM, "nobody listens at the advertised address 10.0.0.1:7000", "--advertise-addr");
+                Finding.Level.PROBLEM,
+                "nothing is listening at the advertised address 10.0.0.1:7000",
+                "--advertise-addr");
     }
 
     @Test
-    void udpToUsIsBlocked() {
+    void reportsBlockedUdpToAdvertisedAddress() {
         probes.put(self.gossipAddress(), new ProbeResult(Udp.SILENT, Tcp.CONNECTS));
-        assertFinds(Finding.Level.PROBLEM, "UDP to the advertised address", "firewalls");
+        assertFinds(Finding.Level.PROBLEM, "10.0.0.1:7000 does not respond to UDP", "firewalls");
     }
 
     @Test
-    void theAdvertisedAddressIsNowhere() {
+    void reportsUnreachableAdvertisedAddress() {
         probes.put(self.gossipAddress(), new ProbeResult(Udp.SILENT, Tcp.SILENT));
         assertFinds(Finding.Level.PROBLEM, "neither UDP nor TCP", "--advertise-addr");
     }
 
     @Test
-    void udpToAPeerIsBlocked() {
+    void reportsBlockedUdpToPeer() {
         probes.put(two.identity().gossipAddress(), new ProbeResult(Udp.SILENT, Tcp.CONNECTS));
-        assertFinds(Finding.Level.PROBLEM, "live member two answers TCP but not UDP at 10.0.0.2:7000", "UDP");
+        assertFinds(Finding.Level.PROBLEM, "live member two responds to TCP but not UDP at 10.0.0.2:7000", "UDP");
     }
 
     @Test
-    void aPeerThatIsGoneIsNotBlocked() {
+    void doesNotReportStoppedPeerAsBlocked() {
         probes.put(two.identity().gossipAddress(), new ProbeResult(Udp.SILENT, Tcp.SILENT));
         assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .isEmpty();
     }
 
     @Test
-    void aSeedNodeIsOfAnotherCluster() {
+    void reportsSeedNodeOfAnotherCluster() {
         probes.put(SEED_NODE, new ProbeResult(Udp.OTHER_CLUSTER, Tcp.CONNECTS));
-        assertFinds(Finding.Level.PROBLEM, "10.0.0.9:7000 belongs to another cluster than 'c'", "--cluster-id");
+        assertFinds(Finding.Level.PROBLEM, "10.0.0.9:7000 belongs to a cluster other than 'c'", "--cluster-id");
     }
 
     @Test
-    void aSeedNodeIsGone() {
+    void warnsAboutUnresponsiveSeedNode() {
         probes.put(SEED_NODE, new ProbeResult(Udp.SILENT, Tcp.SILENT));
-        assertFinds(Finding.Level.WARNING, "does not answer", "--seed");
+        assertFinds(Finding.Level.WARNING, "does not respond", "--seed");
     }
 
     @Test
-    void aPeerTakesUsForDead() {
+    void reportsPeerThatListsMemberAsDead() {
         peers.set(0, peer(two, 0, "v0", listed(self, "dead")));
-        assertFinds(Finding.Level.PROBLEM, "two takes this node for dead", "UDP");
+        assertFinds(Finding.Level.PROBLEM, "two lists this member as dead", "UDP");
     }
 
     @Test
-    void aPeerDoesNotKnowUs() {
+    void reportsPeerThatDoesNotListMember() {
         peers.set(0, peer(two, 0, "v0"));
-        assertFinds(Finding.Level.PROBLEM, "two does not list this node", "UDP");
+        assertFinds(Finding.Level.PROBLEM, "two does not list this member", "UDP");
     }
 
     @Test
-    void aPeerKnowsUsElsewhere() {
+    void reportsPeerThatKnowsAnotherGeneration() {
         peers.set(0, peer(two, 0, "v0", listed(identity("one", 8, "10.9.9.9:7000"), "live")));
         assertFinds(Finding.Level.PROBLEM, "generation 8 at 10.9.9.9:7000", "--generation");
     }
 
     @Test
-    void noPeerCanBeAsked() {
+    void notesThatNoPeerCouldBeQueried() {
         peers.set(0, new PeerReport(two, Optional.of("401: no token"), Optional.empty(), List.of()));
-        assertFinds(Finding.Level.NOTE, "two for one: 401", "--token-for-peers");
+        assertFinds(Finding.Level.NOTE, "two failed: 401", "--token-for-peers");
     }
 
     @Test
-    void clocksDifferByMoreThanTheQuestionTook() {
+    void warnsAboutClockSkewBeyondRoundTripTime() {
         peers.set(0, peer(two, -5_021, "v0", listed(self, "live")));
         assertFinds(Finding.Level.WARNING, "5 s ahead of that of two", "NTP");
         peers.set(0, peer(two, -5_019, "v0", listed(self, "live")));
-        aHealthyClusterHasNoFinding();
+        findsNothingInHealthyCluster();
     }
 
     @Test
-    void theDigestIsLongOrTooLong() {
-        digest = new DigestFill(45_900, 65_507, 0);
+    void reportsLargeAndOversizedDigests() {
+        digest = new DigestSize(45_900, 65_507, 0);
         assertFinds(Finding.Level.WARNING, "the digest takes 70 %", "--protocol auto");
         protocol = "v1";
         peers.set(0, peer(two, 0, "v1", listed(self, "live")));
-        digest = new DigestFill(65_000, 65_507, 3);
+        digest = new DigestSize(65_000, 65_507, 3);
         assertFinds(Finding.Level.PROBLEM, "3 messages", "--dead-node-grace-period");
     }
 
     @Test
-    void aPeerCannotReadWhatWeSend() {
+    void reportsUnsupportedProtocolVersion() {
         protocol = "v1";
         ListedMember old = new ListedMember(two.identity(), "live", two.since(), two.http(), Optional.of(Set.of("v0")));
         members.set(1, old);
         peers.clear();
-        assertFinds(Finding.Level.PROBLEM, "in v1, which two cannot read", "--protocol");
+        assertFinds(Finding.Level.PROBLEM, "protocol v1, which two cannot read", "--protocol");
     }
 
     @Test
-    void membersOpenHandshakesInBothVersions() {
+    void notesMixedProtocolVersions() {
         peers.set(0, peer(two, 0, "v1", listed(self, "live")));
-        assertFinds(Finding.Level.NOTE, "in v0, two in another version", "--protocol");
+        assertFinds(Finding.Level.NOTE, "protocol v0, which differs from that of two", "--protocol");
     }
 
     @Test
-    void theLoopbackIsAdvertisedToOtherMachines() {
+    void reportsLoopbackAdvertisedToOtherMachines() {
         probes.remove(self.gossipAddress());
         self = identity("one", 7, "127.0.0.1:7000");
         members.set(0, listed(self, "live"));
@@ -225,59 +228,59 @@ final class ExaminationTest {
     }
 
     @Test
-    void aNodeIdIsLiveTwice() {
+    void reportsDuplicateNodeId() {
         members.add(listed(identity("two", 2, "10.0.0.3:7000"), "live"));
-        assertFinds(Finding.Level.PROBLEM, "node id 'two' is live 2 times", "--node-id");
+        assertFinds(Finding.Level.PROBLEM, "node id 'two' is used by 2 live members", "--node-id");
     }
 
     @Test
-    void anAddressIsAdvertisedTwice() {
+    void warnsAboutDuplicateAddress() {
         members.add(member("three", "10.0.0.2:7000", "live"));
         assertFinds(Finding.Level.WARNING, "2 live members advertise the address 10.0.0.2:7000", "--advertise-addr");
     }
 
     @Test
-    void somebodyElseIsUs() {
-        condition = new Condition("open", Optional.empty(), true, "", true, true, 0, Optional.empty());
-        assertFinds(Finding.Level.PROBLEM, "this node's id 'one'", "--node-id");
+    void reportsSupersededMember() {
+        health = new Health("open", Optional.empty(), true, "", true, true, 0, Optional.empty());
+        assertFinds(Finding.Level.PROBLEM, "this member's node id 'one'", "--node-id");
     }
 
     @Test
-    void theSocketIsBroken() {
-        condition = new Condition("reopening", Optional.of("no route"), true, "", true, false, 0, Optional.empty());
+    void reportsBrokenSocket() {
+        health = new Health("reopening", Optional.of("no route"), true, "", true, false, 0, Optional.empty());
         assertFinds(Finding.Level.PROBLEM, "socket is reopening: no route", "log");
     }
 
     @Test
-    void itsDiskIsFull() {
-        condition = new Condition("open", Optional.empty(), true, "", true, false, 0, Optional.of("No space left"));
-        assertFinds(Finding.Level.PROBLEM, "cannot store its keys: No space left", "disk");
+    void reportsPersistenceFailure() {
+        health = new Health("open", Optional.empty(), true, "", true, false, 0, Optional.of("No space left"));
+        assertFinds(Finding.Level.PROBLEM, "cannot persist its keys: No space left", "disk");
     }
 
     @Test
-    void whomItSaysHelloToIsOfAnotherCluster() {
-        condition = new Condition("open", Optional.empty(), true, "", false, false, 3, Optional.empty());
-        assertFinds(Finding.Level.PROBLEM, "belongs to another cluster", "--cluster-id");
+    void reportsRejectedClusterId() {
+        health = new Health("open", Optional.empty(), true, "", false, false, 3, Optional.empty());
+        assertFinds(Finding.Level.PROBLEM, "belongs to a cluster other than", "--cluster-id");
     }
 
     @Test
-    void somebodyIsDead() {
+    void notesDeadMembers() {
         members.add(member("three", "10.0.0.3:7000", "dead"));
         assertFinds(Finding.Level.NOTE, "three has been dead since 2026-11-21T12:00:07Z", "gossip remove NODE");
         for (int i = 0; i < 6; i++) {
             members.add(member("more-" + i, "10.0.1." + i + ":7000", "dead"));
         }
-        assertFinds(Finding.Level.NOTE, " and 2 more", "start what should run");
+        assertFinds(Finding.Level.NOTE, " and 2 more", "restart the members");
     }
 
     @Test
-    void whoCameBackIsNotDead() {
+    void ignoresDeadGenerationOfRestartedMember() {
         members.add(listed(identity("two", 0, "10.0.0.2:7000"), "dead"));
-        aHealthyClusterHasNoFinding();
+        findsNothingInHealthyCluster();
     }
 
     @Test
-    void mostMembersAreOfThePast() {
+    void warnsIfMostMembersAreDeadOrLeft() {
         for (int i = 0; i < 10; i++) {
             members.add(member("gone-" + i, "10.0.1." + i + ":7000", "left"));
         }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of the doctor's judgement. */
+/** Tests of the doctor's checks. */
 @NullMarked
 package io.gossip.cli.doctor;
 

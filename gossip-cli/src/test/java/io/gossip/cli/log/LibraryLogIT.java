@@ -13,10 +13,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Where the library logs in an application. The test is in this module because it has Logback. */
+/**
+ * Tests which logging backend the library uses in an application. The test is in this module because it has Logback.
+ */
 @Timeout(120)
 class LibraryLogIT {
-    /** An application that logs one line of the library. */
+    /** An application that logs one line through the library's logger. */
     static final class Application {
         private Application() {}
 

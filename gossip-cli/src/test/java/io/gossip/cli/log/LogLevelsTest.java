@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 
 final class LogLevelsTest {
     @Test
-    void informsAboutUsAndWarnsAboutOthersByDefault() {
+    void defaultsToInfoForProductAndWarnForOthers() {
         assertThat(LogLevels.parse("").levels()).isEqualTo(Map.of("ROOT", Level.WARN, "io.gossip", Level.INFO));
     }
 
     @Test
-    void setsOurLevel() {
+    void setsProductLevel() {
         assertThat(LogLevels.parse("DEBUG").levels()).containsEntry("io.gossip", Level.DEBUG);
     }
 
@@ -31,7 +31,7 @@ final class LogLevelsTest {
     }
 
     @Test
-    void writesLinesOfJsonWhenAsked() {
+    void parsesJsonFlag() {
         LogLevels asked = LogLevels.parse("debug, JSON");
 
         assertThat(asked.json()).isTrue();
@@ -41,7 +41,7 @@ final class LogLevelsTest {
     }
 
     @Test
-    void eachLineIsAJsonObjectWhateverTheMessageHolds() {
+    void encodesAnyMessageAsOneJsonLine() {
         LoggingEvent event = new LoggingEvent(
                 "",
                 new LoggerContext().getLogger("io.gossip.X"),
@@ -65,7 +65,7 @@ final class LogLevelsTest {
     }
 
     @Test
-    void complainsAboutTheRestAndKeepsTheDefaults() {
+    void reportsInvalidItemsAndKeepsDefaults() {
         LogLevels levels = LogLevels.parse("loud,io.netty=quiet,=info");
 
         assertThat(levels.levels()).isEqualTo(LogLevels.parse("").levels());

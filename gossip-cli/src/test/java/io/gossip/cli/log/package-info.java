@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of what is logged. */
+/** Tests of the logging configuration. */
 @NullMarked
 package io.gossip.cli.log;
 

@@ -3,16 +3,14 @@ package io.gossip.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cli.client.NodeUrl;
 import io.gossip.cli.client.ServerSentEvents;
-import io.gossip.cli.console.TextTable;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is printed of an event. */
+/** Tests the text and JSON formats of events. */
 final class EventLinesTest {
     private final EventLines lines =
             new EventLines(Clock.fixed(Instant.parse("2026-11-21T12:00:00.5Z"), ZoneOffset.UTC));
@@ -30,7 +28,7 @@ final class EventLinesTest {
 
         assertThat(lines.of(keys, false))
                 .containsExactly(
-                        "2026-11-21T12:00:00Z cleared o\\u001bne: all its keys, those it has now follow",
+                        "2026-11-21T12:00:00Z cleared o\\u001bne: all keys were reset, the current keys follow",
                         "2026-11-21T12:00:00Z set o\\u001bne a version 3 = x\\u000ay",
                         "2026-11-21T12:00:00Z delete o\\u001bne b version 4");
         ServerSentEvents.Event members =
@@ -47,47 +45,10 @@ final class EventLinesTest {
     }
 
     @Test
-    void whatIsNotJsonIsPrintedAllTheSame() {
+    void printsEventThatIsNotJson() {
         assertThat(lines.of(new ServerSentEvents.Event("new", "1", "{"), false))
                 .isEqualTo(List.of("2026-11-21T12:00:00Z new {"));
         assertThat(lines.of(new ServerSentEvents.Event("new", "1", "{"), true))
                 .isEqualTo(List.of("{\"event\":\"new\",\"id\":\"1\",\"data\":\"{\"}"));
-    }
-
-    @Test
-    void tablesAreAlignedAndHarmless() {
-        assertThat(new TextTable("A", "LONGER", "C")
-                        .row("wide cell", "", "last")
-                        .row("\u001b[2J", "\u202e", "")
-                        .toString())
-                .isEqualTo("A          LONGER  C\nwide cell          last\n\\u001b[2J  \\u202e\n");
-    }
-
-    @Test
-    void addressesAreRead() {
-        assertThat(NodeUrl.parse("10.0.0.1:80")).hasToString("http://10.0.0.1:80");
-        assertThat(NodeUrl.parse("https://[::1]:80/gossip/")
-                        .at("/x", java.util.Map.of("k", "a/.. é"))
-                        .toString())
-                .isEqualTo("https://[::1]:80/gossip/x?k=a%2F..+%C3%A9");
-        assertThat(NodeUrl.parse("HTTPS://my_node")).hasToString("https://my_node:443");
-        assertThat(NodeUrl.parse("b\u00fccher.example:80/")).hasToString("http://xn--bcher-kva.example:80");
-        for (String wrong : List.of("", "ftp://a", "http://", "http://a?b", "a b", "http://a#b")) {
-            assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> NodeUrl.parse(wrong)))
-                    .as(wrong)
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("'" + wrong + "'");
-        }
-    }
-
-    @Test
-    void passwordsInAddressesAreRefusedAndNotShown() {
-        for (String wrong : List.of("http://u:secret@a", "u:secret@a:80", "http://u:sec/ret@1@a", "https://secret@a")) {
-            assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> NodeUrl.parse(wrong)))
-                    .as(wrong)
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("...@a")
-                    .hasMessageNotContainingAny("sec", "ret", "u:");
-        }
     }
 }

@@ -25,13 +25,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A cluster on real sockets goes from plain to sealed, to another secret twice, and back. Members change one after the other, all
- * write between any two changes, and {@code gossip secret status} has to call a step unsafe until the last has done the one before.
+ * Takes a cluster on real sockets from plaintext to encryption, through two secret rotations, and back. Members change
+ * one at a time, and all write a key between any two changes. {@code gossip secret status} must report a step as unsafe
+ * until the last member has completed the previous one.
  */
 final class SecretRolloutIT {
     private static final List<String> SECRETS = List.of("1".repeat(32), "2".repeat(32), "3".repeat(32));
 
-    /** The long proof has more members, and the usual threshold, at which a machine that stands still causes deaths. */
+    /**
+     * A long run can set more members and the default phi threshold, at which a stalled machine causes false positives.
+     */
     private static final int MEMBERS = Integer.getInteger("gossip.seal.members", 3);
 
     private static final int PHI_THRESHOLD = Integer.getInteger("gossip.seal.phi", 1_000);
@@ -50,7 +53,7 @@ final class SecretRolloutIT {
     }
 
     @Test
-    void goesAllTheWayWithoutLosingAnybody() throws IOException {
+    void enablesRotatesAndDisablesEncryptionWithoutFalsePositives() throws IOException {
         String last = SECRETS.get(0);
         for (int i = 0; i < MEMBERS; i++) {
             Files.writeString(file(i), last);
@@ -76,7 +79,7 @@ final class SecretRolloutIT {
         return directory.resolve("secrets-" + number);
     }
 
-    /** {@code plain} is null for a member without a secret. */
+    /** Starts a member, which has no secret if {@code plain} is null. */
     private GossipNode start(int number, @Nullable PlainDatagrams plain) {
         GossipNodeOptions options = new GossipNodeOptions()
                 .setNodeId("member-" + number)
@@ -111,7 +114,10 @@ final class SecretRolloutIT {
         }
     }
 
-    /** Each looks at its file in its own time; only the first and the last are waited for. */
+    /**
+     * Rewrites the secret files. Members reload them independently, and the test waits only after the first and the
+     * last.
+     */
     private void writeEach(@Nullable String nextStep, String... secrets) throws IOException {
         String names = String.join(
                 ",",
@@ -132,12 +138,12 @@ final class SecretRolloutIT {
     private void check(@Nullable String nextStep, int lastChanged) {
         allWriteAndRead();
         if (nextStep != null) {
-            List<SecretSteps.Holder> holders = members.stream()
-                    .map(member -> SecretSteps.Holder.of(
+            List<SecretSteps.MemberSecrets> holders = members.stream()
+                    .map(member -> SecretSteps.MemberSecrets.of(
                             member.self().nodeId(), read(members.get(0), member, ReservedKeys.SECRETS)))
                     .toList();
             assertThat(SecretSteps.next(holders))
-                    .filteredOn(step -> step.what().equals(nextStep))
+                    .filteredOn(step -> step.action().equals(nextStep))
                     .extracting(SecretSteps.Step::isSafe)
                     .as("%s after member %d", nextStep, lastChanged)
                     .containsExactly(lastChanged == MEMBERS - 1);

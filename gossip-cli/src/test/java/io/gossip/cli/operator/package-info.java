@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of what the commands print. */
+/** Tests of the operator commands. */
 @NullMarked
 package io.gossip.cli.operator;
 
