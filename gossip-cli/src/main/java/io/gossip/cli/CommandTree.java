@@ -106,7 +106,7 @@ public final class CommandTree {
         CommandSpec command = e.getCommandLine().getCommandSpec();
         List<String> mistakes = LenientArgumentParser.errors(e, arguments, typed -> option(typed, command));
         if (command.userObject() instanceof ConfigCommand && !mistakes.isEmpty()) {
-            mistakes.forEach(streams::remark);
+            mistakes.forEach(streams::printError);
             return ExitCode.USAGE;
         }
         String problem = mistakes.isEmpty()
@@ -152,7 +152,7 @@ public final class CommandTree {
     }
 
     private static int report(Streams streams, int status, String line) {
-        streams.remark(line);
+        streams.printError(line);
         return status;
     }
 

@@ -56,7 +56,7 @@ public final class GossipCommand implements Callable<Integer> {
     public Integer call() {
         CommandSpec self = Objects.requireNonNull(spec);
         if (self.commandLine().getParseResult().originalArgs().isEmpty()) {
-            streams.remark("no command given, so running 'gossip node'. Run 'gossip help' to list the commands");
+            streams.printError("no command given, so running 'gossip node'. Run 'gossip help' to list the commands");
         }
         if (!demo) {
             return NodeCommand.run(flags, self.commandLine(), streams);

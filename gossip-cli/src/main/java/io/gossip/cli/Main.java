@@ -19,7 +19,7 @@ public final class Main {
      */
     public static void main(String[] args) {
         int status = run(Streams.ofProcess(), RawArguments.recover(args));
-        LogConfigurator.finish();
+        LogConfigurator.flushAndStop();
         System.exit(status);
     }
 
@@ -27,13 +27,13 @@ public final class Main {
         try {
             return CommandTree.create(streams).execute(args);
         } catch (OutputLost lost) {
-            if (lost.isReaderGone()) {
+            if (lost.isReaderClosed()) {
                 return 0;
             }
-            streams.remark(lost.reason());
+            streams.printError(lost.reason());
             return ExitCode.SOFTWARE;
         } catch (LinkageError noNativeCode) {
-            streams.remark(Failures.reason(noNativeCode));
+            streams.printError(Failures.reason(noNativeCode));
             return ExitCode.SOFTWARE;
         }
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member as a process of its own, whose file of settings is changed while it runs. */
+/** Changes the configuration file of a running member process. */
 @Timeout(600)
 final class ReloadIT {
     private static final Duration MAX_WAIT = Duration.ofSeconds(ChildProcess.MAX_WAIT_SECONDS);
@@ -39,9 +39,9 @@ final class ReloadIT {
     Path directory = Path.of("unset");
 
     @Test
-    void takesOverWhatCanBeChangedUnderTraffic() throws IOException {
+    void appliesReloadableSettingsUnderTraffic() throws IOException {
         write("tokens", OLD_TOKEN + "\n");
-        write("gossip.yaml", "gossip-interval: 100ms\n" + PATIENT + REST);
+        write("gossip.yaml", "gossip-interval: 100ms\n" + HIGH_PHI_THRESHOLD + REST);
         try (ChildProcess first = ChildProcess.start(
                         Map.of("GOSSIP_FANOUT", "2", "GOSSIP_PORT", "tcp://10.0.0.1:7280", "GOSSIP_FANUOT", "1"),
                         "node",
@@ -62,9 +62,9 @@ final class ReloadIT {
             String url = first.awaitOut("(http://\\S+)/members");
             String secondGossip = second.awaitOut("gossip +udp://(\\S+)");
             String secondUrl = second.awaitOut("(http://\\S+)/members");
-            await("both are live", () -> living(url, OLD_TOKEN) == 2 && living(secondUrl, "") == 2);
+            await("both are live", () -> liveCount(url, OLD_TOKEN) == 2 && liveCount(secondUrl, "") == 2);
             try (Traffic traffic = new Traffic(List.of(url, secondUrl))) {
-                // A change of everything that the file can change at once, and of one thing that it cannot.
+                // Change all reloadable settings at once, and one setting that needs a restart.
                 write("gossip.yaml", """
                         gossip-interval: 200ms
                         seed: ["%s"]
@@ -76,17 +76,17 @@ final class ReloadIT {
                         fanout: 5
                         """.formatted(secondGossip) + REST.replace("info", "debug,ROOT=debug"));
                 await(
-                        "the seed node is taken over",
+                        "the new seed node is applied",
                         () -> seedNodes(url, OLD_TOKEN).contains(secondGossip));
                 await(
-                        "the service is taken over",
+                        "the new service is applied",
                         () -> get(secondUrl + "/members", "")
                                 .at("/members/0/service/type")
                                 .asText()
                                 .equals("storage"));
 
                 write("tokens", OLD_TOKEN + "\n" + NEW_TOKEN + "\n");
-                await("the new token is taken", () -> status(url + "/members", NEW_TOKEN) == 200);
+                await("the new token is accepted", () -> status(url + "/members", NEW_TOKEN) == 200);
                 write("tokens", NEW_TOKEN + "\n");
                 await("the old token is refused", () -> status(url + "/members", OLD_TOKEN) == 401);
                 traffic.token = NEW_TOKEN;
@@ -99,7 +99,8 @@ final class ReloadIT {
 
                 write(
                         "gossip.yaml",
-                        "gossip-interval: 100ms\nnode-id: renamed\n" + PATIENT + REST.replace("node-id: first", ""));
+                        "gossip-interval: 100ms\nnode-id: renamed\n" + HIGH_PHI_THRESHOLD
+                                + REST.replace("node-id: first", ""));
                 JsonNode report = json(reload(url).body());
                 assertThat(report.path("applied").toString())
                         .contains("\"gossip-interval\"", "\"seed\"", "\"service\"", "\"log\"")
@@ -107,7 +108,7 @@ final class ReloadIT {
                 assertThat(report.path("need_restart")).hasToString("[\"node-id\"]");
                 assertThat(traffic.stop()).isEmpty();
             }
-            assertThat(living(url, NEW_TOKEN)).isEqualTo(2);
+            assertThat(liveCount(url, NEW_TOKEN)).isEqualTo(2);
             first.terminate();
             assertThat(first.status()).isZero();
             String[] beforeAndAfter = first.err().split("Configuration reloaded", 2);
@@ -124,7 +125,7 @@ final class ReloadIT {
     }
 
     @Test
-    void aBrokenFileChangesNothingAndSaysSoOnce() throws IOException {
+    void invalidFileChangesNothingAndIsLoggedOnce() throws IOException {
         write("tokens", NEW_TOKEN);
         write("gossip.yaml", REST);
         try (ChildProcess member =
@@ -132,11 +133,11 @@ final class ReloadIT {
             String url = member.awaitOut("(http://\\S+)/members");
             write("gossip.yaml", REST + "seed: {a: 1}\n");
             member.awaitErr("nothing was changed");
-            // Another reason to read the file, which is still broken in the same way.
+            // Trigger another reload while the file still has the same error.
             write("tokens", OLD_TOKEN);
             assertThat(status(url + "/members", NEW_TOKEN)).isEqualTo(200);
             write("gossip.yaml", REST + "seed: [\"127.0.0.1:1\"]\n");
-            await("the repaired file is taken", () -> status(url + "/members", OLD_TOKEN) == 200);
+            await("the repaired file is applied", () -> status(url + "/members", OLD_TOKEN) == 200);
             member.terminate();
             assertThat(member.status()).isZero();
             assertThat(member.err().lines().filter(line -> line.contains("nothing was changed")))
@@ -147,7 +148,7 @@ final class ReloadIT {
     }
 
     @Test
-    void readsItsSettingsAgainWhenItIsHungUp() throws Exception {
+    void reloadsOnSighup() throws Exception {
         write("gossip.yaml", "node-id: first\nlisten-addr: 127.0.0.1:0\n");
         try (ChildProcess member =
                 ChildProcess.start("node", "--config", file("gossip.yaml").toString())) {
@@ -162,8 +163,8 @@ final class ReloadIT {
         }
     }
 
-    /** No stall of the machine makes the members dead to one another. */
-    private static final String PATIENT = "phi-threshold: 1000\n";
+    /** A stalled machine must not cause false positives. */
+    private static final String HIGH_PHI_THRESHOLD = "phi-threshold: 1000\n";
 
     private static final String REST = """
             node-id: first
@@ -172,9 +173,9 @@ final class ReloadIT {
             log: info
             """;
 
-    /** Asks for members without a pause; remembers every answer but a list in which both are alive. */
+    /** Requests the member list continuously, and records every response that does not list both members as live. */
     private final class Traffic implements AutoCloseable {
-        private final List<String> complaints = new ArrayList<>();
+        private final List<String> failures = new ArrayList<>();
         private final AtomicBoolean stopped = new AtomicBoolean();
         private final Thread thread;
         private volatile String token = OLD_TOKEN;
@@ -185,14 +186,14 @@ final class ReloadIT {
         }
 
         private void run(List<String> urls) {
-            while (!stopped.get() && complaints.size() < 10) {
+            while (!stopped.get() && failures.size() < 10) {
                 for (String url : urls) {
                     String with = token;
                     HttpResponse<String> response =
                             send(request(url + "/members", with).build());
                     boolean rotated = response.statusCode() == 401 && with.equals(OLD_TOKEN);
                     if (!rotated && (response.statusCode() != 200 || !bothAlive(response.body()))) {
-                        complaints.add(url + " " + response.statusCode() + " " + response.body());
+                        failures.add(url + " " + response.statusCode() + " " + response.body());
                     }
                 }
             }
@@ -205,7 +206,7 @@ final class ReloadIT {
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }
-            return complaints;
+            return failures;
         }
 
         @Override
@@ -218,7 +219,7 @@ final class ReloadIT {
         return json(body).path("members").size() == 2;
     }
 
-    private int living(String url, String token) {
+    private int liveCount(String url, String token) {
         return get(url + "/members", token).path("members").size();
     }
 
@@ -265,7 +266,7 @@ final class ReloadIT {
         return directory.resolve(name);
     }
 
-    /** As editors and configuration tools do: another file is moved over it. */
+    /** Replaces a file atomically, as editors and configuration tools do. */
     private void write(String name, String text) throws IOException {
         Path next = Files.writeString(file(name + ".next"), text);
         Files.move(next, file(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -81,10 +81,10 @@ public final class ConfigCommand implements Callable<Integer> {
         try {
             run();
         } catch (ConfigException e) {
-            e.errors().forEach(streams::remark);
+            e.errors().forEach(streams::printError);
             return ExitCode.USAGE;
         } catch (RunException e) {
-            e.lines().forEach(streams::remark);
+            e.lines().forEach(streams::printError);
             return ExitCode.SOFTWARE;
         } catch (IllegalArgumentException e) {
             throw new ParameterException(line, String.valueOf(e.getMessage()), e);
@@ -117,7 +117,7 @@ public final class ConfigCommand implements Callable<Integer> {
 
     private void printEffective(ConfigSources sources) {
         NodeConfiguration loaded = NodeConfiguration.of(sources.read());
-        sources.environment().warnings().forEach(streams::remark);
+        sources.environment().warnings().forEach(streams::printError);
         streams.line(
                 json
                         ? EffectiveConfig.json(loaded.configuration()).toPrettyString()

@@ -59,7 +59,7 @@ public record NodeConfiguration(Configuration configuration, MemberSettings memb
         logSetting
                 // Errors in GOSSIP_LOG were already logged when logging was set up.
                 .filter(setting -> setting.origin().kind() != SettingOrigin.Kind.ENVIRONMENT)
-                .ifPresent(setting -> log.complaints().forEach(reason -> errors.add(setting.error(reason))));
+                .ifPresent(setting -> log.warnings().forEach(reason -> errors.add(setting.error(reason))));
 
         ValidationErrors validation = new ValidationErrors();
         MemberSettings member = MemberSettings.of(valid, validation);

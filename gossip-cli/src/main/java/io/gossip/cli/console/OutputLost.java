@@ -12,20 +12,20 @@ public final class OutputLost extends IOError {
     private static final long serialVersionUID = 1L;
 
     private final String reason;
-    private final boolean readerGone;
+    private final boolean readerClosed;
 
-    OutputLost(IOException cause, boolean readerGone) {
+    OutputLost(IOException cause, boolean readerClosed) {
         super(cause);
         this.reason = "cannot write to standard output: " + cause.getMessage();
-        this.readerGone = readerGone;
+        this.readerClosed = readerClosed;
     }
 
     /**
      * {@return whether the reader, such as {@code head}, has closed the pipe; false for a real failure, such as a full
      * disk}
      */
-    public boolean isReaderGone() {
-        return readerGone;
+    public boolean isReaderClosed() {
+        return readerClosed;
     }
 
     /** {@return a one-line error message} */

@@ -36,7 +36,7 @@ public final class StandardOutput extends PrintStream {
      *
      * @param out the command's output; the call has no effect unless it is standard output
      */
-    public static void endWithReader(PrintStream out) {
+    public static void exitWhenReaderCloses(PrintStream out) {
         if (out instanceof StandardOutput standard && !standard.bytes.streaming) {
             standard.bytes.streaming = true;
             Thread watch = new Thread(StandardOutput::exitWithoutReader, "output-reader");

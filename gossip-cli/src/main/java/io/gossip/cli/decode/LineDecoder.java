@@ -25,7 +25,7 @@ final class LineDecoder {
 
     /** {@return the exit status, which is 0 even if lines are malformed} */
     int run() throws IOException {
-        StandardOutput.endWithReader(out);
+        StandardOutput.exitWhenReaderCloses(out);
         StringBuilder pending = new StringBuilder();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             pending.append(decode(line)).append('\n');

@@ -46,7 +46,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         queue = opened;
         settings.apply(context);
         Logger logger = context.getLogger(LogConfigurator.class);
-        settings.complaints().forEach(complaint -> logger.warn("{}: {}", LogLevels.VARIABLE, complaint));
+        settings.warnings().forEach(warning -> logger.warn("{}: {}", LogLevels.VARIABLE, warning));
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
@@ -59,7 +59,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     }
 
     /** Flushes the log before the process exits, waiting at most one second. Later log events are discarded. */
-    public static void finish() {
+    public static void flushAndStop() {
         AsyncAppender open = queue;
         if (open != null) {
             open.stop();

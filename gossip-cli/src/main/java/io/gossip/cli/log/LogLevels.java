@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param levels the levels by logger name
  * @param json whether each line is a JSON object
- * @param complaints one message for each invalid item
+ * @param warnings one message for each invalid item
  */
-public record LogLevels(Map<String, Level> levels, boolean json, List<String> complaints) {
+public record LogLevels(Map<String, Level> levels, boolean json, List<String> warnings) {
     /** The environment variable. */
     public static final String VARIABLE = "GOSSIP_LOG";
 
@@ -37,13 +37,13 @@ public record LogLevels(Map<String, Level> levels, boolean json, List<String> co
 
     public LogLevels {
         levels = Map.copyOf(levels);
-        complaints = List.copyOf(complaints);
+        warnings = List.copyOf(warnings);
     }
 
     /** {@return the parsed settings, with default levels for the loggers that the text does not name} */
     public static LogLevels parse(String text) {
         Map<String, Level> levels = new LinkedHashMap<>(Map.of(ROOT, Level.WARN, PRODUCT_LOGGER, Level.INFO));
-        List<String> complaints = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         boolean json = false;
         for (String part : text.split(",", -1)) {
             String setting = part.strip();
@@ -57,12 +57,12 @@ public record LogLevels(Map<String, Level> levels, boolean json, List<String> co
             } else if (level != null && !logger.isEmpty()) {
                 levels.put(logger.equalsIgnoreCase(ROOT) ? ROOT : logger, level);
             } else if (!setting.isEmpty()) {
-                complaints.add("'" + setting
+                warnings.add("'" + setting
                         + "' is not a log setting: expected a level (off, error, warn, info, debug or trace),"
                         + " LOGGER=LEVEL, or json");
             }
         }
-        return new LogLevels(levels, json, complaints);
+        return new LogLevels(levels, json, warnings);
     }
 
     /** Applies these settings to this process, if its logging backend is Logback. */

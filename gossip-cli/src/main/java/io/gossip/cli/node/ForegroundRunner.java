@@ -52,7 +52,7 @@ final class ForegroundRunner {
             streams.out().print(String.join("\n", lines) + "\n");
         } catch (OutputLost lost) {
             // A closed standard output must not stop a member that others rely on.
-            streams.remark(lost.reason() + "; the member keeps running");
+            streams.printError(lost.reason() + "; the member keeps running");
         }
     }
 

@@ -75,7 +75,7 @@ final class ShutdownHook {
             log("Graceful shutdown failed: " + Failures.reason(e), e);
         } finally {
             System.out.flush();
-            LogConfigurator.finish();
+            LogConfigurator.flushAndStop();
             // Otherwise the JVM would exit with 128 plus the signal number.
             Runtime.getRuntime().halt(0);
         }

@@ -26,7 +26,7 @@ final class Retries {
      * @throws RunException if the action fails before its first success, or fails permanently
      */
     int run(Runnable attempt) {
-        StandardOutput.endWithReader(streams.out());
+        StandardOutput.exitWhenReaderCloses(streams.out());
         boolean hasSucceeded = false;
         boolean failing = false;
         while (!Thread.currentThread().isInterrupted()) {
@@ -42,7 +42,7 @@ final class Retries {
                     throw failure;
                 }
                 if (!failing) {
-                    streams.remark(failure.getMessage() + " (retrying)");
+                    streams.printError(failure.getMessage() + " (retrying)");
                 }
                 failing = true;
                 pause();

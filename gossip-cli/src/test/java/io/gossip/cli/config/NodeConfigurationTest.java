@@ -420,7 +420,7 @@ final class NodeConfigurationTest {
 
     @Test
     void leavesAnUnknownLevelInTheVariableToTheLog() {
-        assertThat(read(sources(Map.of("GOSSIP_LOG", "loud,debug"))).log().complaints())
+        assertThat(read(sources(Map.of("GOSSIP_LOG", "loud,debug"))).log().warnings())
                 .hasSize(1);
         assertThatThrownBy(() -> read(sources(Map.of(), "--log=loud"))).hasMessageStartingWith("--log: 'loud'");
     }

@@ -27,7 +27,7 @@ class LibraryLogIT {
             logger.log(System.Logger.Level.DEBUG, "hidden");
             logger.log(System.Logger.Level.WARNING, "it's {0} and {}", new IllegalStateException("the cause"));
             if (arguments.length > 0) {
-                LogConfigurator.finish();
+                LogConfigurator.flushAndStop();
             }
         }
     }

@@ -35,7 +35,7 @@ final class LogLevelsTest {
         LogLevels asked = LogLevels.parse("debug, JSON");
 
         assertThat(asked.json()).isTrue();
-        assertThat(asked.complaints()).isEmpty();
+        assertThat(asked.warnings()).isEmpty();
         assertThat(asked.levels()).containsEntry("io.gossip", Level.DEBUG);
         assertThat(LogLevels.parse("debug").json()).isFalse();
     }
@@ -69,6 +69,6 @@ final class LogLevelsTest {
         LogLevels levels = LogLevels.parse("loud,io.netty=quiet,=info");
 
         assertThat(levels.levels()).isEqualTo(LogLevels.parse("").levels());
-        assertThat(levels.complaints()).hasSize(3).first().asString().contains("'loud'");
+        assertThat(levels.warnings()).hasSize(3).first().asString().contains("'loud'");
     }
 }
