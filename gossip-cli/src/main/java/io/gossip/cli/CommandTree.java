@@ -3,8 +3,8 @@ package io.gossip.cli;
 
 import io.gossip.cli.config.ConfigCommand;
 import io.gossip.cli.config.LenientArgumentParser;
-import io.gossip.cli.console.Failures;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessages;
 import io.gossip.cli.console.Streams;
 import io.gossip.cli.decode.DecodeCommand;
 import io.gossip.cli.node.DemoCommand;
@@ -110,7 +110,7 @@ public final class CommandTree {
             return ExitCode.USAGE;
         }
         String problem = mistakes.isEmpty()
-                ? Failures.oneLine(e.getMessage()).replaceFirst("\\.$", "") + suggestion(e, command)
+                ? FailureMessages.oneLine(e.getMessage()).replaceFirst("\\.$", "") + suggestion(e, command)
                 : String.valueOf(new ConfigException(mistakes).getMessage());
         return report(streams, ExitCode.USAGE, problem + " (see " + command.qualifiedName() + " --help)");
     }
@@ -143,12 +143,14 @@ public final class CommandTree {
     }
 
     private static int reportFailure(Streams streams, Exception e) {
-        if (e instanceof RunException) {
-            return report(streams, ExitCode.SOFTWARE, Failures.reason(e));
+        if (e instanceof CommandException) {
+            return report(streams, ExitCode.SOFTWARE, FailureMessages.reason(e));
         }
         System.getLogger(CommandTree.class.getName()).log(System.Logger.Level.DEBUG, "unexpected failure", e);
         return report(
-                streams, ExitCode.SOFTWARE, "unexpected " + e.getClass().getSimpleName() + ": " + Failures.reason(e));
+                streams,
+                ExitCode.SOFTWARE,
+                "unexpected " + e.getClass().getSimpleName() + ": " + FailureMessages.reason(e));
     }
 
     private static int report(Streams streams, int status, String line) {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli;
 
-import io.gossip.cli.console.Failures;
-import io.gossip.cli.console.OutputLost;
+import io.gossip.cli.console.FailureMessages;
+import io.gossip.cli.console.OutputWriteError;
 import io.gossip.cli.console.Streams;
 import io.gossip.cli.log.LogConfigurator;
 import picocli.CommandLine.ExitCode;
@@ -26,14 +26,14 @@ public final class Main {
     private static int run(Streams streams, String[] args) {
         try {
             return CommandTree.create(streams).execute(args);
-        } catch (OutputLost lost) {
+        } catch (OutputWriteError lost) {
             if (lost.isReaderClosed()) {
                 return 0;
             }
             streams.printError(lost.reason());
             return ExitCode.SOFTWARE;
         } catch (LinkageError noNativeCode) {
-            streams.printError(Failures.reason(noNativeCode));
+            streams.printError(FailureMessages.reason(noNativeCode));
             return ExitCode.SOFTWARE;
         }
     }

@@ -75,11 +75,11 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /** Runs the program to completion with the given standard input. */
-    static Run run(String input, String... args) {
+    static CommandResult run(String input, String... args) {
         try (ChildProcess child = start(args)) {
             child.write(input);
             int status = child.status();
-            return new Run(status, child.restOfOut(), child.err());
+            return new CommandResult(status, child.restOfOut(), child.err());
         }
     }
 

@@ -16,7 +16,7 @@ final class CommandTreeTest {
     @ParameterizedTest
     @CsvSource({"--help, --listen-addr", "-h, --listen_addr", "--version, gossip", "-V, gossip"})
     void printsHelpAndVersionOnStandardOutput(String option, String expected) {
-        Run run = Run.of(option);
+        CommandResult run = CommandResult.of(option);
 
         assertThat(run.status()).isZero();
         assertThat(run.out()).contains(expected);
@@ -26,17 +26,17 @@ final class CommandTreeTest {
     @ParameterizedTest
     @CsvSource({"node, --gossip-interval", "demo, five members", "decode, --lines"})
     void explainsEachCommand(String command, String expected) {
-        Run run = Run.of(command, "--help");
+        CommandResult run = CommandResult.of(command, "--help");
 
         assertThat(run.status()).isZero();
         assertThat(run.out()).contains("gossip " + command).contains(expected);
         assertThat(run.err()).isEmpty();
-        assertThat(Run.of("help", command)).isEqualTo(run);
+        assertThat(CommandResult.of("help", command)).isEqualTo(run);
     }
 
     @Test
     void helpWithoutArgumentPrintsRootHelp() {
-        assertThat(Run.of("help")).isEqualTo(Run.of("--help"));
+        assertThat(CommandResult.of("help")).isEqualTo(CommandResult.of("--help"));
     }
 
     @ParameterizedTest
@@ -54,7 +54,7 @@ final class CommandTreeTest {
                 "qwertyuiop; 'secret, group, singletons, identity, doctor, generate-completion, help (see gossip --help)'"
             })
     void usageErrorPointsToHelpOfCommand(String arguments, String end) {
-        Run run = Run.of(arguments.split(" "));
+        CommandResult run = CommandResult.of(arguments.split(" "));
 
         assertThat(run.status()).isEqualTo(2);
         assertThat(run.err()).hasLineCount(1).startsWith("gossip: ").endsWith(end + "\n");
@@ -65,7 +65,8 @@ final class CommandTreeTest {
     void shellsCompleteCommandsAndOptions(String typed, String completed, @TempDir Path directory)
             throws IOException, InterruptedException {
         Path script = Files.writeString(
-                directory.resolve("completion"), Run.of("generate-completion").out());
+                directory.resolve("completion"),
+                CommandResult.of("generate-completion").out());
         Process bash = new ProcessBuilder(
                         "bash",
                         "-c",

@@ -24,7 +24,7 @@ final class ConfigCommandTest {
             {"config", "--config", file.toString(), "--set", "a=1"},
             {"config", "--effective", "--config", file.toString(), "--set", "a=1"}
         }) {
-            Run run = Run.of(asked);
+            CommandResult run = CommandResult.of(asked);
             assertThat(run.status()).isZero();
             assertThat(run.out().lines())
                     .hasSize(ProgramOptionTable.KEYS.all().size())
@@ -39,8 +39,8 @@ final class ConfigCommandTest {
         Path file = Files.writeString(directory.resolve("gossip.yaml"), "fanout: 5\n");
 
         JsonNode settings = new ObjectMapper()
-                .readTree(
-                        Run.of("config", "--json", "--config", file.toString()).out())
+                .readTree(CommandResult.of("config", "--json", "--config", file.toString())
+                        .out())
                 .path("settings");
 
         assertThat(settings).hasSameSizeAs(ProgramOptionTable.KEYS.all());
@@ -54,7 +54,8 @@ final class ConfigCommandTest {
     void doesNotShowTokens() throws IOException {
         Path tokens = Files.writeString(directory.resolve("tokens"), "0123456789abcdef");
 
-        assertThat(Run.of("config", "--write-token-file", tokens.toString()).out())
+        assertThat(CommandResult.of("config", "--write-token-file", tokens.toString())
+                        .out())
                 .contains(tokens.toString())
                 .doesNotContain("0123456789abcdef");
     }
@@ -64,20 +65,22 @@ final class ConfigCommandTest {
         Path good = Files.writeString(directory.resolve("good.yaml"), "fanout: 5\n");
         Path bad = Files.writeString(directory.resolve("bad.yaml"), "fanuot: 5\nseed: a\nphi-threshold: 0\n");
 
-        assertThat(Run.of("config", "--check", good.toString()).status()).isZero();
-        Run rejected = Run.of("config", "--check", bad.toString());
+        assertThat(CommandResult.of("config", "--check", good.toString()).status())
+                .isZero();
+        CommandResult rejected = CommandResult.of("config", "--check", bad.toString());
         assertThat(rejected.status()).isEqualTo(2);
         assertThat(rejected.out()).isEmpty();
         assertThat(rejected.err().lines()).hasSize(3).allMatch(line -> line.startsWith("gossip: " + bad + ":"));
-        assertThat(Run.of("config", "--check", directory.resolve("none.yaml").toString()))
-                .isEqualTo(new Run(1, "", "gossip: cannot read " + directory + "/none.yaml: no such file\n"));
+        assertThat(CommandResult.of(
+                        "config", "--check", directory.resolve("none.yaml").toString()))
+                .isEqualTo(new CommandResult(1, "", "gossip: cannot read " + directory + "/none.yaml: no such file\n"));
     }
 
     @Test
     void reportsAllErrorsOfACommandLineAtOnce() throws IOException {
         Path file = Files.writeString(directory.resolve("gossip.yaml"), "max-members: 0\n");
 
-        Run run = Run.of(
+        CommandResult run = CommandResult.of(
                 "config",
                 "--config=" + file,
                 "--fanout",
@@ -123,18 +126,19 @@ final class ConfigCommandTest {
     void reportsOtherErrorsAlongWithAnUnreadableFile() {
         String file = directory.resolve("none.yaml").toString();
 
-        assertThat(Run.of("config", "--config", file, "--fanout=99"))
-                .isEqualTo(new Run(
+        assertThat(CommandResult.of("config", "--config", file, "--fanout=99"))
+                .isEqualTo(new CommandResult(
                         2,
                         "",
                         "gossip: cannot read " + file
                                 + ": no such file\ngossip: --fanout: must be between 1 and 64, was 99\n"));
-        assertThat(Run.of("config", "--config", file, "--fanout=9").status()).isEqualTo(1);
+        assertThat(CommandResult.of("config", "--config", file, "--fanout=9").status())
+                .isEqualTo(1);
     }
 
     @Test
     void nodeReportsTheFirstErrorAndTheNumberOfOthers() {
-        assertThat(Run.of("node", "--fanout=many", "--seed=a", "--interval-ms=x")
+        assertThat(CommandResult.of("node", "--fanout=many", "--seed=a", "--interval-ms=x")
                         .err())
                 .startsWith("gossip: --")
                 .endsWith("(and 2 more; 'gossip config' lists all errors) (see gossip node --help)\n")
@@ -143,7 +147,7 @@ final class ConfigCommandTest {
 
     @Test
     void shortensAVeryLongValueInAnError() {
-        Run run = Run.of("config", "--node-id", "x".repeat(50_000));
+        CommandResult run = CommandResult.of("config", "--node-id", "x".repeat(50_000));
 
         assertThat(run.status()).isEqualTo(2);
         assertThat(run.err())
@@ -154,20 +158,22 @@ final class ConfigCommandTest {
 
     @Test
     void rejectsTwoTasksAtOnce() {
-        assertThat(Run.of("config", "--schema", "--effective").status()).isEqualTo(2);
+        assertThat(CommandResult.of("config", "--schema", "--effective").status())
+                .isEqualTo(2);
     }
 
     @Test
     void aNodeDoesNotStartWithABadFile() throws IOException {
         Path bad = Files.writeString(directory.resolve("bad.yaml"), "# who\nfanuot: 5\n");
 
-        Run run = Run.of("node", "--config", bad.toString());
+        CommandResult run = CommandResult.of("node", "--config", bad.toString());
 
         assertThat(run.status()).isEqualTo(2);
         assertThat(run.err())
                 .isEqualTo("gossip: " + bad
                         + ":2: unknown key 'fanuot', did you mean 'fanout'? (see gossip node --help)\n");
-        assertThat(Run.of("--config", directory.resolve("none.yaml").toString()).status())
+        assertThat(CommandResult.of("--config", directory.resolve("none.yaml").toString())
+                        .status())
                 .isEqualTo(1);
     }
 }

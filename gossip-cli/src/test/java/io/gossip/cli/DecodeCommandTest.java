@@ -30,13 +30,13 @@ final class DecodeCommandTest {
 
     @Test
     void decodesHexArgument() throws IOException {
-        assertIsTheDatagram(Run.of("decode", "--hex", HEX));
-        assertIsTheDatagram(Run.of("decode", "--hex=53 B0 00\n03"));
+        assertIsTheDatagram(CommandResult.of("decode", "--hex", HEX));
+        assertIsTheDatagram(CommandResult.of("decode", "--hex=53 B0 00\n03"));
     }
 
     @Test
     void decodesStatelessPartsOfV2Digest() {
-        Run run = Run.of("decode", "--hex", "53b00201 01 00 01 40 02 46300498 01 0300 00");
+        CommandResult run = CommandResult.of("decode", "--hex", "53b00201 01 00 01 40 02 46300498 01 0300 00");
 
         assertThat(run.out()).containsIgnoringWhitespaces("""
     "buckets":[{"bits":0,"prefix":0,"form":"news","members":2,"check":"98043046","heartbeatsLow":[3,null]}]
@@ -45,21 +45,21 @@ final class DecodeCommandTest {
 
     @Test
     void decodesRawBytes() throws IOException {
-        assertIsTheDatagram(Run.of(RAW, "decode", "-"));
-        assertIsTheDatagram(Run.of(RAW, "decode"));
-        assertIsTheDatagram(Run.of(RAW, "decode", "--file", "-"));
-        assertIsTheDatagram(Run.of("decode", "--file", file(RAW)));
+        assertIsTheDatagram(CommandResult.of(RAW, "decode", "-"));
+        assertIsTheDatagram(CommandResult.of(RAW, "decode"));
+        assertIsTheDatagram(CommandResult.of(RAW, "decode", "--file", "-"));
+        assertIsTheDatagram(CommandResult.of("decode", "--file", file(RAW)));
     }
 
     @Test
     void decodesHexTextFromAFileOrStandardInput() throws IOException {
         byte[] text = "  53b0\n0003\r\n".getBytes(US_ASCII);
 
-        assertIsTheDatagram(Run.of(text, "decode", "--hex"));
-        assertIsTheDatagram(Run.of(text, "decode", "--hex", "-"));
-        assertIsTheDatagram(Run.of(text, "decode", "-", "--hex"));
-        assertIsTheDatagram(Run.of("decode", "--hex", "--file", file(text)));
-        assertIsTheDatagram(Run.of("decode", "--file", file(text), "--hex"));
+        assertIsTheDatagram(CommandResult.of(text, "decode", "--hex"));
+        assertIsTheDatagram(CommandResult.of(text, "decode", "--hex", "-"));
+        assertIsTheDatagram(CommandResult.of(text, "decode", "-", "--hex"));
+        assertIsTheDatagram(CommandResult.of("decode", "--hex", "--file", file(text)));
+        assertIsTheDatagram(CommandResult.of("decode", "--file", file(text), "--hex"));
     }
 
     @ParameterizedTest
@@ -72,11 +72,11 @@ final class DecodeCommandTest {
                 "53\u00a0b0 00\u2009 03"
             })
     void acceptsCommonHexNotations(String text) throws IOException {
-        assertIsTheDatagram(Run.of("decode", "--hex", text));
-        assertIsTheDatagram(Run.of(text.getBytes(UTF_8), "decode", "--hex"));
-        assertIsTheDatagram(Run.of(("\uFEFF" + text).getBytes(UTF_8), "decode", "--hex"));
-        assertIsTheDatagram(Run.of(("\uFEFF" + text).getBytes(UTF_16LE), "decode", "--hex"));
-        assertThat(Run.of(("\uFEFF" + text + "\r\n").getBytes(UTF_16BE), "decode", "--lines")
+        assertIsTheDatagram(CommandResult.of("decode", "--hex", text));
+        assertIsTheDatagram(CommandResult.of(text.getBytes(UTF_8), "decode", "--hex"));
+        assertIsTheDatagram(CommandResult.of(("\uFEFF" + text).getBytes(UTF_8), "decode", "--hex"));
+        assertIsTheDatagram(CommandResult.of(("\uFEFF" + text).getBytes(UTF_16LE), "decode", "--hex"));
+        assertThat(CommandResult.of(("\uFEFF" + text + "\r\n").getBytes(UTF_16BE), "decode", "--lines")
                         .out())
                 .contains("\"type\":\"BadCluster\"")
                 .hasLineCount(1);
@@ -84,32 +84,34 @@ final class DecodeCommandTest {
 
     @Test
     void suggestsHexOptionForHexInput() {
-        assertThat(Run.of(HEX.getBytes(US_ASCII), "decode").err())
+        assertThat(CommandResult.of(HEX.getBytes(US_ASCII), "decode").err())
                 .startsWith("BAD_MAGIC at offset 0: ")
                 .endsWith("; the input looks like hexadecimal text, so add --hex\n");
-        assertThat(Run.of(new byte[] {1, 2, 3, 4}, "decode").err()).doesNotContain("--hex");
+        assertThat(CommandResult.of(new byte[] {1, 2, 3, 4}, "decode").err()).doesNotContain("--hex");
     }
 
     @Test
     void recognisesEncryptedDatagram() {
-        assertThat(Run.of(new byte[] {0x5e, (byte) 0xa1, 0, 0}, "decode").err()).contains("is encrypted");
+        assertThat(CommandResult.of(new byte[] {0x5e, (byte) 0xa1, 0, 0}, "decode")
+                        .err())
+                .contains("is encrypted");
     }
 
     @Test
     void reportsMalformedDatagram() {
-        Run run = Run.of("decode", "--hex", "");
+        CommandResult run = CommandResult.of("decode", "--hex", "");
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out()).isEmpty();
         assertThat(run.err()).matches("SHORT_HEADER at offset \\d+: .+\n");
-        assertThat(Run.of("decode", "--hex=").err()).startsWith("SHORT_HEADER");
-        assertThat(Run.of("decode", "-").err()).startsWith("SHORT_HEADER");
+        assertThat(CommandResult.of("decode", "--hex=").err()).startsWith("SHORT_HEADER");
+        assertThat(CommandResult.of("decode", "-").err()).startsWith("SHORT_HEADER");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"5", "xy", "53b0\u00e9", "0x5", "5,3", "53.b0"})
     void rejectsInvalidHexArgument(String hex) {
-        Run run = Run.of("decode", "--hex", hex);
+        CommandResult run = CommandResult.of("decode", "--hex", hex);
 
         assertThat(run.status()).isEqualTo(2);
         assertThat(run.err()).startsWith("gossip: ").hasLineCount(1);
@@ -117,31 +119,36 @@ final class DecodeCommandTest {
 
     @Test
     void rejectsInvalidHexInput() {
-        assertThat(Run.of("zz".getBytes(US_ASCII), "decode", "--hex").status()).isEqualTo(2);
+        assertThat(CommandResult.of("zz".getBytes(US_ASCII), "decode", "--hex").status())
+                .isEqualTo(2);
     }
 
     @Test
     void rejectsConflictingInputs() throws IOException {
-        assertThat(Run.of("decode", "--hex", HEX, "--file", file(RAW)).status()).isEqualTo(2);
-        assertThat(Run.of("decode", "--file", file(RAW), "-").status()).isEqualTo(2);
-        assertThat(Run.of("decode", "--hex", HEX, "-").status()).isEqualTo(2);
-        assertThat(Run.of("decode", "--lines", "--hex", HEX).status()).isEqualTo(2);
-        assertThat(Run.of("decode", "datagram.bin").status()).isEqualTo(2);
+        assertThat(CommandResult.of("decode", "--hex", HEX, "--file", file(RAW)).status())
+                .isEqualTo(2);
+        assertThat(CommandResult.of("decode", "--file", file(RAW), "-").status())
+                .isEqualTo(2);
+        assertThat(CommandResult.of("decode", "--hex", HEX, "-").status()).isEqualTo(2);
+        assertThat(CommandResult.of("decode", "--lines", "--hex", HEX).status()).isEqualTo(2);
+        assertThat(CommandResult.of("decode", "datagram.bin").status()).isEqualTo(2);
     }
 
     @Test
     void reportsUnreadableFile() {
         String file = directory.resolve("absent").toString();
-        Run run = Run.of("decode", "--file", file);
+        CommandResult run = CommandResult.of("decode", "--file", file);
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("gossip: cannot read " + file + ": no such file\n");
-        assertThat(Run.of("decode", "--file", directory.toString()).err()).hasLineCount(1);
+        assertThat(CommandResult.of("decode", "--file", directory.toString()).err())
+                .hasLineCount(1);
     }
 
     @Test
     void printsOneLinePerInputLine() throws JsonProcessingException {
-        Run run = Run.of((HEX + "\n\r\n53\nno hex\n" + HEX).getBytes(US_ASCII), "decode", "--lines");
+        CommandResult run =
+                CommandResult.of((HEX + "\n\r\n53\nno hex\n" + HEX).getBytes(US_ASCII), "decode", "--lines");
         List<String> lines = run.out().lines().toList();
 
         assertThat(run.status()).isZero();
@@ -158,10 +165,10 @@ final class DecodeCommandTest {
 
     @Test
     void printsNothingForEmptyInput() {
-        assertThat(Run.of("decode", "--lines").out()).isEmpty();
+        assertThat(CommandResult.of("decode", "--lines").out()).isEmpty();
     }
 
-    private static void assertIsTheDatagram(Run run) throws JsonProcessingException {
+    private static void assertIsTheDatagram(CommandResult run) throws JsonProcessingException {
         assertThat(run.err()).isEmpty();
         assertThat(run.status()).isZero();
         assertThat(json(run.out()).path("type").asText()).isEqualTo("BadCluster");

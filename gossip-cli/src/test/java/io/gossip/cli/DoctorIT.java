@@ -30,7 +30,7 @@ final class DoctorIT {
         return new LocalNode(vertx, name);
     }
 
-    private static void assertFinds(Run run, String... texts) {
+    private static void assertFinds(CommandResult run, String... texts) {
         assertThat(run.err()).isEmpty();
         assertThat(run.out()).contains(texts).doesNotContain("nothing is wrong");
         assertThat(run.status()).isEqualTo(1);
@@ -48,7 +48,7 @@ final class DoctorIT {
         }
 
         for (LocalNode each : new LocalNode[] {one, two, three}) {
-            Run run = each.run("doctor");
+            CommandResult run = each.run("doctor");
 
             assertThat(run.out()).isEqualTo("nothing is wrong with " + each.url() + "\n");
             assertThat(run.status()).isZero();
@@ -181,7 +181,7 @@ final class DoctorIT {
         LocalNode one = node("one").seedNodes("127.0.0.1:" + FreePorts.next()).start();
 
         assertFinds(one.run("doctor"), "warning: the member is not ready: no peer has answered yet");
-        Run again = one.run("doctor");
+        CommandResult again = one.run("doctor");
         assertFinds(again, "warning: the member is not ready: no peer has answered yet");
         assertThat(again.out()).doesNotContain("advertised address"); // the advertised address did respond
     }

@@ -54,8 +54,8 @@ final class GroupCommandIT {
         url = "http://127.0.0.1:" + web.actualPort();
     }
 
-    private Run group(String arguments) {
-        return Run.of(("group " + arguments + " --timeout 60s --url " + url).split(" ", -1));
+    private CommandResult group(String arguments) {
+        return CommandResult.of(("group " + arguments + " --timeout 60s --url " + url).split(" ", -1));
     }
 
     private HttpResponse<String> send(String method, String path, String origin) {
@@ -88,7 +88,8 @@ final class GroupCommandIT {
 
         await(two.abort());
         await("it fails", () -> group("status").err().contains("no majority"));
-        assertThat(Run.of("doctor", "--url", url).out()).contains("consistent data is unavailable", "no majority");
+        assertThat(CommandResult.of("doctor", "--url", url).out())
+                .contains("consistent data is unavailable", "no majority");
         assertThat(send("GET", "/health/group", url).statusCode()).isEqualTo(503);
         assertThat(send("GET", "/health/ready", url).statusCode()).isEqualTo(200);
         String restart = "/api/v1/group/restart?node_id=one";
@@ -146,6 +147,6 @@ final class GroupCommandIT {
         url = new LocalNode(vertx, "plain").start().url();
         assertThat(group("status").err()).contains("does not take part");
         assertThat(group("restart --node plain").err()).contains("takes no part");
-        assertThat(Run.of("group").status()).isEqualTo(2);
+        assertThat(CommandResult.of("group").status()).isEqualTo(2);
     }
 }

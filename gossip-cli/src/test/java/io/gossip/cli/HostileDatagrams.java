@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Generates an endless stream of bad datagrams: mostly mutated golden vectors, mixed with forged state of real members,
- * digests of fictitious members, and {@link Bombs}. Not thread-safe.
+ * digests of fictitious members, and {@link DecompressionBombs}. Not thread-safe.
  */
 final class HostileDatagrams {
     /** The key that no real member ever writes. */
@@ -41,7 +41,7 @@ final class HostileDatagrams {
     private final MessageCodec codec = new MessageCodec(CODEC_STREAM_BYTES, new IdentityTable());
     private final List<byte[]> vectors;
     private final List<byte[]> invented = new ArrayList<>();
-    private final List<byte[]> bombs = Bombs.all(CLUSTER);
+    private final List<byte[]> bombs = DecompressionBombs.all(CLUSTER);
     private final List<NodeIdentity> victims;
 
     HostileDatagrams(long seed, List<NodeIdentity> victims) {

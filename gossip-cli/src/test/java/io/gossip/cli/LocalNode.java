@@ -102,8 +102,8 @@ public final class LocalNode {
     }
 
     /** Runs a command against this node. */
-    Run run(String command, String... arguments) {
-        return Run.of(arguments(command, arguments));
+    CommandResult run(String command, String... arguments) {
+        return CommandResult.of(arguments(command, arguments));
     }
 
     String[] arguments(String command, String... more) {

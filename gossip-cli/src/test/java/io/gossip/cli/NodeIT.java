@@ -104,7 +104,7 @@ final class NodeIT {
             assertThat(get(url + "/set_kv?key=color&value=red").path("status").asBoolean())
                     .isTrue();
 
-            Run second = ChildProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--data-dir", data);
+            CommandResult second = ChildProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--data-dir", data);
 
             assertThat(second.status()).isEqualTo(1);
             assertThat(second.err()).contains(data).contains("is in use").hasLineCount(1);
@@ -120,7 +120,7 @@ final class NodeIT {
     @Test
     void rejectsInvalidInitialKeys() {
         for (String key : List.of("gossip:state=x", "\u00fc=1", "big=" + "x".repeat(40_000))) {
-            Run run = ChildProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--set", key);
+            CommandResult run = ChildProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--set", key);
 
             assertThat(run.status()).as(key.substring(0, 3)).isEqualTo(2);
             assertThat(run.err()).hasLineCount(1);
@@ -133,11 +133,12 @@ final class NodeIT {
             String gossip = gossipAddress(first);
             String web = membersUrl(first).replaceAll("http://|/members", "");
 
-            Run sameGossip = ChildProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--gossip-addr", gossip);
+            CommandResult sameGossip =
+                    ChildProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--gossip-addr", gossip);
             assertThat(sameGossip.status()).isEqualTo(1);
             assertThat(sameGossip.err()).contains(gossip).hasLineCount(1);
 
-            Run sameWeb = ChildProcess.run("", "node", "--listen-addr", web, "--gossip-addr", "127.0.0.1:0");
+            CommandResult sameWeb = ChildProcess.run("", "node", "--listen-addr", web, "--gossip-addr", "127.0.0.1:0");
             assertThat(sameWeb.status()).isEqualTo(1);
             // Gossip has started, and logged that, before HTTP fails.
             assertThat(sameWeb.err().lines().filter(line -> !line.contains(" INFO ")))

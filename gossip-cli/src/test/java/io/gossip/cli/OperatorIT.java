@@ -53,7 +53,7 @@ final class OperatorIT {
         return two;
     }
 
-    private static JsonNode json(Run run) {
+    private static JsonNode json(CommandResult run) {
         assertThat(run.err()).isEmpty();
         assertThat(run.out()).hasLineCount(1);
         try {
@@ -63,7 +63,7 @@ final class OperatorIT {
         }
     }
 
-    private static void assertFails(Run run, int status, String... words) {
+    private static void assertFails(CommandResult run, int status, String... words) {
         assertThat(run.status()).as(run.err()).isEqualTo(status);
         assertThat(run.out()).isEmpty();
         assertThat(run.err()).hasLineCount(1).startsWith("gossip: ").contains(words);
@@ -98,7 +98,8 @@ final class OperatorIT {
         LocalNode two = two(one);
 
         assertThat(one.run("set", "a/../b", "grün").out()).startsWith("a/../b: created, version ");
-        Run input = Run.of("line\nline\n".getBytes(StandardCharsets.UTF_8), one.arguments("set", "text", "-"));
+        CommandResult input =
+                CommandResult.of("line\nline\n".getBytes(StandardCharsets.UTF_8), one.arguments("set", "text", "-"));
         assertThat(input.out()).startsWith("text: created");
         assertThat(one.run("set", "text", "--ttl", "short").out()).startsWith("text: updated");
         assertThat(one.run("get", "a/../b").out()).isEqualTo("grün\n");
@@ -153,8 +154,8 @@ final class OperatorIT {
         LocalNode one = one().start();
         NetServer proxy = proxy(FreePorts.next(), one.port());
         int port = proxy.actualPort();
-        try (Following events = new Following("events", "--url", "127.0.0.1:" + port);
-                Following asJson = new Following("events", "--url", "127.0.0.1:" + port, "--json")) {
+        try (BackgroundCommand events = new BackgroundCommand("events", "--url", "127.0.0.1:" + port);
+                BackgroundCommand asJson = new BackgroundCommand("events", "--url", "127.0.0.1:" + port, "--json")) {
             events.awaitAfter(() -> set(one, "k"), " set one k version ");
             asJson.awaitAfter(() -> set(one, "k"), "{\"event\":\"keys\",\"id\":\"");
 
@@ -192,7 +193,7 @@ final class OperatorIT {
     @Test
     void watchesMembers() {
         LocalNode one = one().start();
-        try (Following watch = new Following(one.arguments("members", "--watch"))) {
+        try (BackgroundCommand watch = new BackgroundCommand(one.arguments("members", "--watch"))) {
             watch.await("one  ");
             LocalNode two = two(one);
             watch.await("two  ");
@@ -220,20 +221,22 @@ final class OperatorIT {
         assertFails(secured.run("members", "--token-file", "/no/such/file"), 1, "/no/such/file");
         assertFails(secured.run("members", "--token", "a b"), 2, "token");
         assertFails(
-                Run.of("members", "--timeout", "60s", "--url", "127.0.0.1:1"),
+                CommandResult.of("members", "--timeout", "60s", "--url", "127.0.0.1:1"),
                 1,
                 "cannot connect",
                 "127.0.0.1:1",
                 "--url");
         assertFails(
-                Run.of("members", "--timeout", "60s", "--url", "http://no-such-host.invalid"),
+                CommandResult.of("members", "--timeout", "60s", "--url", "http://no-such-host.invalid"),
                 1,
                 "no-such-host.invalid",
                 "--url");
-        assertFails(Run.of("members", "--timeout", "60s", "--url", "ftp://x"), 2, "--url");
-        assertFails(Run.of("members", "--timeout", "60s", "--url", "http://127.0.0.1:99999"), 2, "--url");
+        assertFails(CommandResult.of("members", "--timeout", "60s", "--url", "ftp://x"), 2, "--url");
+        assertFails(CommandResult.of("members", "--timeout", "60s", "--url", "http://127.0.0.1:99999"), 2, "--url");
         assertFails(
-                Run.of("members", "--timeout", "60s", "--url", "https://127.0.0.1:" + secured.port()), 1, "http://");
+                CommandResult.of("members", "--timeout", "60s", "--url", "https://127.0.0.1:" + secured.port()),
+                1,
+                "http://");
         HttpServer page = LocalNode.await(vertx.createHttpServer()
                 .requestHandler(request -> request.response()
                         .putHeader("Content-Type", "text/html")
@@ -241,12 +244,12 @@ final class OperatorIT {
                 .listen(0, "127.0.0.1"));
         for (String command : List.of("members", "events")) {
             assertFails(
-                    Run.of(command, "--timeout", "60s", "--url", "127.0.0.1:" + page.actualPort()),
+                    CommandResult.of(command, "--timeout", "60s", "--url", "127.0.0.1:" + page.actualPort()),
                     1,
                     "not a gossip member");
         }
         assertFails(
-                Run.of("members", "--timeout", "200ms", "--url", "127.0.0.1:" + unresponsive.actualPort()),
+                CommandResult.of("members", "--timeout", "200ms", "--url", "127.0.0.1:" + unresponsive.actualPort()),
                 1,
                 "no response",
                 "--timeout");

@@ -23,10 +23,10 @@ final class OperatorProcessIT {
             String other = two.awaitOut("(http://\\S+)/members");
             LocalNode.await(
                     "they meet",
-                    () -> Run.of("members", "--timeout", "60s", "--url", url)
+                    () -> CommandResult.of("members", "--timeout", "60s", "--url", url)
                                     .out()
                                     .contains("two  ")
-                            && Run.of("members", "--timeout", "60s", "--url", other)
+                            && CommandResult.of("members", "--timeout", "60s", "--url", other)
                                     .out()
                                     .contains("one  "));
 
@@ -39,7 +39,7 @@ final class OperatorProcessIT {
             assertThat(two.status()).isZero();
             LocalNode.await(
                     "it left",
-                    () -> Run.of("members", "--timeout", "60s", "--all", "--url", url)
+                    () -> CommandResult.of("members", "--timeout", "60s", "--all", "--url", url)
                             .out()
                             .contains("left"));
             assertThat(one.isAlive()).isTrue();

@@ -31,7 +31,7 @@ final class OperatorTlsIT {
 
     @Test
     void trustsGivenCertificate() throws IOException, InterruptedException, GeneralSecurityException {
-        Pem pem = Pem.selfSigned(directory, "node");
+        SelfSignedPem pem = SelfSignedPem.selfSigned(directory, "node");
         Path certificate = pem.certificate();
         Path key = pem.key();
         LocalNode node = new LocalNode(vertx, "one");
@@ -39,30 +39,32 @@ final class OperatorTlsIT {
         node.start();
         String url = "https://127.0.0.1:" + node.port();
 
-        Run trusted = Run.of("members", "--timeout", "60s", "--url", url, "--tls-trust", certificate.toString());
+        CommandResult trusted =
+                CommandResult.of("members", "--timeout", "60s", "--url", url, "--tls-trust", certificate.toString());
         assertThat(trusted.out()).as(trusted.err()).contains("one  ");
-        assertThat(Run.of("doctor", "--timeout", "60s", "--url", url, "--tls-trust", certificate.toString())
+        assertThat(CommandResult.of("doctor", "--timeout", "60s", "--url", url, "--tls-trust", certificate.toString())
                         .status())
                 .isZero();
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             Path marked = Files.writeString(
                     directory.resolve(charset.name()), "\uFEFF" + Files.readString(certificate), charset);
-            assertThat(Run.of("members", "--timeout", "60s", "--url", url, "--tls-trust", marked.toString())
+            assertThat(CommandResult.of("members", "--timeout", "60s", "--url", url, "--tls-trust", marked.toString())
                             .status())
                     .as("saved by another editor")
                     .isZero();
         }
-        assertFails(Run.of("members", "--timeout", "60s", "--url", url), "is not trusted", "--tls-trust");
-        assertFails(Run.of("members", "--timeout", "60s", "--url", "127.0.0.1:" + node.port()), "https://");
+        assertFails(CommandResult.of("members", "--timeout", "60s", "--url", url), "is not trusted", "--tls-trust");
+        assertFails(CommandResult.of("members", "--timeout", "60s", "--url", "127.0.0.1:" + node.port()), "https://");
         assertFails(
-                Run.of("members", "--timeout", "60s", "--url", url, "--tls-trust", key.toString()),
+                CommandResult.of("members", "--timeout", "60s", "--url", url, "--tls-trust", key.toString()),
                 "--tls-trust",
                 "key.pem");
         assertFails(
-                Run.of("members", "--timeout", "60s", "--url", url, "--tls-trust", "/no/such"), "cannot read /no/such");
+                CommandResult.of("members", "--timeout", "60s", "--url", url, "--tls-trust", "/no/such"),
+                "cannot read /no/such");
     }
 
-    private static void assertFails(Run run, String... words) {
+    private static void assertFails(CommandResult run, String... words) {
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).hasLineCount(1).contains(words);
     }

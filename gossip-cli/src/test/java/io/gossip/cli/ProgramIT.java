@@ -22,7 +22,7 @@ final class ProgramIT {
 
     @Test
     void decodesADatagram() throws JsonProcessingException {
-        Run run = ChildProcess.run("", "decode", "--hex", SYN);
+        CommandResult run = ChildProcess.run("", "decode", "--hex", SYN);
         JsonNode json = new ObjectMapper().readTree(run.out());
 
         assertThat(run.err()).isEmpty();
@@ -34,7 +34,7 @@ final class ProgramIT {
 
     @Test
     void decodesLines() {
-        Run run = ChildProcess.run(SYN + "\n\n53b00003\n", "decode", "--lines");
+        CommandResult run = ChildProcess.run(SYN + "\n\n53b00003\n", "decode", "--lines");
 
         assertThat(run.status()).isZero();
         assertThat(run.err()).isEmpty();
@@ -49,7 +49,7 @@ final class ProgramIT {
     @Test
     void writesUtf8InTheLocaleC() {
         // A Syn with no digest and the cluster id "ü☃".
-        Run run = ChildProcess.run("", "decode", "--hex", "53b00000" + "0000" + "0500c3bce29883");
+        CommandResult run = ChildProcess.run("", "decode", "--hex", "53b00000" + "0000" + "0500c3bce29883");
 
         assertThat(run.out()).contains("\"\u00fc\u2603\"");
     }
@@ -73,7 +73,7 @@ final class ProgramIT {
         "1, node --listen-addr no-such-host.invalid:0"
     })
     void reportsErrorInOneLine(int status, String args) {
-        Run run = ChildProcess.run("", args.split(" "));
+        CommandResult run = ChildProcess.run("", args.split(" "));
 
         assertThat(run.status()).isEqualTo(status);
         assertThat(run.out()).isEmpty();
@@ -103,7 +103,7 @@ final class ProgramIT {
 
     @Test
     void showsItsVersion() {
-        Run run = ChildProcess.run("", "--version");
+        CommandResult run = ChildProcess.run("", "--version");
 
         assertThat(run.out()).matches("gossip \\d+\\.\\d+\\..+\n");
         assertThat(run.status()).isZero();

@@ -40,13 +40,13 @@ final class SecretIT {
         String[] arguments = Stream.concat(
                         Stream.of("secret", "status", "--url", node.url(), "--timeout", "120s"), Stream.of(more))
                 .toArray(String[]::new);
-        return Run.of(arguments).out();
+        return CommandResult.of(arguments).out();
     }
 
     @Test
     void statusShowsSecretsAndNextRotationSteps() throws IOException {
-        String old = Run.of("secret", "new").out().strip();
-        String next = Run.of("secret", "new").out().strip();
+        String old = CommandResult.of("secret", "new").out().strip();
+        String next = CommandResult.of("secret", "new").out().strip();
         assertThat(next).hasSize(64).isNotEqualTo(old);
         LocalNode one = node("one", old).start();
         LocalNode two = node("two", old, next).seedNodes(one.gossipAddress());
@@ -68,7 +68,7 @@ final class SecretIT {
                 .doesNotContain(old, next);
         assertThat(status(one, "--json"))
                 .contains("{\"node_id\":\"one\",\"secrets\":[\"" + oldName + "\"],\"plain\":\"refuse\"}");
-        assertThat(Run.of("secret").status()).isEqualTo(2);
+        assertThat(CommandResult.of("secret").status()).isEqualTo(2);
     }
 
     @Test
@@ -134,7 +134,7 @@ final class SecretIT {
 
     @Test
     void noErrorPrintsASecretThatWasGivenInTheWrongPlace() throws IOException {
-        String secret = Run.of("secret", "new").out().strip();
+        String secret = CommandResult.of("secret", "new").out().strip();
         Path yaml = Files.writeString(directory.resolve("secrets.yaml"), secret);
         Path properties = Files.writeString(directory.resolve("secrets.properties"), secret);
         Stream.of(
@@ -151,7 +151,8 @@ final class SecretIT {
                         "identity show S",
                         "secret S")
                 .forEach(command -> {
-                    Run run = Run.of(command.replaceFirst("S$", secret).split(" "));
+                    CommandResult run =
+                            CommandResult.of(command.replaceFirst("S$", secret).split(" "));
                     assertThat(run.status()).as(command).isNotZero();
                     assertThat(run.out() + run.err()).as(command).doesNotContain(secret.substring(0, 16));
                 });
@@ -163,18 +164,19 @@ final class SecretIT {
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-rw-rw-"));
         Path none = directory.resolve("none");
 
-        assertThat(Run.of("node", "--secret-file", open.toString()))
+        assertThat(CommandResult.of("node", "--secret-file", open.toString()))
                 .satisfies(run -> assertThat(run.status()).isEqualTo(2))
-                .extracting(Run::err)
+                .extracting(CommandResult::err)
                 .asString()
                 .startsWith("gossip: --secret-file: any user can write " + open)
                 .contains("chmod 600");
-        assertThat(Run.of("node", "--secret-file", none.toString()))
-                .isEqualTo(new Run(1, "", "gossip: --secret-file: cannot read " + none + ": no such file\n"));
+        assertThat(CommandResult.of("node", "--secret-file", none.toString()))
+                .isEqualTo(new CommandResult(1, "", "gossip: --secret-file: cannot read " + none + ": no such file\n"));
         Path good = Files.writeString(directory.resolve("good"), "0123456789abcdef0123456789abcdef");
-        assertThat(Run.of("node", "--secret-file=" + good, "--max-datagram=512", "--listen-addr=127.0.0.1:0")
+        assertThat(CommandResult.of("node", "--secret-file=" + good, "--max-datagram=512", "--listen-addr=127.0.0.1:0")
                         .err())
                 .contains("gossip: --max-datagram must be at least 559");
-        assertThat(Run.of("node", "--plain", "refuse").err()).startsWith("gossip: --plain: needs --secret-file");
+        assertThat(CommandResult.of("node", "--plain", "refuse").err())
+                .startsWith("gossip: --plain: needs --secret-file");
     }
 }

@@ -27,9 +27,9 @@ final class SignedStateIT {
     @Test
     void commandsHideUnverifiedKeysAndExplainWhy() {
         String file = directory.resolve("one.pem").toString();
-        String publicKey = Run.of("identity", "new", file).out().strip();
-        assertThat(Run.of("identity", "new", file).err()).contains("already exists");
-        assertThat(Run.of("identity", "show", file)).isEqualTo(new Run(0, publicKey + "\n", ""));
+        String publicKey = CommandResult.of("identity", "new", file).out().strip();
+        assertThat(CommandResult.of("identity", "new", file).err()).contains("already exists");
+        assertThat(CommandResult.of("identity", "show", file)).isEqualTo(new CommandResult(0, publicKey + "\n", ""));
         LocalNode one = new LocalNode(vertx, "one");
         one.node.setIdentityKey(file);
         LocalNode unsigned = new LocalNode(vertx, "unsigned")
@@ -50,11 +50,11 @@ final class SignedStateIT {
                         .out()
                         .contains(
                                 "problem: the state of unsigned failed signature verification: no signature was received"));
-        Run keys = reader.run("keys", "unsigned");
+        CommandResult keys = reader.run("keys", "unsigned");
         assertThat(keys.status()).isZero();
         assertThat(keys.out()).doesNotContain("purple");
         assertThat(keys.err()).contains("the signature of unsigned is not trusted");
-        Run get = reader.run("get", "colour", "--node=unsigned");
+        CommandResult get = reader.run("get", "colour", "--node=unsigned");
         assertThat(get.status()).isEqualTo(1);
         assertThat(get.err()).contains("the signature of unsigned is not trusted", "--trusted-signer");
         assertThat(reader.run("get", "size", "--node=one").err()).contains("no such key");
@@ -66,9 +66,10 @@ final class SignedStateIT {
     @Test
     void memberDoesNotStartWithInvalidKey() {
         Path none = directory.resolve("none");
-        assertThat(Run.of("node", "--identity-key=" + none))
-                .isEqualTo(new Run(1, "", "gossip: --identity-key: cannot read " + none + ": no such file\n"));
-        assertThat(Run.of("node", "--trusted-signer=one.pub").err())
+        assertThat(CommandResult.of("node", "--identity-key=" + none))
+                .isEqualTo(
+                        new CommandResult(1, "", "gossip: --identity-key: cannot read " + none + ": no such file\n"));
+        assertThat(CommandResult.of("node", "--trusted-signer=one.pub").err())
                 .startsWith("gossip: --trusted-signer: must be an Ed25519 public key");
     }
 }

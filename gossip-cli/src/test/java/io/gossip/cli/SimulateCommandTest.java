@@ -29,7 +29,7 @@ final class SimulateCommandTest {
         Path json = directory.resolve("run.json");
         Path html = directory.resolve("run.html");
 
-        Run run = Run.of("simulate", "leave", "--json", json.toString(), "--html", html.toString());
+        CommandResult run = CommandResult.of("simulate", "leave", "--json", json.toString(), "--html", html.toString());
 
         assertThat(run.status()).as(run.err()).isZero();
         assertThat(run.out()).startsWith("leave: all invariants held\n");
@@ -50,7 +50,7 @@ final class SimulateCommandTest {
                 expect no-false-deaths
                 """);
 
-        Run run = Run.of("simulate", file, "--random-seed", "7");
+        CommandResult run = CommandResult.of("simulate", file, "--random-seed", "7");
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out()).contains("violated: no-false-deaths");
@@ -65,9 +65,11 @@ final class SimulateCommandTest {
                 at 10s expect 1-2 sees-dead 3 within 100ms
                 """);
 
-        assertThat(Run.of("simulate", file).status()).isEqualTo(1);
-        assertThat(Run.of("simulate", file, "--node-defaults").status()).isZero();
-        assertThat(Run.of("simulate", "--list", "--node-defaults").status()).isEqualTo(2);
+        assertThat(CommandResult.of("simulate", file).status()).isEqualTo(1);
+        assertThat(CommandResult.of("simulate", file, "--node-defaults").status())
+                .isZero();
+        assertThat(CommandResult.of("simulate", "--list", "--node-defaults").status())
+                .isEqualTo(2);
     }
 
     @Test
@@ -78,21 +80,21 @@ final class SimulateCommandTest {
                 ("\uFEFF" + text).getBytes(UTF_8),
                 ("\uFEFF" + text).getBytes(UTF_16LE),
                 text.replace("\n", "\r\n").getBytes(UTF_8))) {
-            Run run = Run.of(
+            CommandResult run = CommandResult.of(
                     "simulate", Files.write(directory.resolve("saved"), saved).toString());
             assertThat(run.status()).as(run.err()).isZero();
         }
 
         byte[] key = "scenario t\nat 1s write 1 gr\u00fcn x\n".getBytes(ISO_8859_1);
-        Run run =
-                Run.of("simulate", Files.write(directory.resolve("saved"), key).toString());
+        CommandResult run = CommandResult.of(
+                "simulate", Files.write(directory.resolve("saved"), key).toString());
         assertThat(run.status()).isEqualTo(2);
         assertThat(run.err()).contains("line 2: this line is not valid UTF-8");
     }
 
     @Test
     void exploresAGivenNumberOfScenarios() {
-        Run run = Run.of("simulate", "--explore", "--count", "3", "--random-seed", "4");
+        CommandResult run = CommandResult.of("simulate", "--explore", "--count", "3", "--random-seed", "4");
 
         assertThat(run.status()).as(run.out()).isZero();
         assertThat(run.out()).startsWith("3 scenarios from random seed 4, ").hasLineCount(1);
@@ -103,37 +105,39 @@ final class SimulateCommandTest {
 
     @Test
     void listsTheCatalogue() {
-        assertThat(Run.of("simulate", "--list").out()).contains("partition-heals\t");
+        assertThat(CommandResult.of("simulate", "--list").out()).contains("partition-heals\t");
     }
 
     @Test
     void printsTheScaleStudy() throws IOException {
         Path json = directory.resolve("scale.json");
-        Run run = Run.of(
+        CommandResult run = CommandResult.of(
                 "simulate", "--scale-study", "--members", "3", "--node-id-bytes", "20", "--json", json.toString());
         assertThat(run.status()).as(run.err()).isZero();
         assertThat(run.out()).contains("| members | node id |", "| 3 | 20 B | V0 |", "| 3 | 20 B | V1 |");
         assertThat(Files.readString(json)).startsWith("[{\"members\":3,").endsWith("}]\n");
-        assertThat(Run.of("simulate", "--scale-study", "--members", "1").err())
+        assertThat(CommandResult.of("simulate", "--scale-study", "--members", "1")
+                        .err())
                 .contains("--members must be between 2 and 10000");
     }
 
     @Test
     void modelsAllButAFewMembers() {
-        Run run = Run.of("simulate", "--scale-study", "--members", "3,20", "--real-engines", "1");
+        CommandResult run = CommandResult.of("simulate", "--scale-study", "--members", "3,20", "--real-engines", "1");
         assertThat(run.out()).contains("| 3 | 9 B | V2 |", "| 20 | 40 B | V2 |").doesNotContain("V0", "NaN");
-        assertThat(Run.of("simulate", "--scale-study", "--members", "3", "--real-engines", "2")
+        assertThat(CommandResult.of("simulate", "--scale-study", "--members", "3", "--real-engines", "2")
                         .err())
                 .contains("--real-engines must be at least 1 and at most --members minus 2");
     }
 
     @Test
     void usageErrorExitsWithStatusTwo() throws IOException {
-        assertThat(Run.of("simulate").err())
+        assertThat(CommandResult.of("simulate").err())
                 .contains("specify exactly one of FILE, --explore, --detection-study, --scale-study and --list");
-        assertThat(Run.of("simulate", "--explore", "leave").status()).isEqualTo(2);
-        assertThat(Run.of("simulate", "no-such-scenario").err()).contains("cannot read no-such-scenario: no such file");
-        Run mistake = Run.of("simulate", file("scenario a\nmembres 3\n"));
+        assertThat(CommandResult.of("simulate", "--explore", "leave").status()).isEqualTo(2);
+        assertThat(CommandResult.of("simulate", "no-such-scenario").err())
+                .contains("cannot read no-such-scenario: no such file");
+        CommandResult mistake = CommandResult.of("simulate", file("scenario a\nmembres 3\n"));
         assertThat(mistake.status()).isEqualTo(2);
         assertThat(mistake.err()).contains("line 2: expected about, members");
     }

@@ -56,10 +56,10 @@ final class SingletonsCommandIT {
 
         await(
                 "both are listed",
-                () -> Run.of("singletons", "--url", url)
+                () -> CommandResult.of("singletons", "--url", url)
                         .out()
                         .matches("NAME.*\nbroken +- +- +1 +worker\njob +worker +[1-9]\\d* +1 +-\n"));
-        assertThat(Run.of("singletons", "--json", "--timeout", "60s", "--url", url)
+        assertThat(CommandResult.of("singletons", "--json", "--timeout", "60s", "--url", url)
                         .out())
                 .contains("\"owner\":\"worker\"", "\"candidates\":[\"worker\"]");
         await("the meters follow", () -> gauge("gossip.singleton.available", "job") == 1);

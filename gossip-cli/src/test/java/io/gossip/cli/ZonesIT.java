@@ -98,7 +98,7 @@ final class ZonesIT {
                         "g", "one", List.of("one", "two", "lost"), true, false, 0, null, List.of("first", "a\nb"))));
         joinTwoInAZone();
 
-        Run status = Run.of("group", "status", "--timeout", "60s", "--url", one.url());
+        CommandResult status = CommandResult.of("group", "status", "--timeout", "60s", "--url", one.url());
 
         assertThat(status.status()).isZero();
         assertThat(status.out().lines())

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.client;
 
-import io.gossip.cli.console.Failures;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessages;
 import io.gossip.config.internal.file.BomText;
 import io.gossip.config.internal.text.EnvironmentText;
 import io.gossip.config.internal.text.Redaction;
@@ -79,7 +79,7 @@ public final class ConnectionOptions {
      * Creates a client for the selected member.
      *
      * @throws ParameterException if an option is invalid
-     * @throws RunException if the token file or the certificate file cannot be used
+     * @throws CommandException if the token file or the certificate file cannot be used
      */
     public NodeClient connect() {
         if (timeout.compareTo(Duration.ofMillis(1)) < 0) {
@@ -142,11 +142,12 @@ public final class ConnectionOptions {
                     .filter(line -> !line.isBlank())
                     .findFirst()
                     .map(String::strip)
-                    .orElseThrow(() ->
-                            new RunException("--token-file: " + file + " is empty. Write the token on its first line"));
+                    .orElseThrow(() -> new CommandException(
+                            "--token-file: " + file + " is empty. Write the token on its first line"));
         } catch (IOException unreadable) {
-            throw new RunException(
-                    Redaction.ofFile(file, "--token-file: cannot read " + file + ": " + Failures.reason(unreadable)),
+            throw new CommandException(
+                    Redaction.ofFile(
+                            file, "--token-file: cannot read " + file + ": " + FailureMessages.reason(unreadable)),
                     unreadable);
         }
     }

@@ -4,7 +4,7 @@ package io.gossip.cli.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.transport.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * A blocking client for the HTTP API of one member. Every failure is thrown as a {@link RunException} that says what to
+ * A blocking client for the HTTP API of one member. Every failure is thrown as a {@link CommandException} that says what to
  * change. It uses the JDK's HTTP client, because starting Vert.x would take longer than the request.
  *
  * <p>Redirects are not followed, so that the token reaches no other server.
@@ -34,7 +34,7 @@ public final class NodeClient {
     private final Duration timeout;
     private final Optional<String> token;
     private final HttpClient http;
-    private final ConnectionTrouble errors;
+    private final ConnectionErrors errors;
 
     NodeClient(NodeUrl url, Duration timeout, Optional<String> token, Optional<SSLContext> tls) {
         this(url, timeout, token, http(timeout, tls));
@@ -45,7 +45,7 @@ public final class NodeClient {
         this.timeout = timeout;
         this.token = token;
         this.http = http;
-        errors = new ConnectionTrouble(url, timeout);
+        errors = new ConnectionErrors(url, timeout);
     }
 
     /**
@@ -160,7 +160,7 @@ public final class NodeClient {
             throw errors.of(failure);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new RunException("interrupted while waiting for a response from " + url);
+            throw new CommandException("interrupted while waiting for a response from " + url);
         }
     }
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.client;
 
-import io.gossip.cli.console.Failures;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessages;
 import io.gossip.config.internal.file.BomText;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -27,22 +27,23 @@ final class TrustedCertificates {
     /**
      * Loads the certificates of a file.
      *
-     * @throws RunException if the file cannot be read or contains no certificate
+     * @throws CommandException if the file cannot be read or contains no certificate
      */
     static SSLContext in(Path file) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             Collection<? extends Certificate> certificates =
                     CertificateFactory.getInstance("X.509").generateCertificates(withoutBom(in));
             if (certificates.isEmpty()) {
-                throw new RunException("--tls-trust: " + file
+                throw new CommandException("--tls-trust: " + file
                         + " contains no certificate. Pass a PEM file with the member's certificate or that of its"
                         + " issuer");
             }
             return trusting(certificates);
         } catch (IOException unreadable) {
-            throw new RunException("--tls-trust: cannot read " + file + ": " + Failures.reason(unreadable), unreadable);
+            throw new CommandException(
+                    "--tls-trust: cannot read " + file + ": " + FailureMessages.reason(unreadable), unreadable);
         } catch (GeneralSecurityException malformed) {
-            throw new RunException(
+            throw new CommandException(
                     "--tls-trust: " + file + " is not a PEM certificate file: " + malformed.getMessage());
         }
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.Streams;
 import io.gossip.config.internal.source.ConfigException;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ public final class ConfigCommand implements Callable<Integer> {
         } catch (ConfigException e) {
             e.errors().forEach(streams::printError);
             return ExitCode.USAGE;
-        } catch (RunException e) {
+        } catch (CommandException e) {
             e.lines().forEach(streams::printError);
             return ExitCode.SOFTWARE;
         } catch (IllegalArgumentException e) {

@@ -2,8 +2,8 @@
 package io.gossip.cli.config;
 
 import io.gossip.cli.client.ConnectionOptions;
-import io.gossip.cli.console.Failures;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessages;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigEnvironment;
 import io.gossip.config.internal.source.ConfigException;
@@ -62,13 +62,13 @@ public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, 
      * Reads the file and layers the other sources over it. Blocks.
      *
      * @return the configuration, which is not validated yet
-     * @throws RunException if the file cannot be read
+     * @throws CommandException if the file cannot be read
      * @throws ConfigException if the file cannot be read and the other sources have errors too
      */
     public Configuration read() {
         try {
             return layeredOver(readFile());
-        } catch (RunException unreadable) {
+        } catch (CommandException unreadable) {
             List<String> errors = allErrors(List.of(), Set.of());
             throw errors.size() == 1 ? unreadable : new ConfigException(errors);
         }
@@ -84,7 +84,7 @@ public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, 
         FileContent content;
         try {
             content = readFile();
-        } catch (RunException unreadable) {
+        } catch (CommandException unreadable) {
             content = FileContent.failed(unreadable.lines());
         }
         try {
@@ -92,7 +92,7 @@ public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, 
             return List.of();
         } catch (ConfigException invalid) {
             return invalid.errors();
-        } catch (RunException unreadable) {
+        } catch (CommandException unreadable) {
             return unreadable.lines();
         }
     }
@@ -111,7 +111,7 @@ public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, 
         try {
             return file == null ? FileContent.empty() : ConfigFile.read(file, ProgramOptionTable.KEYS);
         } catch (IOException unreadable) {
-            throw new RunException("cannot read " + file + ": " + Failures.reason(unreadable), unreadable);
+            throw new CommandException("cannot read " + file + ": " + FailureMessages.reason(unreadable), unreadable);
         }
     }
 

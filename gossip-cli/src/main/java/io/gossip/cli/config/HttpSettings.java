@@ -7,7 +7,7 @@ import static io.gossip.cli.config.ProgramOptionTable.TLS_CERTIFICATE;
 import static io.gossip.cli.config.ProgramOptionTable.TLS_KEY;
 import static io.gossip.cli.config.ProgramOptionTable.WRITE_TOKEN_FILE;
 
-import io.gossip.cli.console.Failures;
+import io.gossip.cli.console.FailureMessages;
 import io.gossip.config.internal.file.RegularFile;
 import io.gossip.config.internal.source.Configuration;
 import io.gossip.config.internal.text.Redaction;
@@ -117,6 +117,6 @@ final class HttpSettings {
 
     private static void addUnreadable(String flag, Path file, IOException cause, ValidationErrors errors) {
         errors.addUnreadable(
-                flag, Redaction.ofFile(file, "cannot read " + file + ": " + Failures.reason(cause)), cause);
+                flag, Redaction.ofFile(file, "cannot read " + file + ": " + FailureMessages.reason(cause)), cause);
     }
 }

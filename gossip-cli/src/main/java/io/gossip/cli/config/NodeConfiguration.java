@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.log.LogLevels;
 import io.gossip.config.internal.file.CredentialChange;
 import io.gossip.config.internal.key.ConfigKey;
@@ -45,7 +45,7 @@ public record NodeConfiguration(Configuration configuration, MemberSettings memb
      * Validates a configuration. Blocks.
      *
      * @throws ConfigException with all errors and their origins
-     * @throws RunException if the only errors are files that cannot be read
+     * @throws CommandException if the only errors are files that cannot be read
      */
     public static NodeConfiguration of(Configuration configuration) {
         List<String> errors = new ArrayList<>(configuration.sourceErrors());
@@ -89,7 +89,8 @@ public record NodeConfiguration(Configuration configuration, MemberSettings memb
             return;
         }
         if (errors.isEmpty() && invalid.stream().allMatch(InvalidOptionException::isUnreadableFile)) {
-            throw new RunException(all, Objects.requireNonNull(invalid.get(0).getCause()));
+            throw new CommandException(
+                    all, Objects.requireNonNull(invalid.get(0).getCause()));
         }
         throw new ConfigException(all);
     }

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  * The standard output of the process, encoded as UTF-8 regardless of the locale.
  *
  * <p>The JVM ignores SIGPIPE, and {@link PrintStream} swallows all errors. This class restores the behaviour that a
- * shell expects. If the disk is full, the command ends with an {@link OutputLost}. If the reader closes the pipe, a
+ * shell expects. If the disk is full, the command ends with an {@link OutputWriteError}. If the reader closes the pipe, a
  * finite command runs to completion and keeps its exit status, and a streaming command exits.
  *
  * <p><b>Threads:</b> thread-safe.
@@ -46,7 +46,7 @@ public final class StandardOutput extends PrintStream {
     }
 
     private static void exitWithoutReader() {
-        if (OutputReader.awaitReaderClosed()) {
+        if (ClosedPipeDetector.awaitReaderClosed()) {
             System.exit(0);
         }
     }
@@ -69,9 +69,9 @@ public final class StandardOutput extends PrintStream {
             try {
                 file.write(from, offset, length);
             } catch (IOException failure) {
-                readerClosed = OutputReader.isReaderClosed(failure);
+                readerClosed = ClosedPipeDetector.isReaderClosed(failure);
                 if (streaming || !readerClosed) {
-                    throw new OutputLost(failure, readerClosed);
+                    throw new OutputWriteError(failure, readerClosed);
                 }
             }
         }

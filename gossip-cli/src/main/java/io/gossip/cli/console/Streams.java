@@ -37,7 +37,7 @@ public record Streams(InputStream in, PrintStream out, PrintStream err) {
 
     /** Prints an error or a notice on standard error, as one line and with credentials redacted. */
     public void printError(String line) {
-        err.print("gossip: " + Failures.brief(Redaction.of(line)) + "\n");
+        err.print("gossip: " + FailureMessages.brief(Redaction.of(line)) + "\n");
         err.flush();
     }
 }

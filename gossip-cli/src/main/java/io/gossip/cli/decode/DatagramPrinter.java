@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gossip.cli.console.Failures;
+import io.gossip.cli.console.FailureMessages;
 import io.gossip.cli.console.Streams;
 import io.gossip.core.wire.DecodeError;
 import io.gossip.core.wire.Dissection;
@@ -50,7 +50,7 @@ final class DatagramPrinter {
                 : "";
         streams.err()
                 .print(malformed.error() + " at offset " + malformed.offset() + ": "
-                        + Failures.oneLine(malformed.reason()) + advice + "\n");
+                        + FailureMessages.oneLine(malformed.reason()) + advice + "\n");
         streams.err().flush();
         return 1;
     }

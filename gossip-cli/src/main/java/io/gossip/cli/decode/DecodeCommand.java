@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.decode;
 
-import io.gossip.cli.console.Failures;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessages;
 import io.gossip.cli.console.Streams;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -122,12 +122,12 @@ public final class DecodeCommand implements Callable<Integer> {
         try (InputStream in = input.equals(STANDARD_INPUT) ? streams.in() : open(Path.of(input))) {
             return reader.read(in);
         } catch (IOException | RuntimeException e) {
-            if (e instanceof RunException refused) {
+            if (e instanceof CommandException refused) {
                 throw refused;
             }
-            throw new RunException(
+            throw new CommandException(
                     "cannot read " + (input.equals(STANDARD_INPUT) ? "standard input" : input) + ": "
-                            + Failures.reason(e),
+                            + FailureMessages.reason(e),
                     e);
         }
     }
@@ -144,7 +144,7 @@ public final class DecodeCommand implements Callable<Integer> {
     private static byte[] readAll(InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(MAX_INPUT_BYTES + 1);
         if (bytes.length > MAX_INPUT_BYTES) {
-            throw new RunException("the input exceeds " + MAX_INPUT_BYTES
+            throw new CommandException("the input exceeds " + MAX_INPUT_BYTES
                     + " bytes, which is too large for a datagram. Pass a single UDP payload");
         }
         return bytes;

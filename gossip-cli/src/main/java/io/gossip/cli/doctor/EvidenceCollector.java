@@ -4,7 +4,7 @@ package io.gossip.cli.doctor;
 import io.gossip.cli.client.AnnouncedSecrets;
 import io.gossip.cli.client.NodeClient;
 import io.gossip.cli.client.NodeUrl;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.doctor.Evidence.ListedMember;
 import io.gossip.cli.doctor.Evidence.NodeReport;
 import io.gossip.cli.doctor.Evidence.PeerReport;
@@ -56,7 +56,7 @@ public final class EvidenceCollector {
     }
 
     public Evidence collect() {
-        NodeAnswers reader = new NodeAnswers(client);
+        NodeReportReader reader = new NodeReportReader(client);
         NodeReport node = reader.node();
         List<ListedMember> members = reader.members(Map.of("state", "all"));
         List<ListedMember> peers = peers(node.self(), members);
@@ -87,7 +87,7 @@ public final class EvidenceCollector {
                     results,
                     reader.verificationFailures(),
                     secretMismatches(
-                            new SecretDiagnosis(node, own, secrets, timeout), members, peers, results, threads));
+                            new SecretMismatchDetector(node, own, secrets, timeout), members, peers, results, threads));
         } finally {
             threads.shutdown();
         }
@@ -95,7 +95,7 @@ public final class EvidenceCollector {
 
     /** Examines the addresses that were silent, and those that could not be probed and belong to no live member. */
     private Map<GossipAddress, String> secretMismatches(
-            SecretDiagnosis diagnosis,
+            SecretMismatchDetector diagnosis,
             List<ListedMember> members,
             List<ListedMember> peers,
             Map<GossipAddress, ProbeResult> probes,
@@ -132,7 +132,7 @@ public final class EvidenceCollector {
         return secrets.stream()
                 .filter(secret -> secret.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new RunException("the member encrypts with the secret " + name
+                .orElseThrow(() -> new CommandException("the member encrypts with the secret " + name
                         + ", which is not in --secret-file. Pass the member's current secret file"));
     }
 
@@ -164,13 +164,13 @@ public final class EvidenceCollector {
     private PeerReport query(ListedMember peer, NodeIdentity self) {
         try {
             NodeUrl url = NodeUrl.parse(peer.http().orElseThrow());
-            NodeAnswers reader = new NodeAnswers(client.of(url, tokenForPeers));
+            NodeReportReader reader = new NodeReportReader(client.of(url, tokenForPeers));
             return new PeerReport(
                     peer,
                     Optional.empty(),
                     Optional.of(reader.node()),
                     reader.members(Map.of("node_id", self.nodeId())));
-        } catch (RunException | IllegalArgumentException failure) {
+        } catch (CommandException | IllegalArgumentException failure) {
             return new PeerReport(peer, Optional.of(String.valueOf(failure.getMessage())), Optional.empty(), List.of());
         }
     }

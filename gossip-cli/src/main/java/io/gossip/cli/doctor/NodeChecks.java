@@ -27,7 +27,7 @@ final class NodeChecks {
     private NodeChecks() {}
 
     /** Checks the health that the member reports. */
-    static void health(Evidence evidence, Examination diagnosis) {
+    static void health(Evidence evidence, Diagnosis diagnosis) {
         Evidence.Health health = evidence.node().health();
         if (!health.socketState().equals("open")) {
             diagnosis.problem(
@@ -49,7 +49,7 @@ final class NodeChecks {
     }
 
     /** Checks that members on other machines can use the advertised address. */
-    static void addressKind(Evidence evidence, Examination diagnosis) {
+    static void addressKind(Evidence evidence, Diagnosis diagnosis) {
         GossipAddress own = evidence.node().self().gossipAddress();
         if (own.isWildcard() || own.isGroup() || own.port() == 0) {
             diagnosis.problem(
@@ -69,7 +69,7 @@ final class NodeChecks {
     }
 
     /** Checks that the advertised address responds. */
-    static void ownAddress(Evidence evidence, Examination diagnosis) {
+    static void ownAddress(Evidence evidence, Diagnosis diagnosis) {
         GossipAddress own = evidence.node().self().gossipAddress();
         evidence.probe(own).ifPresent(probe -> {
             switch (probe.udp()) {
@@ -107,7 +107,7 @@ final class NodeChecks {
     }
 
     /** Checks that no two live members share a node id or an address. */
-    static void duplicates(Evidence evidence, Examination diagnosis) {
+    static void duplicates(Evidence evidence, Diagnosis diagnosis) {
         if (evidence.node().health().superseded()) {
             diagnosis.problem(
                     "another live member has this member's node id '"
@@ -135,7 +135,7 @@ final class NodeChecks {
     }
 
     /** Checks that the digest fits in a datagram with capacity to spare. */
-    static void digest(Evidence evidence, Examination diagnosis) {
+    static void digest(Evidence evidence, Diagnosis diagnosis) {
         DigestSize digest = evidence.node().digest();
         boolean isCompact = evidence.node().protocolVersion().equals("v2");
         // With v2, the reported size may be that of a v0 SYN to a member that is not live, for which a partial digest
@@ -157,7 +157,7 @@ final class NodeChecks {
     }
 
     /** Reports dead members, and warns if most listed members are dead or have left. */
-    static void deadMembers(Evidence evidence, Examination diagnosis) {
+    static void deadMembers(Evidence evidence, Diagnosis diagnosis) {
         List<ListedMember> dead = dead(evidence.members());
         if (!dead.isEmpty()) {
             diagnosis.note(

@@ -30,7 +30,7 @@ final class PeerChecks {
     private PeerChecks() {}
 
     /** Checks that the peers list the examined member as live and with its current identity. */
-    static void peerViews(Evidence evidence, Examination diagnosis) {
+    static void peerViews(Evidence evidence, Diagnosis diagnosis) {
         List<PeerReport> live =
                 evidence.peers().stream().filter(peer -> peer.member().isLive()).toList();
         live.stream()
@@ -48,7 +48,7 @@ final class PeerChecks {
         }
     }
 
-    private static void peerView(NodeIdentity self, PeerReport peer, Examination diagnosis) {
+    private static void peerView(NodeIdentity self, PeerReport peer, Diagnosis diagnosis) {
         String name = name(peer.member());
         GossipAddress theirs = peer.member().identity().gossipAddress();
         List<ListedMember> examinedMemberEntries = peer.examinedMemberEntries();
@@ -83,7 +83,7 @@ final class PeerChecks {
     }
 
     /** Checks that the seed nodes are reachable and belong to the same cluster. */
-    static void seedNodes(Evidence evidence, Examination diagnosis) {
+    static void seedNodes(Evidence evidence, Diagnosis diagnosis) {
         String clusterId = evidence.node().clusterId();
         int tried = 0;
         int unresponsive = 0;
@@ -115,7 +115,7 @@ final class PeerChecks {
         }
     }
 
-    private static void seedNode(String clusterId, GossipAddress seedNode, ProbeResult probe, Examination diagnosis) {
+    private static void seedNode(String clusterId, GossipAddress seedNode, ProbeResult probe, Diagnosis diagnosis) {
         if (probe.udp() == Udp.OTHER_CLUSTER) {
             diagnosis.problem(
                     "seed node " + seedNode + " belongs to a cluster other than '" + clusterId + "'",
@@ -134,7 +134,7 @@ final class PeerChecks {
     }
 
     /** Checks whether UDP to a peer is blocked while TCP works. */
-    static void reachability(Evidence evidence, Examination diagnosis) {
+    static void reachability(Evidence evidence, Diagnosis diagnosis) {
         for (PeerReport peer : evidence.peers()) {
             GossipAddress address = peer.member().identity().gossipAddress();
             String mismatch = evidence.secretMismatches().get(address);
@@ -157,7 +157,7 @@ final class PeerChecks {
     }
 
     /** Checks whether the network drops datagrams of a size that the member may send. */
-    static void fragments(Evidence evidence, Examination diagnosis) {
+    static void fragments(Evidence evidence, Diagnosis diagnosis) {
         String addresses = abbreviate(evidence.probes().entrySet().stream()
                 .filter(probe -> probe.getValue().lostBytes() > 0)
                 .map(probe -> probe.getKey().toString())
@@ -178,7 +178,7 @@ final class PeerChecks {
     }
 
     /** Reports members whose state failed signature verification, with one finding per reason. */
-    static void signatures(Evidence evidence, Examination diagnosis) {
+    static void signatures(Evidence evidence, Diagnosis diagnosis) {
         Map<String, List<String>> byReason = new TreeMap<>();
         new TreeMap<>(evidence.verificationFailures())
                 .forEach((nodeId, why) -> byReason.computeIfAbsent(why, first -> new ArrayList<>())
@@ -193,7 +193,7 @@ final class PeerChecks {
      * Checks for clock skew, allowing for the round-trip times. Generations are start times, so a member that moves to
      * a machine whose clock is behind may restart with a lower generation.
      */
-    static void clocks(Evidence evidence, Examination diagnosis) {
+    static void clocks(Evidence evidence, Diagnosis diagnosis) {
         ClockOffset own = evidence.node().clock();
         evidence.peers().stream().flatMap(peer -> peer.node().stream()).forEach(node -> {
             long difference = own.aheadMillis() - node.clock().aheadMillis();
@@ -210,7 +210,7 @@ final class PeerChecks {
     }
 
     /** Checks that all members support the examined member's protocol version, and that the peers use the same one. */
-    static void protocols(Evidence evidence, Examination diagnosis) {
+    static void protocols(Evidence evidence, Diagnosis diagnosis) {
         String own = evidence.node().protocolVersion();
         String incompatible = names(evidence.others().stream()
                 .filter(ListedMember::isLive)

@@ -4,7 +4,7 @@ package io.gossip.cli.doctor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.doctor.Evidence.ListedMember;
 import io.gossip.cli.doctor.Evidence.Tcp;
 import io.gossip.cli.doctor.Evidence.Udp;
@@ -215,7 +215,7 @@ public final class PortChecks {
     private JsonNode optional(String path, Map<String, String> query) {
         try {
             return client.get(path, query);
-        } catch (RunException unanswered) {
+        } catch (CommandException unanswered) {
             unreadable.add(String.valueOf(unanswered.getMessage()));
             return MissingNode.getInstance();
         }

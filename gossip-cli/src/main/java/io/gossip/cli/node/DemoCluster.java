@@ -2,7 +2,7 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.config.MemberSettings;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.transport.GossipNodeOptions;
@@ -63,8 +63,8 @@ final class DemoCluster {
     }
 
     /** Replaces the library's message, which suggests options that the demo does not have. */
-    private RunException portTaken(int index, Throwable failure) {
-        return new RunException(
+    private CommandException portTaken(int index, Throwable failure) {
+        return new CommandException(
                 "cannot listen on " + address(firstGossipPort + index) + " (UDP) or " + address(firstHttpPort + index)
                         + " (TCP): one of them is in use; the demo needs ports " + firstHttpPort + " to "
                         + (firstHttpPort + SERVICES.size() - 1) + " and " + firstGossipPort + " to "

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
-import io.gossip.cli.console.Failures;
-import io.gossip.cli.console.OutputLost;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessages;
+import io.gossip.cli.console.OutputWriteError;
 import io.gossip.cli.console.Streams;
 import io.vertx.core.Future;
 import java.util.List;
@@ -26,7 +26,7 @@ final class ForegroundRunner {
      * @param starter starts the members and returns the lines to print
      * @return never
      * @throws IllegalArgumentException if a member rejects its options
-     * @throws RunException if a member cannot start; all members have been stopped by then
+     * @throws CommandException if a member cannot start; all members have been stopped by then
      */
     static int run(Streams streams, Function<MemberProcess, Future<List<String>>> starter) {
         DnsCache.shorten();
@@ -50,7 +50,7 @@ final class ForegroundRunner {
     private static void announce(List<String> lines, Streams streams) {
         try {
             streams.out().print(String.join("\n", lines) + "\n");
-        } catch (OutputLost lost) {
+        } catch (OutputWriteError lost) {
             // A closed standard output must not stop a member that others rely on.
             streams.printError(lost.reason() + "; the member keeps running");
         }
@@ -63,7 +63,7 @@ final class ForegroundRunner {
                 return new IllegalArgumentException(withFlagNames(String.valueOf(invalid.getMessage())), invalid);
             }
         }
-        return new RunException(withFlagNames(Failures.reason(failure)), failure);
+        return new CommandException(withFlagNames(FailureMessages.reason(failure)), failure);
     }
 
     /** Replaces the Java option names in a library's message with the program's flags. */
@@ -88,7 +88,7 @@ final class ForegroundRunner {
         try {
             return future.toCompletionStage().toCompletableFuture().get();
         } catch (InterruptedException e) {
-            throw new RunException("interrupted while starting", e);
+            throw new CommandException("interrupted while starting", e);
         }
     }
 }

@@ -2,8 +2,8 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.config.ConfigFlags;
-import io.gossip.cli.console.Failures;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessages;
 import io.gossip.cli.console.Streams;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class NodeCommand implements Callable<Integer> {
      * Runs one member with the parsed flags, the environment and the configuration file. It ends only by throwing.
      *
      * @throws ParameterException if the configuration is invalid
-     * @throws RunException if the member cannot start for another reason, such as a port that is in use
+     * @throws CommandException if the member cannot start for another reason, such as a port that is in use
      */
     public static int run(ConfigFlags flags, CommandLine line, Streams streams) {
         try {
@@ -71,7 +71,7 @@ public final class NodeCommand implements Callable<Integer> {
         return List.of(
                 "node     " + self.nodeId(),
                 "started  generation " + Long.toUnsignedString(self.generation()) + " in cluster "
-                        + Failures.oneLine(clusterId),
+                        + FailureMessages.oneLine(clusterId),
                 "gossip   udp://" + self.gossipAddress(),
                 "state    " + member.url("/"),
                 "members  " + member.url("/members"));

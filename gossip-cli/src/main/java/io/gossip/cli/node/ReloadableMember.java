@@ -5,8 +5,8 @@ import io.gossip.cli.config.ConfigSources;
 import io.gossip.cli.config.NodeConfiguration;
 import io.gossip.cli.config.ReloadPolicy;
 import io.gossip.cli.config.TruncationGuard;
-import io.gossip.cli.console.Failures;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessages;
 import io.gossip.config.internal.file.FileWatch;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
@@ -63,7 +63,7 @@ final class ReloadableMember {
      * Reads and validates the configuration, without starting the member.
      *
      * @throws IllegalArgumentException if the configuration is invalid
-     * @throws RunException if a file cannot be read
+     * @throws CommandException if a file cannot be read
      */
     static ReloadableMember of(ConfigSources sources) {
         return of(sources, POLL_INTERVAL_MILLIS);
@@ -119,14 +119,14 @@ final class ReloadableMember {
 
     /** Treats an unreadable file as a configuration error. */
     private static Throwable asConfigError(Throwable failure) {
-        return failure instanceof RunException || failure instanceof IllegalArgumentException
+        return failure instanceof CommandException || failure instanceof IllegalArgumentException
                 ? new IllegalArgumentException(brief(failure), failure)
                 : failure;
     }
 
     /** Shortens and redacts a message, which may quote a very long value. */
     private static String brief(Throwable failure) {
-        return Failures.brief(Redaction.of(Failures.reason(failure)));
+        return FailureMessages.brief(Redaction.of(FailureMessages.reason(failure)));
     }
 
     private void startPolling(Vertx vertx, GossipServer server) {

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.Streams;
 import io.gossip.cli.console.TextTable;
+import io.gossip.cli.doctor.Diagnosis;
 import io.gossip.cli.doctor.Evidence;
 import io.gossip.cli.doctor.EvidenceCollector;
-import io.gossip.cli.doctor.Examination;
 import io.gossip.cli.doctor.Finding;
 import io.gossip.cli.doctor.PortChecks;
 import io.gossip.transport.internal.security.SecretFile;
@@ -68,7 +68,7 @@ public final class DoctorCommand extends OperatorCommand {
     @Override
     int run(NodeClient node) {
         Evidence evidence = new EvidenceCollector(node, tokenForPeers, probeTimeout, secrets()).collect();
-        List<Finding> findings = new ArrayList<>(Examination.of(evidence));
+        List<Finding> findings = new ArrayList<>(Diagnosis.of(evidence));
         findings.addAll(new PortChecks(node, probeTimeout).examine(evidence));
         findings.addAll(groupFindings(node));
         boolean healthy = findings.stream().allMatch(finding -> finding.level() == Finding.Level.NOTE);
@@ -93,7 +93,7 @@ public final class DoctorCommand extends OperatorCommand {
                                     + group.path("trouble").asText(),
                             "run 'gossip group status', and start the voters that are missing"))
                     : List.of();
-        } catch (RunException unanswered) {
+        } catch (CommandException unanswered) {
             // Older releases do not have this route.
             return List.of();
         }
@@ -103,7 +103,7 @@ public final class DoctorCommand extends OperatorCommand {
         try {
             return secretFile == null ? List.of() : SecretFile.read(secretFile).secrets();
         } catch (IOException | IllegalArgumentException unusable) {
-            throw new RunException("--secret-file: " + unusable.getMessage(), unusable);
+            throw new CommandException("--secret-file: " + unusable.getMessage(), unusable);
         }
     }
 

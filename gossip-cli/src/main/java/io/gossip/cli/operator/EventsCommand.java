@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.operator;
 
-import io.gossip.cli.client.LineFeed;
+import io.gossip.cli.client.EventStreamReader;
 import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.client.ServerSentEvents;
+import io.gossip.cli.client.ServerSentEventParser;
 import io.gossip.cli.console.Streams;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
                     + " resumes after the last event received."
         })
 public final class EventsCommand extends OperatorCommand {
-    private final EventLines text = new EventLines(Clock.systemUTC());
+    private final EventFormatter text = new EventFormatter(Clock.systemUTC());
     private String lastId = "";
 
     public EventsCommand(Streams streams) {
@@ -29,7 +29,7 @@ public final class EventsCommand extends OperatorCommand {
 
     @Override
     int run(NodeClient node) {
-        Retries retries = new Retries(streams);
+        RetryLoop retries = new RetryLoop(streams);
         return retries.run(() -> {
             follow(node).ifPresent(retries::setDelay);
             retries.pause();
@@ -39,8 +39,8 @@ public final class EventsCommand extends OperatorCommand {
     /** Prints events until the stream ends. Returns the reconnection delay, if the member has set one. */
     private Optional<Duration> follow(NodeClient node) {
         Map<String, String> headers = lastId.isEmpty() ? Map.of() : Map.of("Last-Event-ID", lastId);
-        ServerSentEvents events = new ServerSentEvents(lastId);
-        try (LineFeed lines = new LineFeed(node.open("/api/v1/events", headers))) {
+        ServerSentEventParser events = new ServerSentEventParser(lastId);
+        try (EventStreamReader lines = new EventStreamReader(node.open("/api/v1/events", headers))) {
             for (Optional<String> line = lines.next(); line.isPresent(); line = lines.next()) {
                 events.line(line.get()).ifPresent(this::print);
                 lastId = events.lastId();
@@ -49,7 +49,7 @@ public final class EventsCommand extends OperatorCommand {
         return events.reconnectionTime();
     }
 
-    private void print(ServerSentEvents.Event event) {
+    private void print(ServerSentEventParser.Event event) {
         text.of(event, json).forEach(streams::line);
     }
 }

@@ -2,7 +2,7 @@
 package io.gossip.cli.operator;
 
 import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.Streams;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -31,12 +31,12 @@ public final class GetCommand extends OperatorCommand {
         try {
             NodeClient.Response response = node.send("GET", "/api/v1/keys", parameters("key", key, "node_id", nodeId));
             return show(response, response.json().path("value").asText() + "\n");
-        } catch (RunException failure) {
+        } catch (CommandException failure) {
             if (failure.isRetryable()) {
                 throw failure;
             }
-            throw UnverifiedState.explain(node, nodeId)
-                    .map(why -> new RunException(why, failure))
+            throw UnverifiedStateHint.explain(node, nodeId)
+                    .map(why -> new CommandException(why, failure))
                     .orElse(failure);
         }
     }

@@ -3,7 +3,7 @@ package io.gossip.cli.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.Streams;
 import io.gossip.cli.console.TextTable;
 import java.util.Map;
@@ -45,7 +45,7 @@ public final class GroupCommand {
             NodeClient.Response response = node.send("GET", "/api/v1/group", Map.of());
             JsonNode group = response.json();
             if (!group.path("takes_part").asBoolean()) {
-                throw new RunException("the member at " + node.url()
+                throw new CommandException("the member at " + node.url()
                         + " does not take part in consistent data. Point --url at a member that has"
                         + " expected-members set");
             }
@@ -57,7 +57,7 @@ public final class GroupCommand {
                             + voters + "\nrefused: " + text(group.path("refused")) + "\n" + zones(group)
                             + warnings(group));
             if (group.hasNonNull("trouble")) {
-                throw new RunException(text(group.path("trouble")));
+                throw new CommandException(text(group.path("trouble")));
             }
             return DONE;
         }

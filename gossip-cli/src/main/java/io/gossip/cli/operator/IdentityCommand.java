@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.operator;
 
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.Streams;
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.signature.TrustedSigner;
@@ -40,14 +40,14 @@ public final class IdentityCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     int create(@Parameters(paramLabel = "FILE", description = "The key file to create. It must not exist.") Path file) {
         if (Files.exists(file)) {
-            throw new RunException("'" + file
+            throw new CommandException("'" + file
                     + "' already exists and was not overwritten. Choose another file name, or print its public"
                     + " key with 'gossip identity show'");
         }
         try {
             IdentityKeyFile.create(file);
         } catch (IOException unwritable) {
-            throw new RunException("cannot write " + file + ": " + ErrorText.ofFile(unwritable), unwritable);
+            throw new CommandException("cannot write " + file + ": " + ErrorText.ofFile(unwritable), unwritable);
         }
         return show(file);
     }
@@ -58,7 +58,7 @@ public final class IdentityCommand implements Callable<Integer> {
             streams.line(TrustedSigner.of(IdentityKeyFile.read(file).key().getPublic())
                     .publicKey());
         } catch (IOException | IllegalArgumentException noKey) {
-            throw new RunException(String.valueOf(noKey.getMessage()), noKey);
+            throw new CommandException(String.valueOf(noKey.getMessage()), noKey);
         }
         return OperatorCommand.DONE;
     }

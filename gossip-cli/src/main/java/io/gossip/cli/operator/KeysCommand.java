@@ -37,7 +37,7 @@ public final class KeysCommand extends OperatorCommand {
         Map<String, String> parameters =
                 parameters("node_id", nodeId, "prefix", prefix, "reserved", reserved ? "true" : null);
         NodeClient.Response response = node.send("GET", "/api/v1/keys", parameters);
-        UnverifiedState.explain(node, nodeId).ifPresent(streams::printError);
+        UnverifiedStateHint.explain(node, nodeId).ifPresent(streams::printError);
         return show(response, table(response.json()));
     }
 

@@ -2,7 +2,7 @@
 package io.gossip.cli.operator;
 
 import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.Streams;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ public final class LeaveCommand extends OperatorCommand {
         String self =
                 node.get("/api/v1/node", Map.of()).path("self").path("node_id").asText();
         if (expected != null && !expected.equals(self)) {
-            throw new RunException("the member at " + node.url() + " is " + self + ", not " + expected
+            throw new CommandException("the member at " + node.url() + " is " + self + ", not " + expected
                     + ", so it was not asked to leave. Check --url and --node");
         }
         NodeClient.Response response = node.send("POST", "/api/v1/leave", Map.of("node_id", self));

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gossip.cli.client.NodeClient;
 import io.gossip.cli.console.Streams;
 import io.gossip.cli.console.TextTable;
-import io.gossip.cli.operator.SecretSteps.MemberSecrets;
-import io.gossip.cli.operator.SecretSteps.Step;
+import io.gossip.cli.operator.SecretRotationPlanner.MemberSecrets;
+import io.gossip.cli.operator.SecretRotationPlanner.Step;
 import io.gossip.core.engine.ReservedKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class SecretStatusCommand extends OperatorCommand {
         }
         List<MemberSecrets> known =
                 holders.stream().filter(holder -> !unknown.contains(holder)).toList();
-        List<Step> steps = SecretSteps.markUnsafeIfUnknown(SecretSteps.next(known), unknown);
+        List<Step> steps = SecretRotationPlanner.markUnsafeIfUnknown(SecretRotationPlanner.next(known), unknown);
         if (json) {
             streams.line(json(holders, steps));
         } else {

@@ -2,7 +2,7 @@
 package io.gossip.cli.operator;
 
 import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.Streams;
 import io.gossip.cli.console.TextTable;
 import java.io.IOException;
@@ -50,12 +50,12 @@ public final class SetCommand extends OperatorCommand {
         try {
             byte[] bytes = streams.in().readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new RunException("the value on standard input exceeds the limit of " + MAX_BYTES
+                throw new CommandException("the value on standard input exceeds the limit of " + MAX_BYTES
                         + " bytes. Store large data elsewhere, and set a reference to it");
             }
             return bytes;
         } catch (IOException unreadable) {
-            throw new RunException("cannot read standard input: " + unreadable.getMessage());
+            throw new CommandException("cannot read standard input: " + unreadable.getMessage());
         }
     }
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.simulate;
 
-import io.gossip.cli.console.Failures;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessages;
 import io.gossip.cli.console.Streams;
 import io.gossip.config.internal.file.BomText;
 import io.gossip.core.detection.DetectorRule;
@@ -284,7 +284,7 @@ public final class SimulateCommand implements Callable<Integer> {
         } catch (ScenarioException e) {
             throw usageError(source + ": " + e.getMessage());
         } catch (IOException | RuntimeException e) {
-            throw usageError("cannot read " + source + ": " + Failures.reason(e));
+            throw usageError("cannot read " + source + ": " + FailureMessages.reason(e));
         }
     }
 
@@ -293,7 +293,7 @@ public final class SimulateCommand implements Callable<Integer> {
             try {
                 Files.writeString(target, text, StandardCharsets.UTF_8);
             } catch (IOException e) {
-                throw new RunException("cannot write " + target + ": " + Failures.reason(e), e);
+                throw new CommandException("cannot write " + target + ": " + FailureMessages.reason(e), e);
             }
         }
     }

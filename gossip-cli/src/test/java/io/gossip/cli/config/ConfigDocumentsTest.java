@@ -11,7 +11,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import io.gossip.cli.Run;
+import io.gossip.cli.CommandResult;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigEnvironment;
 import io.gossip.config.internal.source.ConfigException;
@@ -44,14 +44,14 @@ final class ConfigDocumentsTest {
     void theSchemaIsCurrent() throws IOException {
         assertThat(Files.readString(SCHEMA))
                 .as("gossip config --schema > docs/gossip.schema.json")
-                .isEqualTo(Run.of("config", "--schema").out());
+                .isEqualTo(CommandResult.of("config", "--schema").out());
     }
 
     @Test
     void theKeyReferenceIsCurrent() throws IOException {
         assertThat(Files.readString(PAGE))
                 .as("gossip config --table, the end of docs/reference/configuration.md")
-                .endsWith(Run.of("config", "--table").out());
+                .endsWith(CommandResult.of("config", "--table").out());
     }
 
     @Test
@@ -63,7 +63,7 @@ final class ConfigDocumentsTest {
 
     @Test
     void theReferenceListsEveryOptionOfANode() {
-        String reference = Run.of("config", "--table").out();
+        String reference = CommandResult.of("config", "--table").out();
 
         assertThat(GossipNodeOptions.jsonNames())
                 .allSatisfy(name -> assertThat(reference).contains("`gossip.node." + name + "`"));

@@ -4,8 +4,8 @@ package io.gossip.cli.config;
 import static io.gossip.cli.config.CommandLines.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cli.CommandResult;
 import io.gossip.cli.CommandTree;
-import io.gossip.cli.Run;
 import io.gossip.cli.console.Streams;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.engine.Profile;
@@ -210,7 +210,7 @@ final class ConfigFlagsTest {
                 "stray"
             })
     void rejectsAnInvalidFlagWithOneLineAndStatusTwo(String argument) {
-        for (Run run : List.of(Run.of(argument), Run.of("node", argument))) {
+        for (CommandResult run : List.of(CommandResult.of(argument), CommandResult.of("node", argument))) {
             assertThat(run.status()).isEqualTo(2);
             assertThat(run.out()).isEmpty();
             assertThat(run.err()).startsWith("gossip: ").endsWith("\n").hasLineCount(1);
@@ -227,23 +227,27 @@ final class ConfigFlagsTest {
     void namesTheExpectedKindOfNumber(String argument, String expected) {
         String[] option = argument.split("=", 2);
 
-        assertThat(Run.of("node", argument).err())
+        assertThat(CommandResult.of("node", argument).err())
                 .isEqualTo("gossip: " + option[0] + ": expected " + expected + ", got '" + option[1]
                         + "' (see gossip node --help)\n");
     }
 
     @Test
     void rejectsConflictingFlags() {
-        assertThat(Run.of("--interval-ms=5", "--gossip-interval=5ms").status()).isEqualTo(2);
-        assertThat(Run.of("--set=a=1", "--set=a=2").err()).contains("'a'").contains("twice");
-        assertThat(Run.of("--fanout=5", "--fanout=6").status()).isEqualTo(2);
-        assertThat(Run.of("--demo", "--fanout=6").status()).isEqualTo(2);
-        assertThat(Run.of("--fanout=6", "decode", "--hex=00").status()).isEqualTo(2);
+        assertThat(CommandResult.of("--interval-ms=5", "--gossip-interval=5ms").status())
+                .isEqualTo(2);
+        assertThat(CommandResult.of("--set=a=1", "--set=a=2").err())
+                .contains("'a'")
+                .contains("twice");
+        assertThat(CommandResult.of("--fanout=5", "--fanout=6").status()).isEqualTo(2);
+        assertThat(CommandResult.of("--demo", "--fanout=6").status()).isEqualTo(2);
+        assertThat(CommandResult.of("--fanout=6", "decode", "--hex=00").status())
+                .isEqualTo(2);
     }
 
     @Test
     void namesTheKnownServices() {
-        assertThat(Run.of("node", "--service=toaster").err())
+        assertThat(CommandResult.of("node", "--service=toaster").err())
                 .contains("analytics", "api_gateway", "data_processor", "load_balancer", "searcher", "storage");
     }
 

@@ -5,7 +5,7 @@ import static io.gossip.cli.config.CommandLines.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.web.AccessToken;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.TokenRole;
@@ -103,7 +103,7 @@ final class HttpSettingsTest {
                 .hasMessageContaining("contains no token");
         assertThatThrownBy(() ->
                         settings("--read-token-file", directory.resolve("none").toString()))
-                .isInstanceOf(RunException.class)
+                .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith("--read-token-file: cannot read ")
                 .hasMessageEndingWith(": no such file");
         assertThatThrownBy(() -> settings("--tls-cert", bad.toString())).hasMessageContaining("--tls-key");

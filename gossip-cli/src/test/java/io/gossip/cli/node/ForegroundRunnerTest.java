@@ -4,7 +4,7 @@ package io.gossip.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.Streams;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -18,7 +18,7 @@ class ForegroundRunnerTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("a wildcard");
         assertThat(ForegroundRunner.toCommandFailure(new BindException("in use")))
-                .isInstanceOf(RunException.class);
+                .isInstanceOf(CommandException.class);
     }
 
     @Test

@@ -4,7 +4,7 @@ package io.gossip.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cli.LocalNode;
-import io.gossip.cli.Pem;
+import io.gossip.cli.SelfSignedPem;
 import io.gossip.cli.config.ConfigSources;
 import io.gossip.cli.config.NodeConfiguration;
 import io.gossip.eventbus.GossipOptions;
@@ -69,8 +69,8 @@ final class ReloadRollbackIT {
 
     @Test
     void mismatchedCertificatesChangeNothing() throws Exception {
-        Pem pair = Pem.selfSigned(directory, "pair");
-        Pem other = Pem.selfSigned(directory, "other");
+        SelfSignedPem pair = SelfSignedPem.selfSigned(directory, "pair");
+        SelfSignedPem other = SelfSignedPem.selfSigned(directory, "other");
         String tls = "tls-cert: %s\ntls-key: %s\n".formatted(pair.certificate(), pair.key());
         RunningMember member = start(BASE + tls);
         client = WebClient.create(

@@ -138,13 +138,13 @@ final class SecretRolloutIT {
     private void check(@Nullable String nextStep, int lastChanged) {
         allWriteAndRead();
         if (nextStep != null) {
-            List<SecretSteps.MemberSecrets> holders = members.stream()
-                    .map(member -> SecretSteps.MemberSecrets.of(
+            List<SecretRotationPlanner.MemberSecrets> holders = members.stream()
+                    .map(member -> SecretRotationPlanner.MemberSecrets.of(
                             member.self().nodeId(), read(members.get(0), member, ReservedKeys.SECRETS)))
                     .toList();
-            assertThat(SecretSteps.next(holders))
+            assertThat(SecretRotationPlanner.next(holders))
                     .filteredOn(step -> step.action().equals(nextStep))
-                    .extracting(SecretSteps.Step::isSafe)
+                    .extracting(SecretRotationPlanner.Step::isSafe)
                     .as("%s after member %d", nextStep, lastChanged)
                     .containsExactly(lastChanged == MEMBERS - 1);
         }

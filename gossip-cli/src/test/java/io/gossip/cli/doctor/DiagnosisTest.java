@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the doctor's checks. Each test starts from the evidence of a healthy cluster and breaks one thing. */
-final class ExaminationTest {
+final class DiagnosisTest {
     private static final GossipAddress SEED_NODE = GossipAddress.parse("10.0.0.9:7000");
     private static final Instant SINCE = Instant.parse("2026-11-21T12:00:07.123Z");
     private static final Set<String> BOTH = Set.of("v0", "v1");
@@ -77,7 +77,7 @@ final class ExaminationTest {
     }
 
     private void assertFinds(Finding.Level level, String text, String advice) {
-        assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
+        assertThat(Diagnosis.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.level()).isEqualTo(level);
@@ -88,20 +88,20 @@ final class ExaminationTest {
 
     @Test
     void findsNothingInHealthyCluster() {
-        assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
+        assertThat(Diagnosis.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .isEmpty();
     }
 
     @Test
     void ignoresMissingEvidence() {
-        assertThat(Examination.of(new Evidence(report(self, 0, protocol), List.of(), List.of(), Map.of(), Map.of())))
+        assertThat(Diagnosis.of(new Evidence(report(self, 0, protocol), List.of(), List.of(), Map.of(), Map.of())))
                 .isEmpty();
     }
 
     @Test
     void ignoresPartialDigestsWithProtocolV2() {
         digest = new DigestSize(1_100, 1_232, 40);
-        assertThat(Examination.of(new Evidence(
+        assertThat(Diagnosis.of(new Evidence(
                         report(self, 0, "v2"), List.of(listed(self, "live")), List.of(), Map.of(), Map.of())))
                 .isEmpty();
     }
@@ -145,7 +145,7 @@ final class ExaminationTest {
     @Test
     void doesNotReportStoppedPeerAsBlocked() {
         probes.put(two.identity().gossipAddress(), new ProbeResult(Udp.SILENT, Tcp.SILENT));
-        assertThat(Examination.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
+        assertThat(Diagnosis.of(new Evidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .isEmpty();
     }
 

@@ -3,7 +3,7 @@ package io.gossip.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.doctor.Evidence.ClockOffset;
 import io.gossip.cli.doctor.Evidence.DigestSize;
 import io.gossip.cli.doctor.Evidence.Health;
@@ -22,10 +22,10 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /** Reads evidence from the HTTP API of one member. */
-final class NodeAnswers {
+final class NodeReportReader {
     private final NodeClient client;
 
-    NodeAnswers(NodeClient client) {
+    NodeReportReader(NodeClient client) {
         this.client = client;
     }
 
@@ -65,8 +65,8 @@ final class NodeAnswers {
         return reasons;
     }
 
-    private RunException invalidResponse(IllegalArgumentException malformed) {
-        return new RunException("invalid response from " + client.url() + ": " + malformed.getMessage()
+    private CommandException invalidResponse(IllegalArgumentException malformed) {
+        return new CommandException("invalid response from " + client.url() + ": " + malformed.getMessage()
                 + ". Check that the address belongs to a gossip member");
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.client;
 
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -15,31 +15,31 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Translates connection failures and HTTP errors into one-line messages that say what to change. */
-final class ConnectionTrouble {
+final class ConnectionErrors {
     private final NodeUrl url;
     private final Duration timeout;
 
-    ConnectionTrouble(NodeUrl url, Duration timeout) {
+    ConnectionErrors(NodeUrl url, Duration timeout) {
         this.url = url;
         this.timeout = timeout;
     }
 
     /** Returns the error for a request that got no response. */
-    RunException of(IOException failure) {
+    CommandException of(IOException failure) {
         if (failure instanceof HttpTimeoutException) {
-            return RunException.retryable(
+            return CommandException.retryable(
                     "no response from " + url + " within " + timeout.toMillis()
                             + " ms. Check that --url is the member's HTTP address and that no firewall blocks it, or"
                             + " raise --timeout",
                     failure);
         }
         if (failure instanceof SSLException tls) {
-            return new RunException(tls(tls));
+            return new CommandException(tls(tls));
         }
         if (failure instanceof ConnectException || failure instanceof UnknownHostException) {
             boolean unknown =
                     failure instanceof UnknownHostException || isCausedBy(failure, UnresolvedAddressException.class);
-            return RunException.retryable(
+            return CommandException.retryable(
                     unknown
                             ? "cannot resolve host '" + url.address().host()
                                     + "'. Check the address in --url or GOSSIP_URL"
@@ -49,7 +49,7 @@ final class ConnectionTrouble {
         }
         boolean closed = isCausedBy(failure, EOFException.class)
                 || String.valueOf(failure.getMessage()).contains("received no bytes");
-        return RunException.retryable(
+        return CommandException.retryable(
                 closed && !url.isSecure()
                         ? url
                                 + " closed the connection without a response. If the member uses TLS, use https:// in --url"
@@ -59,28 +59,28 @@ final class ConnectionTrouble {
     }
 
     /** Returns the error for a response with an unsuccessful status. */
-    RunException httpError(int status, Optional<String> detail, boolean tokenSent) {
+    CommandException httpError(int status, Optional<String> detail, boolean tokenSent) {
         String reason = detail.orElse("HTTP status " + status);
         return switch (status) {
             case 401 ->
-                new RunException(
+                new CommandException(
                         tokenSent
                                 ? "401: the member at " + url
                                         + " rejected the token. Check --token-file or GOSSIP_TOKEN against the member's token files"
                                 : "401: the member at " + url
                                         + " requires a bearer token. Pass it with --token-file, GOSSIP_TOKEN_FILE or GOSSIP_TOKEN");
-            case 503 -> RunException.retryable("503: the member at " + url + " is unavailable: " + reason, null);
+            case 503 -> CommandException.retryable("503: the member at " + url + " is unavailable: " + reason, null);
             default ->
                 detail.isPresent()
-                        ? new RunException(status + ": " + reason)
-                        : new RunException("the server at " + url + " responded with HTTP status " + status
+                        ? new CommandException(status + ": " + reason)
+                        : new CommandException("the server at " + url + " responded with HTTP status " + status
                                 + " and no details. Check that --url points to a gossip member whose version supports this"
                                 + " command");
         };
     }
 
-    RunException notANode() {
-        return new RunException(
+    CommandException notANode() {
+        return new CommandException(
                 "the server at " + url + " is not a gossip member: its response has an unexpected format. Check --url");
     }
 

@@ -5,34 +5,34 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Signals that a command failed. The user sees the message as one line, and the exit status is 1. */
-public final class RunException extends RuntimeException {
+public final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient List<String> lines;
     private final boolean retryable;
 
-    private RunException(List<String> lines, boolean retryable, @Nullable Throwable cause) {
+    private CommandException(List<String> lines, boolean retryable, @Nullable Throwable cause) {
         super(lines.get(0) + (lines.size() == 1 ? "" : " (and " + (lines.size() - 1) + " more)"), cause);
         this.lines = List.copyOf(lines);
         this.retryable = retryable;
     }
 
-    public RunException(String message) {
+    public CommandException(String message) {
         this(List.of(message), false, null);
     }
 
-    public RunException(String message, Throwable cause) {
+    public CommandException(String message, Throwable cause) {
         this(List.of(message), false, cause);
     }
 
     /** Creates an exception for several errors. Its message has the first one and the number of the others. */
-    public RunException(List<String> lines, Throwable cause) {
+    public CommandException(List<String> lines, Throwable cause) {
         this(lines, false, cause);
     }
 
     /** Creates an exception for a failure that may be temporary, such as a timeout or a member that is not ready. */
-    public static RunException retryable(String message, @Nullable Throwable cause) {
-        return new RunException(List.of(message), true, cause);
+    public static CommandException retryable(String message, @Nullable Throwable cause) {
+        return new CommandException(List.of(message), true, cause);
     }
 
     /** {@return all errors, one line each; never empty} */

@@ -14,18 +14,18 @@ import java.nio.charset.StandardCharsets;
  * @param out standard output
  * @param err standard error
  */
-public record Run(int status, String out, String err) {
+public record CommandResult(int status, String out, String err) {
     /** Runs a command in this JVM. */
-    public static Run of(byte[] input, String... args) {
+    public static CommandResult of(byte[] input, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Streams streams = new Streams(new ByteArrayInputStream(input), print(out), print(err));
         int status = CommandTree.create(streams).execute(args);
-        return new Run(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        return new CommandResult(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
     /** Runs a command in this JVM without input. */
-    public static Run of(String... args) {
+    public static CommandResult of(String... args) {
         return of(new byte[0], args);
     }
 

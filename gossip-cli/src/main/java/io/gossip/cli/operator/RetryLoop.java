@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.operator;
 
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.StandardOutput;
 import io.gossip.cli.console.Streams;
 import java.time.Duration;
@@ -11,11 +11,11 @@ import java.util.concurrent.locks.LockSupport;
  * Repeats an action until the thread is interrupted or the reader of standard output closes. After the first success,
  * temporary failures are retried, and only the first of consecutive failures is reported.
  */
-final class Retries {
+final class RetryLoop {
     private final Streams streams;
     private Duration pause = Duration.ofSeconds(1);
 
-    Retries(Streams streams) {
+    RetryLoop(Streams streams) {
         this.streams = streams;
     }
 
@@ -23,7 +23,7 @@ final class Retries {
      * Runs the loop.
      *
      * @return the exit status, once the thread is interrupted
-     * @throws RunException if the action fails before its first success, or fails permanently
+     * @throws CommandException if the action fails before its first success, or fails permanently
      */
     int run(Runnable attempt) {
         StandardOutput.exitWhenReaderCloses(streams.out());
@@ -34,7 +34,7 @@ final class Retries {
                 attempt.run();
                 hasSucceeded = true;
                 failing = false;
-            } catch (RunException failure) {
+            } catch (CommandException failure) {
                 if (Thread.currentThread().isInterrupted()) {
                     break;
                 }

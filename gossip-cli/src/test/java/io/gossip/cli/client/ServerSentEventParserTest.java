@@ -3,15 +3,15 @@ package io.gossip.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cli.client.ServerSentEvents.Event;
+import io.gossip.cli.client.ServerSentEventParser.Event;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests each rule of the HTML standard, §9.2.6. */
-final class ServerSentEventsTest {
-    private final ServerSentEvents events = new ServerSentEvents("");
+final class ServerSentEventParserTest {
+    private final ServerSentEventParser events = new ServerSentEventParser("");
 
     private List<Event> read(String... lines) {
         return List.of(lines).stream()

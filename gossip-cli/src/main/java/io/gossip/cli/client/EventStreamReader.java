@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * Reads the lines of an event stream on a dedicated thread. A blocking read from the connection supports neither
  * interrupts nor a timeout, so a member that disappears silently would otherwise block the command forever.
  */
-public final class LineFeed implements AutoCloseable {
+public final class EventStreamReader implements AutoCloseable {
     private static final int MAX_QUEUED_LINES = 256;
     private static final long IDLE_TIMEOUT_SECONDS = 60; // members send a comment at least every 15 s
     private static final Optional<String> END = Optional.empty();
@@ -24,7 +24,7 @@ public final class LineFeed implements AutoCloseable {
     private final BlockingQueue<Optional<String>> lines = new ArrayBlockingQueue<>(MAX_QUEUED_LINES);
     private final Thread reader = new Thread(this::read, "event-stream");
 
-    public LineFeed(InputStream stream) {
+    public EventStreamReader(InputStream stream) {
         this.stream = stream;
         reader.setDaemon(true);
         reader.start();

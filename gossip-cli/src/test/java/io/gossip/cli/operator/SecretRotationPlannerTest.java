@@ -3,21 +3,23 @@ package io.gossip.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cli.operator.SecretSteps.MemberSecrets;
+import io.gossip.cli.operator.SecretRotationPlanner.MemberSecrets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SecretStepsTest {
+class SecretRotationPlannerTest {
     @Test
     void noStepIsSafeWhileAStateIsUnknown() {
         MemberSecrets unknown = MemberSecrets.of("b", "");
-        List<SecretSteps.Step> steps = SecretSteps.next(List.of(MemberSecrets.of("a", "A,B"), unknown));
-        assertThat(SecretSteps.markUnsafeIfUnknown(steps, List.of(unknown)))
-                .noneMatch(SecretSteps.Step::isSafe)
-                .contains(new SecretSteps.Step("remove B", false, "state not verified or not yet received: b"));
+        List<SecretRotationPlanner.Step> steps =
+                SecretRotationPlanner.next(List.of(MemberSecrets.of("a", "A,B"), unknown));
+        assertThat(SecretRotationPlanner.markUnsafeIfUnknown(steps, List.of(unknown)))
+                .noneMatch(SecretRotationPlanner.Step::isSafe)
+                .contains(
+                        new SecretRotationPlanner.Step("remove B", false, "state not verified or not yet received: b"));
     }
 
     @Test
@@ -25,9 +27,9 @@ class SecretStepsTest {
         List<MemberSecrets> holders = new ArrayList<>(List.of(MemberSecrets.of("a", "A,B")));
         List.of("b", "c", "d", "e", "f").forEach(name -> holders.add(MemberSecrets.of(name, "A")));
 
-        assertThat(SecretSteps.next(holders))
+        assertThat(SecretRotationPlanner.next(holders))
                 .filteredOn(step -> step.action().startsWith("add"))
-                .containsExactly(new SecretSteps.Step("add B", true, "missing on: b, c, d, e, f"));
+                .containsExactly(new SecretRotationPlanner.Step("add B", true, "missing on: b, c, d, e, f"));
     }
 
     /** Each row has the members' announcements, separated by spaces, and the expected steps. */
@@ -55,7 +57,7 @@ class SecretStepsTest {
             holders.add(MemberSecrets.of(String.valueOf((char) ('a' + holders.size())), one.equals("-") ? "" : one));
         }
 
-        List<String> steps = SecretSteps.next(holders).stream()
+        List<String> steps = SecretRotationPlanner.next(holders).stream()
                 .map(step -> step.action() + " = " + (step.isSafe() ? "safe" : step.why()))
                 .toList();
         String[] wanted = expected == null ? new String[0] : expected.split("\\|", -1);

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gossip.cli.client.ServerSentEvents;
+import io.gossip.cli.client.ServerSentEventParser;
 import io.gossip.cli.console.TextTable;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.Locale;
 
 /** Formats server-sent events as text with one line per change, or as JSON with one object per event. */
-final class EventLines {
+final class EventFormatter {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> MEMBER_CHANGES = List.of("joined", "alive", "dead", "left", "removed");
 
     private final Clock clock;
 
     /** Creates a formatter that takes the timestamps of text lines from the given clock. */
-    EventLines(Clock clock) {
+    EventFormatter(Clock clock) {
         this.clock = clock;
     }
 
-    List<String> of(ServerSentEvents.Event event, boolean asJson) {
+    List<String> of(ServerSentEventParser.Event event, boolean asJson) {
         JsonNode data = parsed(event.data());
         if (asJson) {
             ObjectNode line = JSON.createObjectNode();
@@ -36,7 +36,7 @@ final class EventLines {
         return asText(event, data).stream().map(line -> time + line).toList();
     }
 
-    private static List<String> asText(ServerSentEvents.Event event, JsonNode data) {
+    private static List<String> asText(ServerSentEventParser.Event event, JsonNode data) {
         return switch (event.type()) {
             case "members" -> members(data);
             case "keys" -> keys(data);

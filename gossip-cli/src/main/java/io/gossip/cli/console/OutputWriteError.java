@@ -8,13 +8,13 @@ import java.io.IOException;
  * Signals that standard output can no longer be written, which ends the command. It is an {@link Error} so that
  * handlers for file and connection failures do not catch it.
  */
-public final class OutputLost extends IOError {
+public final class OutputWriteError extends IOError {
     private static final long serialVersionUID = 1L;
 
     private final String reason;
     private final boolean readerClosed;
 
-    OutputLost(IOException cause, boolean readerClosed) {
+    OutputWriteError(IOException cause, boolean readerClosed) {
         super(cause);
         this.reason = "cannot write to standard output: " + cause.getMessage();
         this.readerClosed = readerClosed;

@@ -3,14 +3,14 @@ package io.gossip.cli.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Explains keys that are missing because a node does not accept the signature of their owner. */
-final class UnverifiedState {
-    private UnverifiedState() {}
+final class UnverifiedStateHint {
+    private UnverifiedStateHint() {}
 
     /** {@return why the node hides keys of a member, and what to do; empty if it reports no reason} */
     static Optional<String> explain(NodeClient node, @Nullable String nodeId) {
@@ -27,7 +27,7 @@ final class UnverifiedState {
                 }
             }
             return Optional.empty();
-        } catch (RunException unavailable) {
+        } catch (CommandException unavailable) {
             return Optional.empty(); // the caller reports its own result
         }
     }

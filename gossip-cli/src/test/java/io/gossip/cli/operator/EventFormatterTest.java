@@ -3,7 +3,7 @@ package io.gossip.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cli.client.ServerSentEvents;
+import io.gossip.cli.client.ServerSentEventParser;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -11,15 +11,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the text and JSON formats of events. */
-final class EventLinesTest {
-    private final EventLines lines =
-            new EventLines(Clock.fixed(Instant.parse("2026-11-21T12:00:00.5Z"), ZoneOffset.UTC));
+final class EventFormatterTest {
+    private final EventFormatter lines =
+            new EventFormatter(Clock.fixed(Instant.parse("2026-11-21T12:00:00.5Z"), ZoneOffset.UTC));
 
     @Test
     void printsALineForEachChange() {
         String node = "{\"node_id\":\"o\\u001bne\",\"generation_id\":18446744073709551615,"
                 + "\"gossip_advertise_addr\":\"10.0.0.1:7\"}";
-        ServerSentEvents.Event keys = new ServerSentEvents.Event(
+        ServerSentEventParser.Event keys = new ServerSentEventParser.Event(
                 "keys",
                 "7-3",
                 "{\"node\":" + node + ",\"reset\":true,\"changes\":["
@@ -31,8 +31,8 @@ final class EventLinesTest {
                         "2026-11-21T12:00:00Z cleared o\\u001bne: all keys were reset, the current keys follow",
                         "2026-11-21T12:00:00Z set o\\u001bne a version 3 = x\\u000ay",
                         "2026-11-21T12:00:00Z delete o\\u001bne b version 4");
-        ServerSentEvents.Event members =
-                new ServerSentEvents.Event("members", "7-4", "{\"joined\":[" + node + "],\"alive\":[" + node + "]}");
+        ServerSentEventParser.Event members = new ServerSentEventParser.Event(
+                "members", "7-4", "{\"joined\":[" + node + "],\"alive\":[" + node + "]}");
         assertThat(lines.of(members, false))
                 .containsExactly(
                         "2026-11-21T12:00:00Z joined o\\u001bne generation 18446744073709551615 at 10.0.0.1:7",
@@ -46,9 +46,9 @@ final class EventLinesTest {
 
     @Test
     void printsEventThatIsNotJson() {
-        assertThat(lines.of(new ServerSentEvents.Event("new", "1", "{"), false))
+        assertThat(lines.of(new ServerSentEventParser.Event("new", "1", "{"), false))
                 .isEqualTo(List.of("2026-11-21T12:00:00Z new {"));
-        assertThat(lines.of(new ServerSentEvents.Event("new", "1", "{"), true))
+        assertThat(lines.of(new ServerSentEventParser.Event("new", "1", "{"), true))
                 .isEqualTo(List.of("{\"event\":\"new\",\"id\":\"1\",\"data\":\"{\"}"));
     }
 }

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * calls the JDK's internal method by reflection. The manifest of the program's jar opens that package. If the method is
  * unavailable, the next write detects the closed reader.
  */
-final class OutputReader {
+final class ClosedPipeDetector {
     private static final @Nullable Method POLL = poll();
     private static final long NO_TIMEOUT = -1;
 
-    private OutputReader() {}
+    private ClosedPipeDetector() {}
 
     /** Blocks until the reader has closed. Returns false immediately if polling is not supported. */
     static boolean awaitReaderClosed() {

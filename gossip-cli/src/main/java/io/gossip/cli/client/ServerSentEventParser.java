@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * <p><b>Source:</b> HTML standard, §9.2.6, <i>Interpreting an event stream</i>.
  */
-public final class ServerSentEvents {
+public final class ServerSentEventParser {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private String lastId;
@@ -23,7 +23,7 @@ public final class ServerSentEvents {
     private boolean started;
 
     /** Creates a parser for a stream that resumes after the given event id, which is empty for a new stream. */
-    public ServerSentEvents(String lastId) {
+    public ServerSentEventParser(String lastId) {
         this.lastId = lastId;
         this.id = lastId;
     }

@@ -3,7 +3,7 @@ package io.gossip.cli.doctor;
 
 import io.gossip.cli.client.AnnouncedSecrets;
 import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.RunException;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.doctor.Evidence.NodeReport;
 import io.gossip.cli.doctor.Evidence.Udp;
 import io.gossip.core.identity.GossipAddress;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param given the secrets from the doctor's {@code --secret-file}
  * @param timeout how long to wait for the response to a datagram
  */
-record SecretDiagnosis(NodeReport node, AnnouncedSecrets own, List<SharedSecret> given, Duration timeout) {
+record SecretMismatchDetector(NodeReport node, AnnouncedSecrets own, List<SharedSecret> given, Duration timeout) {
     /**
      * Compares the secrets that the other member reports over HTTP. If it does not respond, sends it datagrams that are encrypted
      * differently from the node's. Blocks.
@@ -32,11 +32,11 @@ record SecretDiagnosis(NodeReport node, AnnouncedSecrets own, List<SharedSecret>
      */
     Optional<String> mismatch(GossipAddress address, NodeClient http, boolean wasSilent) {
         try {
-            NodeReport other = new NodeAnswers(http).node();
+            NodeReport other = new NodeReportReader(http).node();
             if (other.self().gossipAddress().equals(address)) {
                 return compare(AnnouncedSecrets.of(http), other.clusterId());
             }
-        } catch (RunException noHttp) {
+        } catch (CommandException noHttp) {
             // HTTP may have another port, or require a token.
         }
         return wasSilent ? probe(address) : Optional.empty();

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Determines which secret rotation steps disconnect no member, based on the secrets that live members announce. */
-final class SecretSteps {
+final class SecretRotationPlanner {
     private static final String SEND = "send";
     private static final String REFUSE = "refuse";
     private static final int MAX_NAMES = 3;
 
-    private SecretSteps() {}
+    private SecretRotationPlanner() {}
 
     /**
      * The secrets of one member.

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /** Small datagrams whose compressed streams expand to just below a power-of-two limit. */
-final class Bombs {
+final class DecompressionBombs {
     private static final int MAX_DATAGRAM_BYTES = 65_507;
     private static final int MAX_BLOCK_BYTES = 65_535;
     private static final int MIB = 1 << 20;
 
-    private Bombs() {}
+    private DecompressionBombs() {}
 
     /** {@return bombs of each kind for limits of 1 to 16 MiB, truncated to fit in a datagram} */
     static List<byte[]> all(String clusterId) {
@@ -27,11 +27,12 @@ final class Bombs {
         for (int limit = MIB; limit <= 16 * MIB; limit *= 2) {
             byte[] sameEntry = stream(limit, MAX_DATAGRAM_BYTES - 100, new byte[0], i -> digestEntry(1));
             bombs.add(datagram(1, 0, sameEntry, cluster));
-            bombs.add(datagram(0, 2, stream(limit, MAX_DATAGRAM_BYTES - 4, node(1), Bombs::longValue)));
-            bombs.add(datagram(0, 2, stream(limit, MAX_DATAGRAM_BYTES - 4, node(1), Bombs::tinyValue)));
-            bombs.add(datagram(0, 2, stream(limit, MAX_DATAGRAM_BYTES - 4, new byte[0], Bombs::node)));
+            bombs.add(datagram(0, 2, stream(limit, MAX_DATAGRAM_BYTES - 4, node(1), DecompressionBombs::longValue)));
+            bombs.add(datagram(0, 2, stream(limit, MAX_DATAGRAM_BYTES - 4, node(1), DecompressionBombs::tinyValue)));
+            bombs.add(datagram(0, 2, stream(limit, MAX_DATAGRAM_BYTES - 4, new byte[0], DecompressionBombs::node)));
             byte[] half = stream(limit, MAX_DATAGRAM_BYTES / 2 - 4, new byte[0], i -> digestEntry(1));
-            bombs.add(datagram(1, 1, half, stream(limit, MAX_DATAGRAM_BYTES / 2, node(1), Bombs::longValue)));
+            bombs.add(datagram(
+                    1, 1, half, stream(limit, MAX_DATAGRAM_BYTES / 2, node(1), DecompressionBombs::longValue)));
         }
         return bombs;
     }

@@ -17,10 +17,10 @@ import java.util.concurrent.TimeUnit;
  * @param certificate the PEM file of the certificate
  * @param key the PEM file of the private key
  */
-public record Pem(Path certificate, Path key) {
+public record SelfSignedPem(Path certificate, Path key) {
     private static final String PASSWORD = "changeit";
 
-    public static Pem selfSigned(Path directory, String name)
+    public static SelfSignedPem selfSigned(Path directory, String name)
             throws IOException, InterruptedException, GeneralSecurityException {
         Path file = directory.resolve(name + ".p12");
         String keytool =
@@ -32,7 +32,7 @@ public record Pem(Path certificate, Path key) {
                 .start();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
         KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
-        return new Pem(
+        return new SelfSignedPem(
                 pem("CERTIFICATE", store.getCertificate("a").getEncoded(), directory.resolve(name + "-cert.pem")),
                 pem(
                         "PRIVATE KEY",

@@ -8,11 +8,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /** A streaming command that runs on a background thread until it is closed. */
-final class Following implements AutoCloseable {
+final class BackgroundCommand implements AutoCloseable {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final Thread thread;
 
-    Following(String... arguments) {
+    BackgroundCommand(String... arguments) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         Streams streams = new Streams(InputStream.nullInputStream(), out, out);
         thread = new Thread(() -> CommandTree.create(streams).execute(arguments), "following");

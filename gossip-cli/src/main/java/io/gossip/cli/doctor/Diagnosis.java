@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /** Runs the checks on the evidence and collects their findings. Missing evidence does not cause a finding. */
-public final class Examination {
-    private static final List<BiConsumer<Evidence, Examination>> CHECKS = List.of(
+public final class Diagnosis {
+    private static final List<BiConsumer<Evidence, Diagnosis>> CHECKS = List.of(
             NodeChecks::health,
             NodeChecks::addressKind,
             NodeChecks::ownAddress,
@@ -25,11 +25,11 @@ public final class Examination {
 
     private final List<Finding> findings = new ArrayList<>();
 
-    private Examination() {}
+    private Diagnosis() {}
 
     /** {@return the findings, in the order of the checks} */
     public static List<Finding> of(Evidence evidence) {
-        Examination diagnosis = new Examination();
+        Diagnosis diagnosis = new Diagnosis();
         CHECKS.forEach(check -> check.accept(evidence, diagnosis));
         return diagnosis.findings;
     }

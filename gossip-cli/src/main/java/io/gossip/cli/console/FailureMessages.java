@@ -7,10 +7,10 @@ import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /** Formats failures as one-line messages. */
-public final class Failures {
+public final class FailureMessages {
     private static final int MAX_LINE = 2_000;
 
-    private Failures() {}
+    private FailureMessages() {}
 
     /** {@return the reason for a failure: its message, or the exception's type if it has no message} */
     public static String reason(Throwable failure) {
