@@ -150,7 +150,7 @@ final class DoctorIT {
 
     @Test
     void findsASeedNodeOfAnotherCluster() {
-        LocalNode foreign = node("stranger");
+        LocalNode foreign = node("foreign");
         foreign.node.setClusterId("elsewhere");
         foreign.start();
         LocalNode one = node("one").seedNodes(foreign.gossipAddress()).start();
@@ -167,7 +167,7 @@ final class DoctorIT {
 
     @Test
     void findsIsolatedMemberWithWrongClusterId() {
-        LocalNode foreign = node("stranger");
+        LocalNode foreign = node("foreign");
         foreign.node.setClusterId("elsewhere");
         foreign.start();
         LocalNode one = node("one").seedNodes(foreign.gossipAddress()).start();

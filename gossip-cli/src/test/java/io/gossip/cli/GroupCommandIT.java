@@ -127,7 +127,7 @@ final class GroupCommandIT {
         add(two, 20);
 
         await(one.gossip(two.listenAddress()));
-        await("it says so", () -> group("status").err().contains("two groups"));
+        await("the split is reported", () -> group("status").err().contains("two groups"));
         await("the other too", () -> await(two.group().orElseThrow().status()).isSplit());
         assertThatThrownBy(() -> add(one, 1)).hasMessageContaining("gossip group restart");
         await(

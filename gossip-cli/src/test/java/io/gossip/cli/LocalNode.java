@@ -120,7 +120,7 @@ public final class LocalNode {
     /** Waits until a peer has rejected this member's cluster id. */
     void awaitBadCluster() {
         GossipService service = GossipService.create(vertx, web.getAddressPrefix());
-        await("a refusal", () -> await(service.status()).stats().badClusters() > 0);
+        await("a BadCluster response", () -> await(service.status()).stats().badClusters() > 0);
     }
 
     /** Waits until this node lists another as live. */

@@ -45,7 +45,7 @@ final class SignedStateIT {
                 "the signed key is accepted",
                 () -> reader.run("keys", "one").out().contains("green"));
         LocalNode.await(
-                "the doctor says why",
+                "the doctor reports the reason",
                 () -> reader.run("doctor")
                         .out()
                         .contains(

@@ -96,7 +96,7 @@ final class NodeConfigurationTest {
                 tls-cert: a               | FILE:1: tls-cert: cannot read DIR/a: no such file (and 1 more
                 advertise-addr: 0.0.0.0:1 | FILE:1: advertise-addr: other members cannot reach the wildcard
                 read-token-file: no-such  | FILE:1: read-token-file: cannot read DIR/no-such: no such file
-                log: loud                 | FILE:1: log: 'loud' is neither
+                log: loud                 | FILE:1: log: 'loud' is not a log setting
                 node-id: ""               | FILE:1: node-id: must
                 fanout: 99999999999       | FILE:1: fanout: must be between 1 and 64, was 99999999999
                 fanout: -99999999999      | FILE:1: fanout: must be between 1 and 64, was -99999999999
