@@ -145,8 +145,8 @@ final class GroupCommandIT {
     @Test
     void reportsMemberWithoutConsistentData() {
         url = new LocalNode(vertx, "plain").start().url();
-        assertThat(group("status").err()).contains("does not take part");
-        assertThat(group("restart --node plain").err()).contains("takes no part");
+        assertThat(group("status").err()).contains("does not use consistent data");
+        assertThat(group("restart --node plain").err()).contains("does not use consistent data");
         assertThat(CommandResult.of("group").status()).isEqualTo(2);
     }
 }

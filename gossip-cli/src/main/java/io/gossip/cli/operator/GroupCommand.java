@@ -46,8 +46,8 @@ public final class GroupCommand {
             JsonNode group = response.json();
             if (!group.path("takes_part").asBoolean()) {
                 throw new CommandException("the member at " + node.url()
-                        + " does not take part in consistent data. Point --url at a member that has"
-                        + " expected-members set");
+                        + " does not use consistent data. Point --url at a member that has"
+                        + " expectedMembers set");
             }
             StringJoiner voters = new StringJoiner(", ").setEmptyValue("none");
             group.path("voters").forEach(voter -> voters.add(text(voter)));
