@@ -35,6 +35,7 @@ final class EventReplayChecker {
 
     private final ViolationLog log;
     private final Waivers waivers;
+    private final WaiverTracker waiverTracker;
     private final WriteHistories histories;
     private final NodeIdentity self;
     private final Map<NodeIdentity, Copy> copies = new HashMap<>();
@@ -42,8 +43,14 @@ final class EventReplayChecker {
     private final Map<NodeIdentity, Long> removedAt = new HashMap<>();
     private final Map<NodeIdentity, Relisting> relisted = new HashMap<>();
 
-    EventReplayChecker(ViolationLog log, Waivers waivers, WriteHistories histories, ClusterSnapshot start) {
+    EventReplayChecker(
+            ViolationLog log,
+            Waivers waivers,
+            WaiverTracker waiverTracker,
+            WriteHistories histories,
+            ClusterSnapshot start) {
         this.waivers = waivers;
+        this.waiverTracker = waiverTracker;
         this.log = log;
         this.histories = histories;
         this.self = start.self();
@@ -56,6 +63,10 @@ final class EventReplayChecker {
         }
     }
 
+    boolean hasRemoved(NodeIdentity member) {
+        return removedAt.containsKey(member);
+    }
+
     void apply(ClusterEvent event) {
         NodeIdentity identity = event.identity();
         if (event instanceof ClusterEvent.MemberJoined) {
@@ -63,11 +74,11 @@ final class EventReplayChecker {
                 log.report(LawBook.SNAPSHOT_PLUS_EVENTS, self + " lists " + identity + " twice");
             }
             Long removed = removedAt.remove(identity);
+            boolean isWaived = removed != null && waiverTracker.relisted(self, identity);
             // A running member may be listed again, even if it stops before the next sample. An identity that never ran
             // was forged, and so was the heartbeat with which it was removed.
             if (removed != null && histories.of(identity) != null && !histories.isRunning(identity)) {
-                relisted.put(
-                        identity, new Relisting(removed, waivers.covers(LawBook.NO_RESURRECTION_OF_MEMBERS, identity)));
+                relisted.put(identity, new Relisting(removed, isWaived));
             }
         } else if (event instanceof ClusterEvent.MemberAlive) {
             state(identity, MemberState.LIVE);

@@ -204,7 +204,7 @@ public final class LawBook {
         histories.started(own);
         waiverTracker.started(own.identity());
         if (watched[number]) {
-            replays[number] = new EventReplayChecker(log, waivers, histories, snapshot);
+            replays[number] = new EventReplayChecker(log, waivers, waiverTracker, histories, snapshot);
             receipts.watch(own.identity());
         }
     }
@@ -212,7 +212,7 @@ public final class LawBook {
     /** Reports that a member has stopped. */
     public void stopped(NodeIdentity self) {
         histories.stopped(self);
-        waiverTracker.stepEnded(); // an engine that throws stops in the middle of a step
+        waiverTracker.stopped(self);
     }
 
     /** Checks a datagram that a member sends. */
@@ -282,14 +282,20 @@ public final class LawBook {
      * Reports the true origin of the datagram that a member processes in its next step. The origin decides which scoped waivers
      * the step opens.
      *
-     * @param receiver the member that processes the datagram
+     * @param number the number of the member that processes the datagram
+     * @param receiver its identity
      * @param source the source address of the datagram
      * @param sender the member that sent it, or null if an attacker did
      */
-    public void receiving(NodeIdentity receiver, GossipAddress source, @Nullable NodeIdentity sender) {
+    public void receiving(int number, NodeIdentity receiver, GossipAddress source, @Nullable NodeIdentity sender) {
         waiverTracker.receiving(source, sender);
         if (sender == null) {
             receipts.forged(receiver, source);
+            return;
+        }
+        EventReplayChecker replay = replays[number];
+        if (replay != null && replay.hasRemoved(sender)) {
+            waiverTracker.receivingFromRemoved(receiver, sender);
         }
     }
 

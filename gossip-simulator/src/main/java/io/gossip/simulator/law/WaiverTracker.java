@@ -6,8 +6,10 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeSnapshot;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,10 @@ import org.jspecify.annotations.Nullable;
  *       replicate it. The invariants about keys are waived for the owner of that copy.
  *   <li><b>A generation is reused.</b> Copies of the earlier run cannot be distinguished from copies of the new one, so
  *       {@code agreement-on-keys} is waived for that identity.
- *   <li><b>A datagram outlives its sender.</b> It cannot be distinguished from that of a running member, so
- *       {@code no-resurrection-of-members} is waived for the sender during the step that processes the datagram.
+ *   <li><b>A datagram arrives after its receiver has removed the sender.</b> It cannot be distinguished from that of a running
+ *       member. The receiver can take its old heartbeat as proof that the newer one was forged. It then lists the sender again
+ *       when a peer relays a higher value, which can be much later. {@code no-resurrection-of-members} is therefore waived for
+ *       this pair until the receiver lists the sender again or stops.
  * </ul>
  *
  * <p>The first two waivers end when all copies are intact and every datagram that could carry a wrong copy has been processed.
@@ -31,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * {@link ReceiptChecker} tracks forged receipts itself.
  */
 final class WaiverTracker {
+    private record LateDatagram(NodeIdentity receiver, NodeIdentity sender) {}
+
     private static final long NEVER = Long.MAX_VALUE;
     private static final List<String> KEY_INVARIANTS = List.of(
             LawBook.OWN_STATE, LawBook.NOTHING_OVERLOOKED, LawBook.NO_RESURRECTION_OF_KEYS, LawBook.AGREEMENT_ON_KEYS);
@@ -41,12 +47,12 @@ final class WaiverTracker {
     /** The identities whose copies may be wrong, each with the time at which its waivers end if the copies stay intact. */
     private final Map<NodeIdentity, Long> closeAtNanos = new HashMap<>();
 
+    private final Set<LateDatagram> lateDatagrams = new HashSet<>();
+
     private long nowNanos;
     private boolean hasSeenForgery;
     /** The source address of the datagram that is being processed, if an attacker sent it. */
     private @Nullable GossipAddress forgedSource;
-    /** The sender of the datagram that is being processed, if it has stopped since. */
-    private @Nullable NodeIdentity stoppedSender;
 
     WaiverTracker(Waivers waivers, WriteHistories histories, CopyChecker copies) {
         this.waivers = waivers;
@@ -70,17 +76,35 @@ final class WaiverTracker {
         if (sender == null) {
             forgedSource = source;
             hasSeenForgery = true;
-        } else if (waivers.permits(LawBook.NO_RESURRECTION_OF_MEMBERS) && !histories.isRunning(sender)) {
-            stoppedSender = sender;
+        }
+    }
+
+    void receivingFromRemoved(NodeIdentity receiver, NodeIdentity sender) {
+        if (waivers.permits(LawBook.NO_RESURRECTION_OF_MEMBERS)) {
+            lateDatagrams.add(new LateDatagram(receiver, sender));
             waivers.open(LawBook.NO_RESURRECTION_OF_MEMBERS, sender);
         }
     }
 
-    void stepEnded() {
-        if (stoppedSender != null) {
-            waivers.close(LawBook.NO_RESURRECTION_OF_MEMBERS, stoppedSender);
+    /** Ends the waiver of a member that an observer lists again, and returns whether this listing is waived. */
+    boolean relisted(NodeIdentity observer, NodeIdentity member) {
+        boolean hadLateDatagram = lateDatagrams.remove(new LateDatagram(observer, member));
+        if (lateDatagrams.stream().noneMatch(late -> late.sender().equals(member))) {
+            waivers.close(LawBook.NO_RESURRECTION_OF_MEMBERS, member);
         }
-        stoppedSender = null;
+        return hadLateDatagram || waivers.covers(LawBook.NO_RESURRECTION_OF_MEMBERS, null);
+    }
+
+    void stopped(NodeIdentity member) {
+        stepEnded(); // an engine that throws stops in the middle of a step
+        for (LateDatagram late : List.copyOf(lateDatagrams)) {
+            if (late.receiver().equals(member)) {
+                relisted(member, late.sender());
+            }
+        }
+    }
+
+    void stepEnded() {
         forgedSource = null;
     }
 

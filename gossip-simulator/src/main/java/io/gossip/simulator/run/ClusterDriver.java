@@ -244,7 +244,7 @@ final class ClusterDriver {
 
     private void receive(SimulatedMember member, SimulatedDatagram datagram) {
         invariants.heard(member.number, datagram.source());
-        invariants.receiving(member.identity(), datagram.source(), datagram.sender());
+        invariants.receiving(member.number, member.identity(), datagram.source(), datagram.sender());
         handle(member, new Input.Received(datagram.bytes(), datagram.source()));
     }
 

@@ -280,7 +280,7 @@ public final class ScenarioBuilder {
 
     /**
      * Waives an invariant only for the members that a known limit of the protocol affects, and only while it does. The known
-     * limits are forged datagrams, reused generations and datagrams that arrive after their sender has stopped.
+     * limits are forged datagrams, reused generations and datagrams that arrive after their sender was removed.
      *
      * @param invariant the name of the invariant
      * @throws ScenarioException if no known limit can violate that invariant

@@ -91,7 +91,7 @@ final class CheckerFixture {
 
     /** Lets the observer process one datagram, which is forged if {@code sender} is null. */
     void receive(GossipAddress source, @Nullable NodeIdentity sender, ClusterEvent... events) {
-        invariants.receiving(OBSERVER, source, sender);
+        invariants.receiving(1, OBSERVER, source, sender);
         observe(events);
         invariants.stepped(1, CONFIG, 0, List.of());
     }

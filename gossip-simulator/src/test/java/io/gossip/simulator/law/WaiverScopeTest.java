@@ -146,6 +146,25 @@ class WaiverScopeTest {
                 .containsExactly(LawBook.NO_RESURRECTION_OF_MEMBERS, LawBook.NO_RESURRECTION_OF_MEMBERS);
     }
 
+    @Test
+    void coversADelayedRelistingAfterALateDatagramOnce() {
+        fixture.sample(state(OWNER, 0), state(BYSTANDER, 0));
+        invariants.stopped(OWNER);
+        fixture.observe(new ClusterEvent.MemberRemoved(OWNER));
+        fixture.receive(OWNER.gossipAddress(), OWNER);
+        fixture.receive(
+                BYSTANDER.gossipAddress(),
+                BYSTANDER,
+                new ClusterEvent.MemberJoined(OWNER),
+                new ClusterEvent.MemberAlive(OWNER));
+        fixture.sample(state(OWNER, 0), state(BYSTANDER, 0));
+
+        assertThat(fixture.violated()).isEmpty();
+        assertThat(invariants.excusedCount()).isEqualTo(1);
+        assertThat(invariants.isWaived(LawBook.NO_RESURRECTION_OF_MEMBERS, OWNER))
+                .isFalse();
+    }
+
     private void relistOwnerOnADatagramFrom(NodeIdentity sender) {
         fixture.observe(new ClusterEvent.MemberRemoved(OWNER));
         fixture.receive(
