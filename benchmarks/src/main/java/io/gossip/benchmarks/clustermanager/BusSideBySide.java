@@ -143,7 +143,10 @@ public final class BusSideBySide {
     /** Reports the compressed size of the classes that each side adds to Vert.x. */
     private void sizes() throws IOException {
         String row = "classes in addition to Vert.x, compressed";
-        put(row, ManagerUnderTest.GOSSIP, size(name -> name.matches("io/gossip/(core|transport|cluster)/.*|.*zstd.*")));
+        put(
+                row,
+                ManagerUnderTest.GOSSIP,
+                size(name -> name.matches("io/gossip/(core|config|common|transport|cluster)/.*|.*zstd.*")));
         put(row, ManagerUnderTest.HAZELCAST, size(name -> name.contains("hazelcast") && !name.startsWith("io/gossip")));
     }
 

@@ -67,8 +67,9 @@ public final class DataSideBySide {
         table.put(
                 row,
                 ManagerUnderTest.GOSSIP,
-                BusSideBySide.size(name -> name.matches(
-                        "(io/gossip/(core|transport|cluster|consistent)|io/microraft|org/slf4j)/.*|.*zstd.*")));
+                BusSideBySide.size(
+                        name -> name.matches(
+                                "(io/gossip/(core|config|common|transport|cluster|consistent)|io/microraft|org/slf4j)/.*|.*zstd.*")));
         table.put(row, ManagerUnderTest.HAZELCAST, BusSideBySide.size(name -> name.contains("hazelcast")));
         table.print();
     }

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.report;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A file in {@code benchmarks/results}: header lines of the form {@code name: value}, an empty line, and the benchmark's
+ * output. The lines of the output that start with {@code |} form a Markdown table.
+ */
+record RecordedResult(String name, Map<String, String> header, List<String> table) {
+    private static final String UNKNOWN = "not recorded";
+
+    static RecordedResult parse(String name, String text) {
+        Map<String, String> header = new HashMap<>();
+        for (String line : text.lines().takeWhile(line -> !line.isEmpty()).toList()) {
+            String[] field = line.split(": ", 2);
+            if (field.length < 2) {
+                throw new IllegalArgumentException("Result " + name + " has a header line without a colon: " + line);
+            }
+            header.put(field[0], field[1]);
+        }
+        List<String> table = text.lines().filter(line -> line.startsWith("|")).toList();
+        if (table.size() < 3) {
+            throw new IllegalArgumentException("Result " + name + " has no table rows. Record it again.");
+        }
+        return new RecordedResult(name, header, table);
+    }
+
+    /** Returns the command, the table and the conditions of the measurement. */
+    String toMarkdown() {
+        String details = Stream.of("load average", "commit")
+                .filter(field -> !field(field).equals(UNKNOWN))
+                .map(field -> "; " + field + " " + field(field))
+                .collect(Collectors.joining());
+        String note = header.containsKey("note") ? " " + field("note") : "";
+        return "```sh\n" + field("command") + "\n```\n\n" + String.join("\n", table) + "\n\n*" + field("date") + "; "
+                + field("machine") + details + "." + note + "*\n";
+    }
+
+    /** Returns the cell in the row with this label and in the first column whose title starts with this prefix. */
+    String cell(String row, String columnPrefix) {
+        List<String> titles = cells(table.get(0));
+        int column = IntStream.range(1, titles.size())
+                .filter(i -> titles.get(i).startsWith(columnPrefix))
+                .findFirst()
+                .orElseThrow(() -> missing("column", columnPrefix));
+        return table.stream()
+                .map(RecordedResult::cells)
+                .filter(cells -> cells.get(0).equals(row))
+                .findFirst()
+                .orElseThrow(() -> missing("row", row))
+                .get(column);
+    }
+
+    private String field(String field) {
+        String value = header.get(field);
+        if (value == null) {
+            throw missing("header field", field);
+        }
+        return value;
+    }
+
+    private IllegalArgumentException missing(String kind, String label) {
+        return new IllegalArgumentException("Result " + name + " has no " + kind + " '" + label + "'");
+    }
+
+    private static List<String> cells(String line) {
+        return Arrays.stream(line.substring(1).split("\\|", -1))
+                .map(String::strip)
+                .toList();
+    }
+}
