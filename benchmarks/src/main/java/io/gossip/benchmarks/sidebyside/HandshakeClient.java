@@ -88,6 +88,7 @@ public final class HandshakeClient {
     private void fetchDigest() throws IOException {
         send(false);
         receive();
+        beats = 0; // The server's own heartbeat rises by one per SYN, and the client must not get ahead of it.
         int count = Short.toUnsignedInt(reply.position(HEADER_BYTES).getShort());
         for (int i = 0; i < count; i++) {
             byte[] identity =
@@ -113,8 +114,8 @@ public final class HandshakeClient {
             }
             receive();
             if (isV2 && (reply.get(HEADER_BYTES) != BUCKETS || reply.get(HEADER_BYTES + 1) != 0)) {
-                throw new IllegalStateException(
-                        side + " could not read the buckets, so this is not a steady-state handshake");
+                throw new IllegalStateException(side + " could not read the buckets after " + beats
+                        + " SYNs, so this is not a steady-state handshake");
             }
         }
         return (cpuNanos() - cpuBefore) / 1e3 / sent;
