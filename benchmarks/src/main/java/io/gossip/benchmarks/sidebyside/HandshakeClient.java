@@ -34,7 +34,7 @@ public final class HandshakeClient {
     private static final int ORDER_BITS = 30;
     private static final int MAX_IN_FLIGHT = 16;
     private static final int SERVER_BUFFER_BYTES = 131_072;
-    private static final int WARM_UP_TURNS = 6;
+    private static final int WARM_UP_TURNS = 10;
     private static final byte[] CLUSTER_ID = BenchNodes.CLUSTER_ID.getBytes(StandardCharsets.UTF_8);
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
