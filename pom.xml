@@ -116,10 +116,17 @@
     <surefire.version>3.6.1</surefire.version>
 
     <!--
-      How often a failed test is run again. Modules whose tests use real time, sockets and processes set it to 1, so that a
-      busy machine does not cost a whole run: `.ci/run` names what needed it. Elsewhere what fails once is a bug.
+      How often a failed integration test is run again. Modules whose tests use real time, sockets and processes set it to 1, so
+      that a busy machine does not cost a whole run; `.ci/run` lists these tests. Unit tests are never run again.
     -->
     <gossip.reruns>0</gossip.reruns>
+
+    <!-- `mvn verify` skips tests with these tags; the second one is a JUnit 4 category. See the profiles "slow" and "all-tests". -->
+    <gossip.slowTags>slow,io.gossip.cluster.SlowSuite</gossip.slowTags>
+    <gossip.skippedTags>${gossip.slowTags}</gossip.skippedTags>
+
+    <!-- Javadoc is built by the profiles "release" and "javadoc". -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
 
     <!--
       JVM options for integration tests. They mostly wait, so the optimizing compiler costs more CPU time than it saves.
@@ -502,7 +509,7 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <rerunFailingTestsCount>${gossip.reruns}</rerunFailingTestsCount>
+            <excludedGroups>${gossip.skippedTags}</excludedGroups>
             <excludes>
               <exclude>**/*Benchmark*</exclude>
               <exclude>**/*$*</exclude> <!-- nested classes run as part of the class around them -->
@@ -518,6 +525,7 @@
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <rerunFailingTestsCount>${gossip.reruns}</rerunFailingTestsCount>
+            <excludedGroups>${gossip.skippedTags}</excludedGroups>
             <excludes>
               <exclude>**/*Benchmark*</exclude>
               <exclude>**/*$*</exclude>
@@ -558,7 +566,6 @@
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
-            <!-- For the modules of gossip only. -->
             <excludePackageNames>*.internal.*</excludePackageNames>
             <!-- No links to other sites: the build must not depend on their being up. -->
             <detectJavaApiLink>false</detectJavaApiLink>
@@ -778,7 +785,7 @@
   <profiles>
     <!--
       For the inner loop only: `mvn -Pquick -pl gossip-core test` compiles and tests without Spotless, Enforcer, Error
-      Prone, NullAway, forbidden-apis and Javadoc. javac's own warnings still fail. Run the plain `mvn verify` before
+      Prone, NullAway and forbidden-apis. javac's own warnings still fail. Run the plain `mvn verify` before
       every commit.
     -->
     <profile>
@@ -787,9 +794,67 @@
         <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
         <forbiddenapis.skip>true</forbiddenapis.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
         <compiler.errorprone>-XDerrorProneIsOff</compiler.errorprone> <!-- javac ignores names it does not know here -->
       </properties>
+    </profile>
+
+    <!-- `mvn -Pslow verify` runs only the tests that `mvn verify` skips. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <gossip.skippedTags>none</gossip.skippedTags>
+        <groups>${gossip.slowTags}</groups>
+      </properties>
+    </profile>
+
+    <!-- `mvn -Pall-tests verify` runs both. A test that is selected with -Dtest runs whatever its tags. -->
+    <profile>
+      <id>all-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <gossip.skippedTags>none</gossip.skippedTags>
+      </properties>
+    </profile>
+
+    <!-- The same for -Dit.test. -->
+    <profile>
+      <id>selected-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <gossip.skippedTags>none</gossip.skippedTags>
+      </properties>
+    </profile>
+
+    <!-- `mvn -Pquick,javadoc -DskipTests package javadoc:aggregate` writes the Javadoc of the whole API to target/reports/apidocs. -->
+    <profile>
+      <id>javadoc</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-javadoc-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-cli</id>
+                  <configuration>
+                    <skip>false</skip>
+                    <skippedModules>gossip-bom,gossip-test-kit,gossip-cli,gossip-distribution,gossip-examples,gossip-benchmarks,gossip-interop,gossip-browser-tests</skippedModules>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
 
     <!-- The oldest Vert.x that an application may bring. `.ci/run` tries what was built against the newest one with it. -->
@@ -800,9 +865,12 @@
       </properties>
     </profile>
 
-    <!-- `mvn -Prelease verify` also packs the sources. CONTRIBUTING.md tells the rest. -->
+    <!-- `mvn -Prelease verify` also packs the sources and the Javadoc. CONTRIBUTING.md describes a release. -->
     <profile>
       <id>release</id>
+      <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -849,7 +917,7 @@
                   <rules>
                     <requireFilesExist>
                       <files>
-                        <file>${gossip.baseline}/repository/io/gossip/gossip-parent/${gossip.baseline.version}</file>
+                        <file>${gossip.baseline}/api-${gossip.baseline.version}</file>
                       </files>
                       <message>Nothing to compare with: run .ci/baseline first.</message>
                     </requireFilesExist>
@@ -865,7 +933,7 @@
               <!-- By path: a dependency would end up in the common local repository. -->
               <oldVersion>
                 <file>
-                  <path>${gossip.baseline}/repository/io/gossip/${project.artifactId}/${gossip.baseline.version}/${project.artifactId}-${gossip.baseline.version}.jar</path>
+                  <path>${gossip.baseline}/api-${gossip.baseline.version}/${project.artifactId}.jar</path>
                 </file>
               </oldVersion>
             </configuration>
@@ -878,55 +946,8 @@
                 </goals>
                 <configuration>
                   <parameter>
-                    <!-- The packages that any release documents as internal. -->
                     <excludes>
                       <exclude>io.gossip.*.internal</exclude>
-                      <exclude>io.gossip.consistent.group</exclude>
-                      <exclude>io.gossip.consistent.message</exclude>
-                      <exclude>io.gossip.consistent.state</exclude>
-                      <exclude>io.gossip.core.bytes</exclude>
-                      <exclude>io.gossip.core.compact</exclude>
-                      <exclude>io.gossip.core.life</exclude>
-                      <exclude>io.gossip.core.member</exclude>
-                      <exclude>io.gossip.core.outgoing</exclude>
-                      <exclude>io.gossip.core.report</exclude>
-                      <exclude>io.gossip.core.signed</exclude>
-                      <exclude>io.gossip.core.trust</exclude>
-                      <exclude>io.gossip.eventbus.json</exclude>
-                      <exclude>io.gossip.eventbus.local</exclude>
-                      <exclude>io.gossip.eventbus.member</exclude>
-                      <exclude>io.gossip.eventbus.service</exclude>
-                      <exclude>io.gossip.eventbus.table</exclude>
-                      <exclude>io.gossip.eventbus.view</exclude>
-                      <exclude>io.gossip.messaging.connection</exclude>
-                      <exclude>io.gossip.messaging.incoming</exclude>
-                      <exclude>io.gossip.messaging.meter</exclude>
-                      <exclude>io.gossip.messaging.outgoing</exclude>
-                      <exclude>io.gossip.messaging.peers</exclude>
-                      <exclude>io.gossip.transport.bus</exclude>
-                      <exclude>io.gossip.transport.context</exclude>
-                      <exclude>io.gossip.transport.event</exclude>
-                      <exclude>io.gossip.transport.file</exclude>
-                      <exclude>io.gossip.transport.lifeline</exclude>
-                      <exclude>io.gossip.transport.log</exclude>
-                      <exclude>io.gossip.transport.memory</exclude>
-                      <exclude>io.gossip.transport.name</exclude>
-                      <exclude>io.gossip.transport.option</exclude>
-                      <exclude>io.gossip.transport.seal</exclude>
-                      <exclude>io.gossip.transport.tls</exclude>
-                      <exclude>io.gossip.transport.udp</exclude>
-                      <exclude>io.gossip.web.api</exclude>
-                      <exclude>io.gossip.web.cluster</exclude>
-                      <exclude>io.gossip.web.compare</exclude>
-                      <exclude>io.gossip.web.document</exclude>
-                      <exclude>io.gossip.web.kept</exclude>
-                      <exclude>io.gossip.web.openapi</exclude>
-                      <exclude>io.gossip.web.operation</exclude>
-                      <exclude>io.gossip.web.pace</exclude>
-                      <exclude>io.gossip.web.page</exclude>
-                      <exclude>io.gossip.web.request</exclude>
-                      <exclude>io.gossip.web.security</exclude>
-                      <exclude>io.gossip.web.stream</exclude>
                     </excludes>
                   </parameter>
                 </configuration>

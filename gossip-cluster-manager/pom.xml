@@ -149,17 +149,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.gossip.cluster</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
       <plugin>
@@ -201,26 +190,13 @@
     <profile>
       <id>kills</id>
       <properties>
+        <gossip.skippedTags>none</gossip.skippedTags>
         <gossip.killRounds>200</gossip.killRounds>
         <gossip.killSeconds>5</gossip.killSeconds>
         <gossip.startRounds>50</gossip.startRounds>
         <gossip.sessions>1000</gossip.sessions>
         <gossip.leftOut>none</gossip.leftOut>
         <forkCount>1</forkCount> <!-- The suites with fixed ports cannot run side by side. -->
-      </properties>
-    </profile>
-
-    <!-- Release 0.1.0 does not have this module. -->
-    <profile>
-      <id>api-check-0.1.0</id>
-      <activation>
-        <property>
-          <name>gossip.baseline.version</name>
-          <value>0.1.0</value>
-        </property>
-      </activation>
-      <properties>
-        <japicmp.skip>true</japicmp.skip>
       </properties>
     </profile>
   </profiles>

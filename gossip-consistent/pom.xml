@@ -35,6 +35,11 @@
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
     </dependency>
+    <!-- MicroRaft logs through SLF4J. It is an automatic module, so module-info.java has to require SLF4J for it. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-test-kit</artifactId>
@@ -80,17 +85,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.gossip.consistent</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
       <plugin>
@@ -131,23 +125,10 @@
     <profile>
       <id>kills</id>
       <properties>
+        <gossip.skippedTags>none</gossip.skippedTags>
         <gossip.runs>200</gossip.runs>
         <gossip.seconds>600</gossip.seconds>
         <gossip.starts>50</gossip.starts>
-      </properties>
-    </profile>
-
-    <!-- Release 0.1.0 does not have this module. -->
-    <profile>
-      <id>api-check-0.1.0</id>
-      <activation>
-        <property>
-          <name>gossip.baseline.version</name>
-          <value>0.1.0</value>
-        </property>
-      </activation>
-      <properties>
-        <japicmp.skip>true</japicmp.skip>
       </properties>
     </profile>
   </profiles>

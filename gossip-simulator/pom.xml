@@ -43,18 +43,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <excludedGroups>${gossip.excludedTests}</excludedGroups>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.gossip.simulator</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
+          <excludedGroups>${gossip.excludedTests},${gossip.skippedTags}</excludedGroups>
         </configuration>
       </plugin>
       <plugin>
@@ -96,7 +85,6 @@
                   </excludes>
                   <includes>
                     <include>io.gossip:gossip-core</include>
-                    <include>io.gossip:gossip-config</include>
                     <include>org.jspecify:jspecify</include>
                     <include>com.github.luben:zstd-jni</include>
                     <include>io.airlift:aircompressor</include>
@@ -116,6 +104,7 @@
       <id>simulation</id>
       <properties>
         <gossip.excludedTests>none</gossip.excludedTests>
+        <gossip.skippedTags>none</gossip.skippedTags>
       </properties>
     </profile>
   </profiles>

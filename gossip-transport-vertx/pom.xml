@@ -86,17 +86,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.gossip.transport</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
       <plugin>
@@ -131,7 +120,6 @@
   </build>
 
   <profiles>
-    <!-- These types are API although their packages are internal, so the parent's check excludes them. -->
     <profile>
       <id>api-check</id>
       <build>
@@ -139,24 +127,19 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>api-check-single-types</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <parameter>
-                    <includes>
-                      <include>io.gossip.transport.internal.peer.PeerChannel</include>
-                      <include>io.gossip.transport.option.OptionException</include>
-                      <include>io.gossip.transport.tls.ConnectionSecurity</include>
-                    </includes>
-                  </parameter>
-                </configuration>
-              </execution>
-            </executions>
+            <configuration>
+              <parameter>
+                <!-- In 0.2.0, GossipNodeOptions had a package-private superclass, which no application could name. -->
+                <overrideCompatibilityChangeParameters>
+                  <overrideCompatibilityChangeParameter>
+                    <compatibilityChange>SUPERCLASS_REMOVED</compatibilityChange>
+                    <binaryCompatible>true</binaryCompatible>
+                    <sourceCompatible>true</sourceCompatible>
+                    <semanticVersionLevel>PATCH</semanticVersionLevel>
+                  </overrideCompatibilityChangeParameter>
+                </overrideCompatibilityChangeParameters>
+              </parameter>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -17,6 +17,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <forbiddenapis.skip>true</forbiddenapis.skip> <!-- Those rules are for production code. -->
   </properties>
 
   <dependencies>

@@ -17,5 +17,7 @@ module io.gossip.core {
     exports io.gossip.core.wire;
     exports io.gossip.core.signature;
     exports io.gossip.core.engine;
-    exports io.gossip.core.internal.membership to io.gossip.consistent;
+
+    exports io.gossip.core.internal.membership to
+            io.gossip.consistent;
 }

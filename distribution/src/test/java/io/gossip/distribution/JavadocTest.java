@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 class JavadocTest {
     @Test
     void everythingPublicSaysWhatItMeans() throws IOException {
-        Pattern internal = internalPackages();
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         JavacTask task = (JavacTask) compiler.getTask(
                 null,
@@ -37,7 +35,7 @@ class JavadocTest {
                 compiler.getStandardFileManager(null, null, null).getJavaFileObjectsFromPaths(sourcesWithAnApi()));
         Silence silence = new Silence(DocTrees.instance(task));
         for (CompilationUnitTree file : task.parse()) {
-            if (!internal.matcher(String.valueOf(file.getPackageName())).matches()) {
+            if (!String.valueOf(file.getPackageName()).contains(".internal")) {
                 silence.scan(file, null);
             }
         }
@@ -52,22 +50,6 @@ class JavadocTest {
                 (file, about) ->
                         file.toString().matches(".*/gossip-(?!cli)[a-z-]+/src/main/java/.*[a-z]/[A-Z]\\w+\\.java"))) {
             return files.toList();
-        }
-    }
-
-    // What Javadoc leaves out as well, and what the core does not export.
-    private static Pattern internalPackages() throws IOException {
-        try (Stream<Path> modules = Files.list(SourceTree.path("."))) {
-            String poms = Stream.concat(Stream.of(SourceTree.path(".")), modules)
-                    .map(module -> module.resolve("pom.xml"))
-                    .filter(Files::exists)
-                    .map(SourceTree::read)
-                    .reduce("", String::concat);
-            return Pattern.compile(Pattern.compile("<excludePackageNames>(.*)</|<exclude>(io\\.gossip\\.core\\..*)</")
-                    .matcher(poms)
-                    .results()
-                    .map(found -> found.group(1) == null ? found.group(2) : found.group(1))
-                    .reduce("", (all, one) -> all + one.replace(".*", "..+").replaceAll("[:,]", "|") + "|"));
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Objects;
  *
  * <p><b>Threads:</b> the check may run on any thread. It never blocks and sends nothing to other members.
  */
+@SuppressWarnings("exports") // vertx-health-check is optional, so it is not required transitively
 public interface ClusterHealthCheck extends Handler<Promise<Status>> {
     /**
      * Creates a check with details.

@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p><b>Threads:</b> thread-safe.
  */
+@SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public final class ClusterMetrics implements AutoCloseable {
     private final GossipNode node;
     private final ClusterManagerMeters meters;

@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
  * messages are local to that instance. Undeploying the verticle leaves the cluster gracefully, unless the node was
  * {@linkplain #GossipVerticle(GossipOptions, GossipNode) started elsewhere}.
  */
+@SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public class GossipVerticle extends VerticleBase {
     private static final String NOT_RUNNING = "the member is not running: deploy the verticle first";
 

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> all methods may be called from any thread. Futures complete and handlers run on the node's event
  * loop.
  */
+@SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public final class MessageNode {
     private static final Logger LOG = Loggers.of(MessageNode.class);
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> all methods may be called from any thread.
  */
+@SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public final class MessageProxy {
     private static final Logger LOG = Loggers.of(MessageProxy.class);
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> thread-safe.
  */
+@SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public final class GossipServer {
     /**
      * A web option that is derived from the member's options. A change is reported only under the member's name for it.

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * number of clients, the node is queried at most once per gossip interval for the seed nodes and heartbeats in
  * {@code GET /}, and at most ten times per second for its status, which the health checks and vitals use.
  */
+@SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public class GossipWebVerticle extends VerticleBase {
     private static final long SHUTDOWN_SECONDS = 2;
 

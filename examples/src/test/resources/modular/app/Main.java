@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package app;
+
+import io.gossip.cluster.GossipClusterManager;
+import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipVerticle;
+import io.gossip.messaging.MessageNode;
+import io.gossip.messaging.MessagingOptions;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.web.GossipWebOptions;
+import io.gossip.web.GossipWebVerticle;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.net.HttpURLConnection;
+import java.net.URI;
+
+/** Uses each module once, and prints the results. The argument is a secret file. */
+public final class Main {
+    public static void main(String[] args) throws Exception {
+        GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions()
+                .setListenAddress("127.0.0.1:0")
+                .setSecretFile(args[0])
+                .setExpectedMembers(1));
+        Vertx vertx = Vertx.builder().withClusterManager(manager).buildClustered().await();
+        try {
+            System.out.println("module " + GossipClusterManager.class.getModule().getName());
+
+            vertx.eventBus().consumer("echo", message -> message.reply(message.body())).completion().await();
+            System.out.println("reply " + vertx.eventBus().request("echo", "hello").await().body());
+
+            System.out.println("counter " + vertx.sharedData().getCounter("c").await().incrementAndGet().await());
+
+            var map = vertx.sharedData().<String, JsonObject>getAsyncMap("m").await();
+            map.put("k", JsonObject.of("n", 1)).await();
+            System.out.println("map " + map.get("k").await());
+
+            vertx.deployVerticle(new GossipVerticle(new GossipOptions(), manager.node())).await();
+            MessageNode.join(vertx, "gossip", new MessagingOptions()).await();
+            GossipWebVerticle web = new GossipWebVerticle(new GossipWebOptions().setPort(0));
+            vertx.deployVerticle(web).await();
+            for (String path : new String[] {"/members", "/dashboard"}) {
+                URI uri = URI.create("http://127.0.0.1:" + web.actualPort() + path);
+                System.out.println(path + " " + ((HttpURLConnection) uri.toURL().openConnection()).getResponseCode());
+            }
+        } finally {
+            vertx.close().await();
+        }
+    }
+}

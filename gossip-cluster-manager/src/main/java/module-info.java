@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** The Vert.x cluster manager: clustered event bus, membership and shared maps. */
+module io.gossip.cluster {
+    requires transitive io.gossip.transport;
+    requires io.gossip.common;
+    requires io.netty.common;
+    requires static io.gossip.consistent;
+    requires static io.vertx.healthcheck;
+    requires static micrometer.core;
+
+    exports io.gossip.cluster;
+
+    provides io.vertx.core.spi.VertxServiceProvider with
+            io.gossip.cluster.GossipClusterManager;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** The gossip verticle, with cluster views, key-values and service discovery on the event bus. */
+@SuppressWarnings("module") // The targets of qualified exports are compiled after this module.
+module io.gossip.eventbus {
+    requires transitive io.gossip.common;
+    requires transitive io.gossip.transport;
+    requires static micrometer.core;
+
+    exports io.gossip.eventbus;
+    exports io.gossip.eventbus.resolver;
+
+    exports io.gossip.eventbus.internal.inprocess to
+            io.gossip.messaging,
+            io.gossip.web;
+    exports io.gossip.eventbus.internal.json to
+            io.gossip.web;
+    exports io.gossip.eventbus.internal.lifecycle to
+            io.gossip.messaging,
+            io.gossip.web;
+    exports io.gossip.eventbus.internal.snapshot to
+            io.gossip.web;
+}

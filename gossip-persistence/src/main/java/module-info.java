@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** A file-based store that keeps a member's keys and peers across restarts. */
+module io.gossip.persistence {
+    requires transitive io.gossip.transport;
+    requires com.fasterxml.jackson.core;
+
+    exports io.gossip.persistence;
+}

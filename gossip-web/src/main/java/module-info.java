@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** The HTTP API and the dashboard. */
+module io.gossip.web {
+    requires transitive io.gossip.eventbus;
+    requires transitive io.vertx.web;
+    requires com.fasterxml.jackson.core;
+    requires io.gossip.common;
+    requires io.netty.codec;
+    requires io.netty.codec.http;
+    requires io.netty.common;
+    requires jdk.management;
+    requires static micrometer.core;
+    requires static micrometer.registry.prometheus;
+
+    exports io.gossip.web;
+}
