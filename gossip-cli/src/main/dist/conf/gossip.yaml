@@ -6,7 +6,7 @@
 # GOSSIP_SEED, which override this file. Relative paths are resolved against the directory of this file. A running member reloads
 # the file when it changes, and logs the settings that need a restart.
 #
-# "gossip config --table" lists all settings, "gossip config --schema" prints their JSON Schema, and "gossip config --check FILE"
+# "gossip config" lists all settings, "gossip config --schema" prints their JSON Schema, and "gossip config --check FILE"
 # validates this file.
 
 # The address of the HTTP API. Default: 127.0.0.1:10000. Set tokens (see below) before you expose it to a network.

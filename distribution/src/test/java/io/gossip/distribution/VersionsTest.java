@@ -47,7 +47,8 @@ class VersionsTest {
 
     @Test
     void theDependenciesInTheDocsNameThisVersion() {
-        assertThat(List.of("docs/guides/clustered-event-bus.md", "docs/guides/locks-and-consistent-data.md"))
+        assertThat(List.of(
+                        "README.md", "docs/guides/clustered-event-bus.md", "docs/guides/locks-and-consistent-data.md"))
                 .allSatisfy(page -> assertThat(found(
                                 "gossip-[a-z-]+</artifactId>\\s*<version>([^<]+)<",
                                 SourceTree.read(SourceTree.path(page))))

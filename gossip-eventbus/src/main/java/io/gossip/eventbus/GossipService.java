@@ -75,8 +75,8 @@ public interface GossipService {
     }
 
     /**
-     * Returns the problems of this member's cluster manager and the size of its maps. This method is for the modules of
-     * gossip, and the type of its result is not API. Applications use {@code ClusterHealthCheck}, the meters or HTTP.
+     * Returns the problems of this member's cluster manager and the size of its maps. The health check, the meters and
+     * the HTTP API report the same values.
      *
      * @return the status, or empty if the node does not belong to a cluster manager
      */

@@ -136,7 +136,8 @@ public final class NodeOptionTable {
                     NETWORK, "listenAddress", new AddressType(HostPort::parse))
             .key("gossip-addr")
             .flagAlias("--gossip_addr")
-            .defaultText("--listen-addr if set, else the address that routes to a seed node, else 127.0.0.1:10000")
+            .defaultText("--listen-addr if set (but not a wildcard if a seed node is remote), "
+                    + "else the address that routes to a seed node, else 127.0.0.1:10000")
             .description("The UDP address on which this member listens for gossip. Port 0 takes any free port.")
             .guidance("An address that routes to a seed node is used with that seed's port. The program does not use "
                     + "`listen-addr` if that is a wildcard, a seed node is remote and `advertise-addr` is not set. "
@@ -425,7 +426,7 @@ public final class NodeOptionTable {
             .guidance(
                     "A longer lease survives longer pauses and network outages, but others wait longer for the locks of a"
                             + " crashed member. Each member's value applies to its own locks. While a member of release 0.2.0 is in"
-                            + " the cluster, 5 s applies.")
+                            + " the cluster, at most 5 s applies.")
             .fixed();
 
     static final Option<Long> BOOTSTRAP_TIMEOUT = OPTIONS.define(

@@ -266,8 +266,8 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     private void printViolation(Explorer.Found found) {
-        streams.out().println("violated: " + found.violation());
-        streams.out().println("the shrunk scenario below violates: " + found.smallestViolation());
+        streams.out().println("broken: " + found.violation());
+        streams.out().println("smallest scenario, breaks: " + found.smallestViolation());
         streams.out().print(found.smallest());
         streams.err().println("replay: " + found.replayCommand());
         RunResult result = Simulation.run(found.smallest());
