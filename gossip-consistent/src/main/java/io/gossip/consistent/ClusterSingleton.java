@@ -117,8 +117,9 @@ public final class ClusterSingleton extends VerticleBase {
      */
     public ClusterSingleton setDeploymentOptions(DeploymentOptions deploymentOptions) {
         if (deploymentOptions.getInstances() != 1) {
-            throw new IllegalArgumentException("A singleton has one instance, but the options ask for "
-                    + deploymentOptions.getInstances() + ". Let its verticle deploy the others");
+            throw new IllegalArgumentException(
+                    "A singleton has one instance, but the options ask for " + deploymentOptions.getInstances()
+                            + ". Set instances to 1, and deploy further instances from the singleton's verticle");
         }
         options = new DeploymentOptions(deploymentOptions).setClassLoader(deploymentOptions.getClassLoader());
         return this;

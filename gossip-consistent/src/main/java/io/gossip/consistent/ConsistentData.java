@@ -239,7 +239,7 @@ public final class ConsistentData implements GroupPart {
         return command.length() > MAX_CHARACTERS
                 ? Future.failedFuture(
                         new IllegalArgumentException("The operation is too large: its name, key and values have "
-                                + command.length() + " characters when serialized, but may have " + MAX_CHARACTERS
+                                + command.length() + " characters when serialized, and the limit is " + MAX_CHARACTERS
                                 + " characters together. Store a smaller value, or split it over several keys"))
                 : operations
                         .submit(command.length(), () -> member.call(command))
@@ -256,7 +256,7 @@ public final class ConsistentData implements GroupPart {
                     "The name of a map, counter or lock must be well-formed text, but contains an unpaired surrogate. Remove it");
         }
         if (name.length() > MAX_CHARACTERS) {
-            throw new IllegalArgumentException("The name of a map, counter or lock may have " + MAX_CHARACTERS
+            throw new IllegalArgumentException("The name of a map, counter or lock may have at most " + MAX_CHARACTERS
                     + " characters, but has " + name.length() + ". Shorten it");
         }
         return name;

@@ -139,8 +139,9 @@ final class GroupMap<K, V> extends EncodedMap<K, V, String> {
 
         private Future<Boolean> attempt(String form, int attemptsLeft) {
             if (attemptsLeft == 0) {
-                return Future.failedFuture(new IllegalStateException("Compare-and-set lost to concurrent writes "
-                        + MAX_ATTEMPTS + " times and changed nothing. Try again."));
+                return Future.failedFuture(
+                        new IllegalStateException("Compare-and-set conflicted with concurrent writes " + MAX_ATTEMPTS
+                                + " times and changed nothing. Try again."));
             }
             Command command = Command.put(Verb.PUT_IF_EQUAL, name, key, form, value, ttlMillis);
             return data.submit(command, response -> response).compose(response -> {

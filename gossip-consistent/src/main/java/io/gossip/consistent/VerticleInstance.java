@@ -73,7 +73,8 @@ final class VerticleInstance implements SingletonInstance {
                 .onFailure(failure -> {
                     LOG.log(
                             Level.WARNING,
-                            "The singleton '" + name + "' failed to start. Another member gets a turn, and this one"
+                            "The singleton '" + name
+                                    + "' failed to start. Another member can now start it, and this one"
                                     + " will try again",
                             failure);
                     startResult.tryFail(failure);
@@ -196,7 +197,7 @@ final class VerticleInstance implements SingletonInstance {
 
     @Override
     public void abandon() {
-        startResult.tryFail("start() did not end before the singleton had to stop");
+        startResult.tryFail("start() did not complete before the singleton had to stop");
         stopResult.tryComplete();
         DeploymentTree current = tree;
         if (current != null) {

@@ -103,12 +103,12 @@ class ConsistentDataIT {
         assertThatThrownBy(() -> join(options())).hasMessageContaining("expectedMembers must be set");
         ConsistentData alone = join(options().setExpectedMembers(1));
         assertThatThrownBy(() -> await(alone.map("m").put("k", "x".repeat(600_000))))
-                .hasMessageContaining("may have 500000 characters");
+                .hasMessageContaining("the limit is 500000 characters");
         assertThatThrownBy(() -> await(alone.map("m").removeIfPresent("k", "x".repeat(600_000))))
-                .hasMessageContaining("may have 500000 characters");
+                .hasMessageContaining("the limit is 500000 characters");
         assertThatThrownBy(() -> alone.counter("\ud800")).hasMessageContaining("well-formed");
         assertThatThrownBy(() -> alone.lock("x".repeat(600_000), LOCK_TIMEOUT))
-                .hasMessageContaining("may have 500000 characters");
+                .hasMessageContaining("may have at most 500000 characters");
     }
 
     @Test

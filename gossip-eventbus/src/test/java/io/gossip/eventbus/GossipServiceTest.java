@@ -217,7 +217,7 @@ class GossipServiceTest {
         assertFails(400, "\"if_version_in\" must be an array", ask(set.copy().put("if_version_in", 1)));
         assertFails(
                 400,
-                "each of \"if_version_not_in\" must be an unsigned",
+                "each element of the JSON field \"if_version_not_in\" must be an unsigned",
                 ask(set.put("if_version_not_in", new JsonArray().add(-1))));
         assertFails(400, "\"node\" must be an object", ask(action("remove").put("node", "b")));
     }
@@ -231,9 +231,9 @@ class GossipServiceTest {
     @Test
     void failsWith404ForUnknownMemberOrKey() {
         NodeIdentity unknown = new NodeIdentity("b", 1, GossipAddress.parse("127.0.0.1:9"));
-        assertFails(404, "no member 'b'", service.get("b", "k"));
-        assertFails(404, "no member 'b'", service.keys("b", ""));
-        assertFails(404, "no member b/1@127.0.0.1:9", service.remove(unknown));
+        assertFails(404, "no member has the node id 'b'", service.get("b", "k"));
+        assertFails(404, "no member has the node id 'b'", service.keys("b", ""));
+        assertFails(404, "cannot remove b/1@127.0.0.1:9", service.remove(unknown));
         assertFails(404, "no key 'k'", service.get("k"));
         assertFails(404, "no key 'k'", service.delete("k"));
         assertFails(404, "no key 'k'", service.deleteAfterTtl("k"));

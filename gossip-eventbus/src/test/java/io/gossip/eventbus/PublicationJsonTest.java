@@ -59,10 +59,10 @@ class PublicationJsonTest {
     void namesTheFieldThatIsMissingOrWrong() {
         assertThatThrownBy(() -> KeysPublication.fromJson(everyKind().toJson().putNull("node")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("\"node\" must be an object, was null");
+                .hasMessage("the JSON field \"node\" must be an object, was null");
         assertThatThrownBy(() -> KeysPublication.fromJson(everyKind().toJson().put("sequence", -1)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("\"sequence\" must be an unsigned 64-bit integer, was -1");
+                .hasMessage("the JSON field \"sequence\" must be an unsigned 64-bit integer, was -1");
     }
 
     private static KeysPublication everyKind() {

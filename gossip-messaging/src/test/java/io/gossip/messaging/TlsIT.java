@@ -129,7 +129,8 @@ class TlsIT {
         Files.writeString(
                 Path.of(files.keyPath()),
                 Files.readString(Path.of(authority.issue("other", "b").keyPath())));
-        assertThat(Waiting.failure(b.update(again))).hasMessageContaining("the key is not that of the certificate");
+        assertThat(Waiting.failure(b.update(again)))
+                .hasMessageContaining("the private key does not match the certificate");
 
         MessageNode a = start("a", authority.issue("a", "a"));
         cluster.awaitPeers(1);

@@ -120,7 +120,7 @@ final class AddressSelectionRules {
         throw new IllegalArgumentException("listenAddress " + listen + " cannot reach any seed (" + names(others)
                 + "), because "
                 + (ip(listen).isLoopbackAddress() && others.stream().allMatch(AddressSelectionRules::mayBeRemote)
-                        ? "it is on the loopback"
+                        ? "it is a loopback address"
                         : "they use another IP version")
                 + ADVICE + ", or leave it unset to have it chosen");
     }
@@ -146,7 +146,7 @@ final class AddressSelectionRules {
         if (host != null && host.isLoopbackAddress() && isForListening) {
             throw new IllegalArgumentException(
                     "The cluster host of Vert.x, " + host.getHostAddress()
-                            + ", is on the loopback, but the seeds (" + names(remote) + ") are not."
+                            + ", is a loopback address, but the seeds (" + names(remote) + ") are not."
                             + " Remove -cluster-host (EventBusOptions.setHost), or set it to an address that the other members can reach");
         }
         if (host != null && (isForListening || (usable.test(host) && !staysOnMachine(host)))) {

@@ -223,7 +223,10 @@ final class EngineDriver {
         Step<?> step = engine.withState(access -> access.setReserved(key, Optional.of(value)), System.nanoTime());
         Throwable failure = step.failure();
         if (failure != null) {
-            rateLimitedLog.log(Level.WARNING, key, () -> "Cannot announce " + key + ": " + failure.getMessage());
+            rateLimitedLog.log(
+                    Level.WARNING,
+                    key,
+                    () -> "Cannot announce the reserved key '" + key + "' to other members: " + failure.getMessage());
         }
         perform(step.effects());
     }

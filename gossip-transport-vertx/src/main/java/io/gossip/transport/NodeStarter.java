@@ -284,7 +284,8 @@ final class NodeStarter {
         }
         GossipNode node = new GossipNode(context, engine.config().self(), socket, memory, driver, port);
         if (!context.closeWithOwner(node::close)) {
-            throw new IllegalStateException("Vert.x, or the verticle that starts the node, is closed");
+            throw new IllegalStateException(
+                    "cannot start the node, because Vert.x is closed or the calling verticle was undeployed");
         }
         if (keyring != null) {
             keyring.setSnapshotSource(node::snapshot);
@@ -388,7 +389,7 @@ final class NodeStarter {
         OptionException.unless(
                 Long.compareUnsigned(configured, highest) > 0,
                 "generation",
-                "must be greater than " + Long.toUnsignedString(highest) + ", which was used before, was "
+                "must be greater than " + Long.toUnsignedString(highest) + " (the highest generation used before), was "
                         + Long.toUnsignedString(configured) + "; leave it unset to choose one automatically");
         return configured;
     }

@@ -57,7 +57,8 @@ final class SeedSourcePoller {
         Promise<List<String>> result = Promise.promise();
         TimerHandle timer = timers.setTimer(
                 TIMEOUT_MILLIS,
-                () -> result.tryFail(new TimeoutException("no result within " + TIMEOUT_MILLIS / 1_000 + " s")));
+                () -> result.tryFail(new TimeoutException("no result within " + TIMEOUT_MILLIS / 1_000
+                        + " s. Check the service that it queries, and that it completes its future")));
         source.get().onSuccess(result::tryComplete).onFailure(result::tryFail);
         return result.future().map(this::parse).transform(parsed -> {
             timer.cancel();

@@ -58,7 +58,7 @@ class HostPortTest {
         "name:70000, with a port from 0 to 65535",
         "http://name:7280, without a scheme",
         "10.0.0.010:7280, without leading zeros",
-        "stra\u00dfe.example:7280, with xn--",
+        "stra\u00dfe.example:7280, write it in Punycode",
         "'a:1,b:2', or a name",
         "300.1.1.1:7280, an IPv4 address"
     })

@@ -209,11 +209,11 @@ class StoreWriterTest {
         }
         assertThat(Waiting.failure(write(writer, keys, "last")))
                 .isInstanceOf(NotStoredException.class)
-                .hasMessageStartingWith("the change is in effect, but not stored: the store does not keep up");
+                .hasMessageStartingWith("the change is in effect, but not stored: the store cannot keep up");
         assertThat(writer.health().waitingBytes()).isBetween(0L, 11_000L);
         assertThat(waited.isComplete()).isFalse();
         assertThat(logger.lines)
-                .filteredOn(line -> line.contains("further writes fail"))
+                .filteredOn(line -> line.contains("further writes report a failure"))
                 .hasSize(1);
 
         store.unblockAppends();

@@ -72,7 +72,8 @@ final class HttpListener {
     /** Reloads the TLS files now, and returns whether they changed. */
     Future<Boolean> reloadTls() {
         return tls == null
-                ? Future.failedFuture(new IllegalStateException("TLS is not configured"))
+                ? Future.failedFuture(
+                        new IllegalStateException("cannot reload the TLS certificate, because TLS is not configured"))
                 : Objects.requireNonNull(tls).reload();
     }
 

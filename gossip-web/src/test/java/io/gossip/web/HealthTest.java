@@ -97,7 +97,7 @@ class HealthTest {
         web.startWebOnly();
 
         assertHealth(web.get("/health/live"), 200, "");
-        assertHealth(web.get("/health/ready"), 503, "no node answers");
+        assertHealth(web.get("/health/ready"), 503, "no node responds");
     }
 
     @Test

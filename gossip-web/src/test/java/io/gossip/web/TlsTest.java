@@ -233,7 +233,7 @@ class TlsTest {
 
         Files.writeString(certificate(), second.certificate());
         assertThatThrownBy(() -> WebFixture.await(web.verticle().reloadTls()))
-                .hasMessageContaining("the key is not that of the certificate");
+                .hasMessageContaining("the private key does not match the certificate");
         Files.delete(key());
         assertThatThrownBy(() -> WebFixture.await(web.verticle().reloadTls()))
                 .hasMessageContaining("cannot read the TLS key file");

@@ -21,7 +21,7 @@ public final class FailureMessages {
             return "permission denied";
         }
         if (failure instanceof InvalidPathException) {
-            return "not a file name in this locale";
+            return "the file name is not valid in this locale";
         }
         String message = failure.getMessage();
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : oneLine(message);

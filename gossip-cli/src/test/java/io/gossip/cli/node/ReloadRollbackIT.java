@@ -83,7 +83,7 @@ final class ReloadRollbackIT {
         unchanged(
                 member,
                 CHANGED + "tls-cert: %s\ntls-key: %s\n".formatted(other.certificate(), pair.key()),
-                "the key is not that of the certificate");
+                "the private key does not match the certificate");
         Path rubbish = write("rubbish.pem", "no certificate");
         unchanged(member, CHANGED + "tls-cert: %s\ntls-key: %s\n".formatted(rubbish, pair.key()), "rubbish.pem");
         unchanged(

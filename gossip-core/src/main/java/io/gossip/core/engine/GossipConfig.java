@@ -255,12 +255,16 @@ public final class GossipConfig {
             this.self = self;
             this.clusterId = clusterId;
             require(Utf8.isWellFormed(clusterId), "cluster id contains an unpaired surrogate");
-            require(Utf8.length(clusterId) <= 1_024, "cluster id must be at most 1024 bytes of UTF-8");
-            require(Utf8.length(self.nodeId()) <= 1_024, "node id must be at most 1024 bytes of UTF-8");
+            require(
+                    Utf8.length(clusterId) <= 1_024,
+                    "cluster id must be at most 1024 bytes of UTF-8, was " + Utf8.length(clusterId));
+            require(
+                    Utf8.length(self.nodeId()) <= 1_024,
+                    "node id must be at most 1024 bytes of UTF-8, was " + Utf8.length(self.nodeId()));
             require(!self.gossipAddress().isWildcard(), "advertised address must not be a wildcard: " + self);
             require(
                     !self.gossipAddress().isGroup(),
-                    "advertised address must not be a multicast or broadcast address:  " + self);
+                    "advertised address must not be a multicast or broadcast address: " + self);
         }
 
         private Builder copy() {

@@ -58,7 +58,7 @@ final class WriteValidator {
             throw new RefusedWriteException(
                     Reason.HARMS_PEERS,
                     "key '" + shown(key) + "' starts with a character outside ASCII, which stops Rust peers; "
-                            + "choose another first character, or profile jvm in a cluster without them");
+                            + "choose another first character, or set profile to jvm if the cluster has no Rust members");
         }
     }
 

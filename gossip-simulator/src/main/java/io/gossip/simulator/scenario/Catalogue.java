@@ -44,7 +44,7 @@ public final class Catalogue {
     private static String text(String file) {
         try (InputStream in = Catalogue.class.getResourceAsStream(FOLDER + file)) {
             if (in == null) {
-                throw new IllegalStateException("missing in the jar: " + FOLDER + file);
+                throw new IllegalStateException("the simulator jar lacks the resource " + FOLDER + file);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

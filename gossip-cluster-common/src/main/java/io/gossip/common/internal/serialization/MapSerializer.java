@@ -186,8 +186,9 @@ public final class MapSerializer {
 
     static void checkSize(long encodedBytes) {
         if (encodedBytes > MAX_ENCODED_BYTES) {
-            throw new IllegalArgumentException("Object too large for a shared map: it serializes to " + encodedBytes
-                    + " bytes, and the limit is " + MAX_ENCODED_BYTES);
+            throw new IllegalArgumentException(
+                    "Object too large for a shared map: it serializes to " + encodedBytes + " bytes, and the limit is "
+                            + MAX_ENCODED_BYTES + ". Store a smaller object, or split it over several keys");
         }
     }
 

@@ -290,7 +290,7 @@ final class JoinBarrier {
             maps.replica().status().synchronizedPeers().forEach(ignoredBy::remove);
             return Optional.of(new Problem(
                     Kind.CONTROL_KEYS_REJECTED,
-                    "Members that sign their state ignore this member, so it has neither reachable consumers nor their"
+                    "Members that sign their state ignore this member, so they cannot reach its consumers and it lacks their"
                             + " map entries. Give it an identity-key that they list as a trusted-signer"));
         }
         if (isAlone) {

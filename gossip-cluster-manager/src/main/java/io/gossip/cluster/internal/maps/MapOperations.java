@@ -135,7 +135,8 @@ public final class MapOperations {
                 result.complete(); // no such key can exist
             } else {
                 result.fail(new IllegalArgumentException("The map name and the serialized key have " + keyChars
-                        + " characters together, and the maximum is " + MAX_KEY_CHARS));
+                        + " characters together, and the maximum is " + MAX_KEY_CHARS
+                        + ". Use a shorter key or map name"));
             }
             return result.future();
         }

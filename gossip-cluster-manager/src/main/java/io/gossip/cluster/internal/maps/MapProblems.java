@@ -42,7 +42,7 @@ public final class MapProblems {
             long omitted = maps.fallback().omitted();
             problems.add(new Problem(
                     Kind.GOSSIP_FALLBACK,
-                    "Map entries also travel in gossip keys, which limits their size and number"
+                    "Map entries are also replicated through the gossip fallback, which limits their size and number"
                             + (omitted == 0 ? "" : "; " + omitted + " entries of this member do not fit") + ". "
                             + fallbackReason(maps)));
         }

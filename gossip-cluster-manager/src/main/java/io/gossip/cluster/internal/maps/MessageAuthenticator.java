@@ -40,7 +40,8 @@ final class MessageAuthenticator {
      */
     MessageAuthenticator(KeyPair own, String peerPublicKey, byte[] ownNonce, ByteBuffer peerNonce) {
         if (peerNonce.remaining() != NONCE_BYTES || peerNonce.equals(ByteBuffer.wrap(ownNonce))) {
-            throw new IllegalArgumentException("it did not start with a nonce of its own");
+            throw new IllegalArgumentException(
+                    "its handshake nonce has the wrong length or repeats this member's nonce");
         }
         try {
             KeyAgreement agreement = KeyAgreement.getInstance(CURVE);

@@ -71,7 +71,7 @@ final class MemberStateVerifier {
         }
         String formerSigner = member.signer();
         if (formerSigner != null && !formerSigner.equals(signer.publicKey())) {
-            return "it is signed by " + signer.publicKey() + " now, and by " + formerSigner + " before";
+            return "its signer changed from " + formerSigner + " to " + signer.publicKey();
         }
         // Other systems do not always write their signature last.
         long version = form == SignatureForm.OWN ? entry.version() : member.node.maxVersion();

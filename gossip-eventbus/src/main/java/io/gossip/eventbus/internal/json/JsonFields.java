@@ -34,13 +34,13 @@ public final class JsonFields {
     }
 
     public static long unsigned(JsonObject json, String field) {
-        return unsigned(json.getValue(field), "\"" + field + "\" must be");
+        return unsigned(json.getValue(field), "the JSON field \"" + field + "\" must be");
     }
 
     public static Set<Long> unsignedSet(JsonObject json, String field) {
         Set<Long> values = new HashSet<>();
         for (Object element : of(JsonArray.class, "an array", json, field)) {
-            values.add(unsigned(element, "each of \"" + field + "\" must be"));
+            values.add(unsigned(element, "each element of the JSON field \"" + field + "\" must be"));
         }
         return values;
     }
@@ -75,7 +75,8 @@ public final class JsonFields {
         List<T> values = new ArrayList<>(array.size());
         for (Object element : array) {
             if (!(element instanceof JsonObject object)) {
-                throw new IllegalArgumentException("\"" + field + "\" must hold objects, found " + element);
+                throw new IllegalArgumentException(
+                        "the JSON field \"" + field + "\" must contain only objects, found " + element);
             }
             values.add(reader.apply(object));
         }
@@ -86,7 +87,8 @@ public final class JsonFields {
         List<String> values = new ArrayList<>();
         for (Object element : of(JsonArray.class, "an array", json, field)) {
             if (!(element instanceof String text)) {
-                throw new IllegalArgumentException("\"" + field + "\" must hold strings, found " + element);
+                throw new IllegalArgumentException(
+                        "the JSON field \"" + field + "\" must contain only strings, found " + element);
             }
             values.add(text);
         }
@@ -96,7 +98,7 @@ public final class JsonFields {
     private static <T> T of(Class<T> type, String what, JsonObject json, String field) {
         @Nullable Object value = json.getValue(field);
         if (!type.isInstance(value)) {
-            throw new IllegalArgumentException("\"" + field + "\" must be " + what + ", was " + value);
+            throw new IllegalArgumentException("the JSON field \"" + field + "\" must be " + what + ", was " + value);
         }
         return type.cast(value);
     }

@@ -267,7 +267,7 @@ public final class GossipServiceClient implements GossipService {
     /** Maps a missing handler and a reply timeout to 503. */
     private Throwable withCode(Throwable failure) {
         return failure instanceof ReplyException reply && reply.failureType() != ReplyFailure.RECIPIENT_FAILURE
-                ? ServiceErrors.unavailable("no node answers at " + addresses.service()
+                ? ServiceErrors.unavailable("no node responds at the event bus address " + addresses.service()
                         + ": deploy a GossipVerticle with the address prefix '" + addresses.prefix() + "'")
                 : failure;
     }

@@ -57,7 +57,7 @@ final class JsonPaginator {
         @Nullable String nodeId = request.textOrNull("node_id");
         return page(request, (picture, page) -> {
             MemberPicture member = (nodeId == null ? picture.member(picture.self()) : picture.member(nodeId))
-                    .orElseThrow(() -> ServiceErrors.notFound("no member '" + nodeId + "'"));
+                    .orElseThrow(() -> ServiceErrors.notFound("no member has the node id '" + nodeId + "'"));
             return keysPage(member, prefix, reserved, page);
         });
     }

@@ -175,7 +175,8 @@ public final class LocalGossipService implements GossipService {
             MemberPicture member = member(nodeId);
             KeyMutation entry = member.entry(key)
                     .filter(found -> KeyTable.isVisible(found, true))
-                    .orElseThrow(() -> ServiceErrors.notFound("no key '" + key + "' at " + member.identity()));
+                    .orElseThrow(
+                            () -> ServiceErrors.notFound("member " + member.identity() + " has no key '" + key + "'"));
             return new KeyList(member.identity(), List.of(entry));
         });
     }
@@ -353,7 +354,7 @@ public final class LocalGossipService implements GossipService {
     private MemberPicture member(@Nullable String nodeId) {
         ClusterPicture picture = latest();
         return (nodeId == null ? picture.member(picture.self()) : picture.member(nodeId))
-                .orElseThrow(() -> ServiceErrors.notFound("no member '" + nodeId + "'"));
+                .orElseThrow(() -> ServiceErrors.notFound("no member has the node id '" + nodeId + "'"));
     }
 
     private Future<WriteReply> write(String key, String value, Function<ClusterAccess, WriteResult> write) {
@@ -372,7 +373,7 @@ public final class LocalGossipService implements GossipService {
             }
             WriteResult result = change.apply(access);
             if (result.outcome() == WriteResult.Outcome.ABSENT) {
-                throw ServiceErrors.notFound("no key '" + key + "' to change");
+                throw ServiceErrors.notFound("there is no key '" + key + "' to change");
             }
             return reply(result);
         });
@@ -422,7 +423,7 @@ public final class LocalGossipService implements GossipService {
 
     private static @Nullable Void remove(ClusterAccess access, NodeIdentity member) {
         if (access.node(member).isEmpty()) {
-            throw ServiceErrors.notFound("no member " + member);
+            throw ServiceErrors.notFound("cannot remove " + member + ", because it is not in the member list");
         }
         if (!access.remove(member)) {
             throw ServiceErrors.of(

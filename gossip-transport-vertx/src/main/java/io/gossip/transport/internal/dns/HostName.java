@@ -29,6 +29,7 @@ public final class HostName {
         } catch (IllegalArgumentException noSuchForm) {
             // reported below
         }
-        throw new IllegalArgumentException("write the name '" + name + "' in ASCII, with xn--");
+        throw new IllegalArgumentException(
+                "cannot convert the host name '" + name + "' to ASCII; write it in Punycode (xn--...)");
     }
 }

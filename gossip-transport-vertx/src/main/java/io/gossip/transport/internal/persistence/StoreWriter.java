@@ -164,12 +164,12 @@ public final class StoreWriter {
     }
 
     private Future<Void> rejectWrite() {
-        String reason = "the store does not keep up, and its backlog is full (" + limits.waitingBytes() + " bytes)";
+        String reason = "the store cannot keep up, and its backlog is full (" + limits.waitingBytes() + " bytes)";
         rateLimitedLog.log(
                 Level.ERROR,
                 "full",
                 () -> reason
-                        + "; further writes fail until it catches up. They stay in effect and are stored then. Check the disk");
+                        + "; further writes report a failure, but take effect and are stored once it catches up. Check the disk");
         refusedWrites++;
         publishHealth();
         return Future.failedFuture(new NotStoredException(NOT_STORED + reason, null));

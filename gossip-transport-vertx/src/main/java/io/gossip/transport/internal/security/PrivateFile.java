@@ -30,14 +30,14 @@ record PrivateFile(String text, Optional<String> warning) {
             throw new IOException(Redaction.ofFile(file, "cannot read " + file + ": " + ErrorText.ofFile(unreadable)));
         }
         if (isWorldWritable(permissions, Files.isWritable(file))) {
-            throw new IllegalArgumentException("any user can write " + file + " and so gain access: chmod 600 " + file
-                    + ", or mount it read-only if its mode cannot be changed");
+            throw new IllegalArgumentException("any user can write " + file + " and so gain access. Run chmod 600 "
+                    + file + ", or mount it read-only if its mode cannot be changed");
         }
         return new PrivateFile(
                 text,
                 permissions.contains(PosixFilePermission.OTHERS_READ)
                         ? Optional.of("any user on this machine can read " + content + " in " + file
-                                + ": chmod 600 it, or mount it with mode 0440")
+                                + ". Restrict it with chmod 600, or mount it with mode 0440")
                         : Optional.empty());
     }
 

@@ -105,8 +105,8 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsWithNewline, Op
             throw new IllegalArgumentException("there is no secret in " + file + "; add one from 'gossip secret new'");
         }
         if (secrets.size() > MAX_SECRETS) {
-            throw new IllegalArgumentException(
-                    "there must be at most " + MAX_SECRETS + " secrets in " + file + ", there are " + secrets.size());
+            throw new IllegalArgumentException(file + " has " + secrets.size() + " secrets, but at most " + MAX_SECRETS
+                    + " are allowed; remove those that are no longer used");
         }
         return secrets.stream().distinct().toList();
     }

@@ -41,7 +41,7 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
         } catch (Exception unusable) { // the parsers of the platform throw many types
             throw new IllegalStateException(
                     "cannot use the TLS certificate " + certificatePath + " with the key " + keyPath
-                            + " (RSA or EC, not encrypted): " + unusable.getMessage(),
+                            + " (which must be an unencrypted RSA or EC key): " + unusable.getMessage(),
                     unusable);
         }
         return pair;
@@ -118,7 +118,7 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
         verifier.initVerify(publicKey);
         verifier.update(text);
         if (!verifier.verify(signer.sign())) {
-            throw new GeneralSecurityException("the key is not that of the certificate");
+            throw new GeneralSecurityException("the private key does not match the certificate");
         }
     }
 }

@@ -105,7 +105,9 @@ public final class DiffResource {
         return same
                 ? Future.succeededFuture()
                 : Future.failedFuture(
-                        new ProblemException(502, "a different node responded at the member's HTTP address"));
+                        new ProblemException(
+                                502,
+                                "a different node responded at the member's HTTP address; retry if the member has just restarted, or check its --http-advertise-addr"));
     }
 
     private Future<JsonObject> members(PeerHttpAddress address) {
@@ -132,10 +134,13 @@ public final class DiffResource {
     private Future<JsonObject> compareWith(Comparison comparison) {
         ClusterPicture picture = cluster.current();
         return vertx.executeBlocking(() -> comparison.compareWith(picture), true)
-                .recover(failure -> Future.failedFuture(
-                        failure instanceof ProblemException
-                                ? failure
-                                : new ProblemException(502, "the member's response is not a valid cluster view")));
+                .recover(
+                        failure -> Future.failedFuture(
+                                failure instanceof ProblemException
+                                        ? failure
+                                        : new ProblemException(
+                                                502,
+                                                "the member's response is not a valid cluster view; check that its advertised HTTP address belongs to a gossip member")));
     }
 
     private interface Comparison {

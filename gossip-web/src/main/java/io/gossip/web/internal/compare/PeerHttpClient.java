@@ -102,7 +102,7 @@ public final class PeerHttpClient {
                         409,
                         "the member responded with " + status + ": it denies access, and comparisons send no token");
             case 404 -> new ProblemException(404, "the member responded with 404: it does not know this node id");
-            default -> new ProblemException(502, "the member responded with " + status);
+            default -> new ProblemException(502, "the member responded with " + status + "; see its log");
         };
     }
 
@@ -118,7 +118,9 @@ public final class PeerHttpClient {
             return known;
         }
         if (failure instanceof java.util.concurrent.TimeoutException) {
-            return new ProblemException(504, "the request to the member timed out");
+            return new ProblemException(
+                    504,
+                    "the request to the member timed out; check that this node can reach its HTTP port, and retry");
         }
         if (failure instanceof SSLException) {
             return new ProblemException(
@@ -126,6 +128,8 @@ public final class PeerHttpClient {
                     "the member's TLS certificate is not trusted: it must include the member's IP address and be"
                             + " issued by a CA in this JVM's trust store (-Djavax.net.ssl.trustStore)");
         }
-        return new ProblemException(502, "the member cannot be reached at its advertised HTTP address");
+        return new ProblemException(
+                502,
+                "the member cannot be reached at its advertised HTTP address; check firewalls and its --http-advertise-addr");
     }
 }

@@ -88,7 +88,9 @@ public record EntityTagCondition(List<String> tags) {
         requireMatch(context, current);
         EntityTagCondition ifNoneMatch = parseStrictly(context, IF_NONE_MATCH);
         if (ifNoneMatch.hasWildcard() || ifNoneMatch.matchesWeakly(current)) {
-            throw new ProblemException(412, "If-None-Match matches the current ETag");
+            throw new ProblemException(
+                    412,
+                    "If-None-Match matches the current ETag, so nothing was changed; omit the header to write unconditionally");
         }
     }
 

@@ -44,7 +44,7 @@ public final class RequestBody {
         Buffer body = completeBody(context);
         String encoding = context.request().getHeader("Content-Encoding");
         if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
-            throw new ProblemException(415, "the body must not be compressed");
+            throw new ProblemException(415, "the body must not be compressed; send it without Content-Encoding");
         }
         if (context.request().getHeader("Content-Type") == null) {
             if (body.length() == 0) {
