@@ -25,6 +25,7 @@ public record ConfigEnvironment(List<Setting> settings, List<String> warnings) {
     private static final Pattern SERVICE_LINK = Pattern.compile(
             "GOSSIP_(.*_)?(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR|START|END))?)");
     private static final Pattern PORT_LINK = Pattern.compile("GOSSIP_(.*_)?PORT");
+    private static final Pattern BARE_IP_ADDRESS = Pattern.compile("[0-9.]+|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]*");
     private static final Pattern LINK_VALUE = Pattern.compile("(tcp|udp|sctp)://.*");
 
     /** Copies the lists. */
@@ -49,7 +50,7 @@ public record ConfigEnvironment(List<Setting> settings, List<String> warnings) {
         List<String> warnings = new ArrayList<>();
         new TreeMap<>(variables).forEach((name, value) -> {
             ConfigKey key = byVariable.get(name);
-            if (key != null && !value.isBlank() && !isPortLink(name, value)) {
+            if (key != null && !value.isBlank() && !isPortLink(name, value) && !isHostLink(name, variables)) {
                 settings.add(setting(key, value));
             } else if (name.startsWith(PREFIX) && !known.contains(name) && !isServiceLink(name, value)) {
                 warnings.add(warning(name, known));
@@ -69,6 +70,16 @@ public record ConfigEnvironment(List<Setting> settings, List<String> warnings) {
      */
     private static boolean isPortLink(String name, String value) {
         return PORT_LINK.matcher(name).matches() && LINK_VALUE.matcher(value).matches();
+    }
+
+    /**
+     * A Service named {@code gossip} sets {@code GOSSIP_SERVICE_HOST} to a bare IP address, together with {@code
+     * GOSSIP_SERVICE_PORT}. The setting of the same name has a port.
+     */
+    private static boolean isHostLink(String name, Map<String, String> variables) {
+        return name.equals(PREFIX + "SERVICE_HOST")
+                && variables.containsKey(PREFIX + "SERVICE_PORT")
+                && BARE_IP_ADDRESS.matcher(variables.getOrDefault(name, "")).matches();
     }
 
     /** {@return an environment that sets nothing} */
